@@ -21,9 +21,11 @@ module io.kay.engine {
     exports io.kay.index;
     exports io.kay.inspect;
     exports io.kay.parking;
+    exports io.kay.placement;
     exports io.kay.query;
     exports io.kay.reactive;
     exports io.kay.run;
+    exports io.kay.stale;
     exports io.kay.upgrade;
 
     // For generated code

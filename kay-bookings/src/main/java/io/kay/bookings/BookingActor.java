@@ -27,6 +27,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.api.TaggedKeys;
 import io.kay.api.UsesReserve;
 import io.kay.bookings.Booking.State;
 import io.kay.bookings.Declined.Kind;
@@ -57,6 +58,7 @@ import io.kay.lifecycle.Pauses;
  * booking about a hold that is long overdue, and releases it if the booking is over or gone.
  */
 @ActorType(name = BookingActor.NAME)
+@TaggedKeys
 @UsesReserve
 @OnFailure(FailurePolicy.UNDO)
 abstract class BookingActor implements Actor<BookingActor>, Coordinator {

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.kay.ActorSystem;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.route.Sharding;
 
 /**
  * Books at several {@link Holdable} instances, all or none. It is a bean in a Spring application. Handlers use a
@@ -64,6 +65,17 @@ public interface Bookings {
      */
     static Bookings of(ActorSystem system) {
         return new SystemBookings(system);
+    }
+
+    /**
+     * {@return a request id whose booking runs in the domain of a shard key} If its instances lie there too, it needs one
+     * commit instead of five. Use the result in each call about that booking, as it names another one than the plain id.
+     *
+     * @param shardKey the value that the instances have as their {@link io.kay.placement.ShardKey}
+     * @param request the plain request id, to which this adds 23 characters
+     */
+    static String near(Object shardKey, String request) {
+        return Sharding.tagged(Plan.checked(request), shardKey);
     }
 
     /**

@@ -41,7 +41,8 @@ import io.kay.message.CompiledAgainst.Role;
 final class ClassDescription {
 
     /** No generated code depends on these, so a newer kay may add them to a trait that users have compiled against. */
-    private static final Set<String> READ_AT_RUN_TIME = Set.of("io.kay.api.DeathGuard", "io.kay.api.UsesReserve");
+    private static final Set<String> READ_AT_RUN_TIME =
+            Set.of("io.kay.api.DeathGuard", "io.kay.api.TaggedKeys", "io.kay.api.UsesReserve");
 
     private final List<String> listed;
 

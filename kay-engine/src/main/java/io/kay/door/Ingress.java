@@ -344,6 +344,11 @@ public final class Ingress {
         acknowledgements.together(sending);
     }
 
+    /** Whether this thread is within {@link #together}. */
+    public boolean isInBatch() {
+        return acknowledgements.isInBatch();
+    }
+
     /** Whether all inboxes of an address have room, or the message is essential. Does not wait. */
     public boolean hasRoom(long to, MessageType message) {
         return backpressure.hasRoom(to, message);

@@ -55,6 +55,7 @@ public final class OutputGate implements Commits.Listener {
     private volatile long sharedWatermark;
     private volatile long withQuestions;
     private volatile boolean fencesReads;
+    private volatile Predicate<Duration> confirmedWithin = _ -> false;
     private volatile boolean replaying;
     private volatile BooleanSupplier onOtherWorker = () -> false;
 
@@ -121,6 +122,17 @@ public final class OutputGate implements Commits.Listener {
     /** The commit that an answer needs, given the watermark of its partition. */
     public long neededFor(long watermark) {
         return fencesReads ? commits.open() : Math.max(watermark, sharedWatermark);
+    }
+
+    /** The commit that an answer needs which may be stale. Call it after the state was read. */
+    public long neededForStale(long watermark, Duration staleness) {
+        return confirmedWithin.test(staleness) ? Math.max(watermark, sharedWatermark) : neededFor(watermark);
+    }
+
+    /** As {@link #fenceReads()}, with a test of whether the fence was passed within a time. */
+    public void fenceReads(Predicate<Duration> passedWithin) {
+        confirmedWithin = passedWithin;
+        fenceReads();
     }
 
     /** Has reads wait for a commit too, whose fence proves that no other process has taken the domain over. */

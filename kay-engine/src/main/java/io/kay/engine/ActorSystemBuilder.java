@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -41,6 +42,7 @@ import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
 import io.kay.route.ContextPropagator;
 import io.kay.route.GuestType;
+import io.kay.route.KeyFilter;
 import io.kay.route.OtherDomains;
 import io.kay.route.Tracing;
 import io.kay.storage.commit.PodCommits;
@@ -761,6 +763,14 @@ public final class ActorSystemBuilder {
         Engine preview = Interrupts.setAside(() -> new Engine(remote.read(settings(true), from.prefetch(domain))));
         return new DeferredEngine(preview, fixed,
                 () -> new Engine(remote.resume(settings, from.claim(settings.place().domain(), 0))), false);
+    }
+
+    /** Reads the keys that this domain has in its store, as a dry run would. Empty if they are not certain yet. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public Optional<KeyFilter> readKeys() {
+        return new RemoteStart(execution, types, snapshots).keys(settings(true),
+                Objects.requireNonNull(store).prefetch(domain));
     }
 
     /** Builds what stands for a front until {@code joining} has given the real one. Use the builder no further. */

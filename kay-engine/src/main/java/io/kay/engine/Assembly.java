@@ -211,7 +211,7 @@ final class Assembly {
                         routing, lifeCycle, execution, workers, new Backpressure(sending.room(registry), lifeCycle,
                                 execution, workers, sending.inboxWait(), full -> diagnosis().of(full)),
                         gate, durability, place.run());
-        past.claim().ifPresent(_ -> gate.fenceReads());
+        past.claim().ifPresent(claim -> gate.fenceReads(claim::isConfirmedWithin));
         timers = new Timers(ingress, panics, lifeCycle, storage, execution.clock(name));
         ingress.overload().reviewBy(timers::after);
 
@@ -234,9 +234,9 @@ final class Assembly {
         DomainQuestions elsewhere = new DomainQuestions(routing, domainAnswers, results, callbacks);
         questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, sending.askTimeout());
         AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
-        asks = new Asks(ingress, questions, expiry, pages);
         rechecks = new Rechecks(ingress, questions, expiry, pendingAsks, callbacks, sending.askTimeout(),
                 past.claim().filter(ClaimedDomain::isCheckedWhileIdle).isPresent());
+        asks = new Asks(ingress, questions, expiry, pages, rechecks);
 
         // Other domains, and browsers
         endpoint = place.inCluster() ? new LocalEndpoint(ingress, questions, pages, pendingAsks, expiry, timers) : null;

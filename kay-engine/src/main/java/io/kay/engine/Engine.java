@@ -320,7 +320,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A, R> CompletableFuture<R> ask(Id<A> to, Question<? super A, R> question) {
-        return parts.asks.ask(to, limits.checked(question), parts.settings.sending().askTimeout());
+        return ask(to, question, parts.settings.sending().askTimeout());
     }
 
     @Override
@@ -330,7 +330,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question) {
-        return parts.asks.ask(to, limits.checked(question), parts.settings.sending().askTimeout());
+        return ask(to, question, parts.settings.sending().askTimeout());
     }
 
     @Override

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -25,6 +27,7 @@ import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.NamedTimer;
 import io.kay.Panic;
+import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.ResumeAction;
 import io.kay.Snapshot;
@@ -36,6 +39,7 @@ import io.kay.door.Policy;
 import io.kay.guard.StoredName;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.message.Envelope;
+import io.kay.route.KeyedRecipient;
 import io.kay.timer.FrontTimers;
 import io.kay.timer.TimerSetter;
 import io.kay.timer.Timers;
@@ -174,6 +178,49 @@ public final class Front extends Engine {
     }
 
     @Override
+    public <A, R> CompletableFuture<R> ask(Id<A> to, Question<? super A, R> question, Duration timeout) {
+        return askStaleHere(question, to::bits, home -> home.ask(to, question, timeout))
+                .orElseGet(() -> super.ask(to, question, timeout));
+    }
+
+    @Override
+    public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
+        return askStaleHere(question, () -> parts().registry.recipient(to).to(),
+                home -> home.ask(to, question, timeout))
+                .orElseGet(() -> super.ask(to, question, timeout));
+    }
+
+    @Override
+    public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
+        return askStaleHere(question, () -> parts().ingress.encode(Envelope.SPAWN, birth).to(),
+                home -> home.ask(birth, question, timeout))
+                .orElseGet(() -> super.ask(birth, question, timeout));
+    }
+
+    /**
+     * A stream holds each answer until a commit, so a question that may be stale goes straight to its domain. Empty if it
+     * may not be stale, or that domain is on another machine or about to move.
+     */
+    private <T> Optional<T> askStaleHere(Object question, LongSupplier recipient, Function<Engine, T> asking) {
+        if (parts().asks.staleness(question.getClass()).isZero() || !parts().lifeCycle.accepting()) {
+            return Optional.empty();
+        }
+        int home = Id.domain(recipient.getAsLong());
+        for (Engine domain : local) {
+            if (domain.domain() == home && domain.phase() == Phase.RUNNING && !domain.streams().lock().isRefusing()) {
+                try {
+                    return Optional.of(asking.apply(domain));
+                } catch (ActorSystemStoppedException | CommitException e) {
+                    if (e.mayTakeEffect()) {
+                        throw e;
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
     public void together(Runnable sending) {
         Engine caller = caller();
         if (caller == null) {
@@ -247,7 +294,8 @@ public final class Front extends Engine {
 
     @Override
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
-        return parts().asks.find(parts().registry.recipient(key));
+        KeyedRecipient to = parts().registry.recipient(key);
+        return askStaleHere(key, to::to, home -> home.parts().asks.<A>find(to)).orElseGet(() -> parts().asks.find(to));
     }
 
     @Override

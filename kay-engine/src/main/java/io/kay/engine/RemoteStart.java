@@ -2,6 +2,7 @@ package io.kay.engine;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.remote.ClaimedDomain;
+import io.kay.route.KeyFilter;
 import io.kay.storage.file.CacheDisk;
 import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.start.Persistence;
@@ -30,8 +32,12 @@ final class RemoteStart {
 
     /** A system that is never started. The store has just compared the checksums. */
     Assembly read(Settings settings, Path cache) {
-        return build(settings, Persistence.open(in(cache, SnapshotSettings.Verification.BACKGROUND), null,
-                path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of()));
+        return build(settings, open(cache));
+    }
+
+    private Persistence open(Path cache) {
+        return Persistence.open(in(cache, SnapshotSettings.Verification.BACKGROUND), null,
+                path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of());
     }
 
     Assembly resume(Settings settings, ClaimedDomain claim) {
@@ -60,6 +66,15 @@ final class RemoteStart {
         } catch (RuntimeException | Error e) {
             persistence.close();
             throw e;
+        }
+    }
+
+    /** The keys of a stored domain. Empty while a journal decides about births, as its replay may bring further keys. */
+    Optional<KeyFilter> keys(Settings settings, Path cache) {
+        Persistence found = open(cache);
+        boolean journaled = found.start().expected() || found.needsReplay();
+        try (Engine unstarted = new Engine(build(settings, found))) {
+            return journaled ? Optional.empty() : Optional.of(unstarted.parts().partitions.keyFilter());
         }
     }
 }

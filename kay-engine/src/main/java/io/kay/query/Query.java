@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.api.Internal;
+import io.kay.guard.Durations;
 import io.kay.index.Explanation;
 import io.kay.query.QuerySource.Scope;
 
@@ -233,8 +234,18 @@ public final class Query<A> {
         return with(new Scope(scope.where(), scope.domain(), scope.inspecting(), timeout));
     }
 
+    /**
+     * {@return this query with results that {@linkplain io.kay.stale.MayBeStale may be stale}}
+     *
+     * @param staleness the age from which a result has all changes; zero or more
+     */
+    public Query<A> mayBeStale(Duration staleness) {
+        return new Query<>(source, scope.allowing(Durations.requireNotNegative("staleness", staleness)), selected,
+                order, skip, limit);
+    }
+
     private Query<A> with(Scope other) {
-        return new Query<>(source, other, selected, order, skip, limit);
+        return new Query<>(source, other.allowing(scope.staleness()), selected, order, skip, limit);
     }
 
     /** {@return the number of matches} */

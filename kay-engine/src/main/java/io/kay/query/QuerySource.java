@@ -90,8 +90,20 @@ public interface QuerySource {
      * @param domain a number, {@link Id#HERE} or {@link Id#EVERYWHERE}
      * @param inspecting whether it ignores inboxes, panics and commits
      * @param timeout for one pass or page
+     * @param staleness see {@link io.kay.stale.MayBeStale}
      */
-    record Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout) {}
+    record Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout, Duration staleness) {
+
+        /** A scope whose result is fresh. */
+        public Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout) {
+            this(where, domain, inspecting, timeout, Duration.ZERO);
+        }
+
+        /** The same scope, whose result may be so stale. */
+        public Scope allowing(Duration allowed) {
+            return new Scope(where, domain, inspecting, timeout, allowed);
+        }
+    }
 
     /**
      * Some matches.

@@ -2,6 +2,7 @@ package io.kay.remote;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -31,6 +32,16 @@ public interface ClaimedDomain extends AutoCloseable {
     /** {@return whether {@link #lost} or {@link #failure} tell of another owner although nothing is written} */
     @Internal
     default boolean isCheckedWhileIdle() {
+        return false;
+    }
+
+    /**
+     * {@return whether the store has confirmed the claim by a statement that began within a time} It does not wait.
+     *
+     * @param time counted back from now
+     */
+    @Internal
+    default boolean isConfirmedWithin(Duration time) {
         return false;
     }
 

@@ -3,6 +3,7 @@ package io.kay.remote;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Supplier;
 
 import io.kay.SnapshotException;
 import io.kay.api.Internal;
@@ -61,6 +62,18 @@ public interface DomainStore {
      * @return for the builder of one system
      */
     ClaimedDomain claim(int domain, long granted);
+
+    /**
+     * Reads the filter of a domain's keys, or stores it if there is none. All callers get the same one.
+     *
+     * @param domain its number
+     * @param making runs once no system outside the cluster can change the domain; such a system is fenced
+     * @return empty if none could be made, or this store keeps none
+     */
+    @Internal
+    default Optional<byte[]> keyFilter(int domain, Supplier<Optional<byte[]>> making) {
+        return Optional.empty();
+    }
 
     /**
      * Tries once, on this thread, to write all that an action appends to the claims of this store. If that fails, it is

@@ -20,9 +20,10 @@ public final class AskFuture extends SystemFuture<Object> {
     private final long askedAt;
     private final Duration timeout;
     private final long timeoutNanos;
-    /** Null unless the system hands answers over. */
-    private final @Nullable Handover handover;
-    /** Null for an ordinary ask. Set before its question is published. */
+    /** Null unless the answer is handed over. Like the next two, it is set before the question is published. */
+    private @Nullable Handover handover;
+    private Duration staleness = Duration.ZERO;
+    /** Null for an ordinary ask. */
     private @Nullable Known known;
 
     /** Recognizes an answer that shows nothing new to its asker. It runs on a worker, and must not throw. */
@@ -76,6 +77,12 @@ public final class AskFuture extends SystemFuture<Object> {
         known = answers;
     }
 
+    /** Lets the answer be stale. It then comes so soon that a callback thread would be most of its cost. */
+    public void allow(Duration allowed) {
+        staleness = allowed;
+        handover = new Handover(this);
+    }
+
     /** As {@link Results#release}. */
     public void release(@Nullable Object answer, @Nullable Throwable refusal) {
         results().release(this, answer, refusal);
@@ -84,7 +91,7 @@ public final class AskFuture extends SystemFuture<Object> {
     /** The same for an outcome that needs only the commit of a watermark. */
     public void release(@Nullable Object answer, @Nullable Throwable refusal, long watermark) {
         if (known == null || answer == null || !known.includes(answer)) {
-            results().release(this, answer, refusal, watermark);
+            results().release(this, answer, refusal, watermark, staleness);
         } else if (decide()) {
             results().complete(this, new UserCode.Outcome<>(answer, null));
         }

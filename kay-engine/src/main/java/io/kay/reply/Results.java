@@ -1,5 +1,6 @@
 package io.kay.reply;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -84,7 +85,16 @@ public final class Results {
 
     /** The same for one that follows only from the commits up to one. */
     public <T> void release(CompletableFuture<T> future, @Nullable T answer, @Nullable Throwable refusal, long cause) {
+        release(future, answer, refusal, cause, Duration.ZERO);
+    }
+
+    /** The same for one that may be stale. */
+    public <T> void release(CompletableFuture<T> future, @Nullable T answer, @Nullable Throwable refusal, long cause,
+            Duration staleness) {
         long commit = durability.commitForAnswer(cause);
+        if (!staleness.isZero() && commit != Durability.UNGATED) {
+            commit = Math.min(commit, held.gate.neededForStale(cause, staleness));
+        }
         if (commit != Durability.UNGATED && future instanceof SystemFuture<T> result && !result.isInternal()) {
             held.hold(result, new UserCode.Outcome<>(answer, refusal), commit);
         } else {

@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  * with the key. A domain that has passed on a key never spawns one with it, so there are never two. That holds also while
  * some domains do not know yet that another one has joined.
  *
+ * <p>Pods spare most messages that way: one whose key is in no {@link KeyFilter} goes straight to the last domain. The
+ * hashes here are those of {@link Sharding}.
+ *
  * <p>Any thread.
  */
 public final class KeyHomes {
@@ -54,6 +57,18 @@ public final class KeyHomes {
     public int first(long hash) {
         int[][] known = joined;
         return known.length == 0 ? own : best(known[0], hash);
+    }
+
+    /** The domain that spawns the instances whose keys have a hash. */
+    int last(long hash) {
+        int last = first(hash);
+        for (int[] together : joined) {
+            int best = best(together, hash);
+            if (weight(best, hash) > weight(last, hash)) {
+                last = best;
+            }
+        }
+        return last;
     }
 
     /**

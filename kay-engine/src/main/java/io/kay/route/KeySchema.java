@@ -21,17 +21,20 @@ import io.kay.state.StateLayout;
 /**
  * What the bytes of an actor type's keys mean. Snapshots, journals and links list it after the schemas of their messages.
  * As a text it has the names, the encoding and any maximum length of each part: {@code seat.hall|seat.room text 8,
- * seat.number number 0}.
+ * seat.number number 0}. The word {@code shard} follows the shard key.
  *
  * <p>Its entry has a name such as {@code key of Seat}, and a tag that no message has. The files of Birch have no such
  * entries.
  *
  * @param parts in the order of their bytes; none if the type has no key
+ * @param shard the position of the shard key, or {@link Sharding#WHOLE}
  */
-public record KeySchema(List<Part> parts) {
+public record KeySchema(List<Part> parts, int shard) {
 
     /** Of a type without a key. */
-    public static final KeySchema NONE = new KeySchema(List.of());
+    public static final KeySchema NONE = new KeySchema(List.of(), Sharding.WHOLE);
+
+    private static final String SHARD = " shard";
 
     /**
      * One value of a key.
@@ -51,7 +54,7 @@ public record KeySchema(List<Part> parts) {
     /** The key of an actor type. */
     public static KeySchema of(ActorTypeDefinition<?> type) {
         KeyDefinition key = type.key();
-        return key == null ? NONE : of(type.layout(), key.name());
+        return key == null ? NONE : new KeySchema(of(type.layout(), key.name()).parts, Sharding.partOf(type));
     }
 
     /** The key that a getter would be; {@link #NONE} if no key can have its type. */
@@ -74,7 +77,7 @@ public record KeySchema(List<Part> parts) {
             parts.add(new Part(Stream.concat(Stream.of(field.name()), former).toList(), encoding,
                     field.kind() == FieldKind.TEXT ? (field.size() - FieldKind.TEXT.size()) / Character.BYTES : 0));
         }
-        return new KeySchema(List.copyOf(parts));
+        return new KeySchema(List.copyOf(parts), Sharding.WHOLE);
     }
 
     /** The schemas of all types with a key as texts, by {@link #entryName}. */
@@ -91,22 +94,27 @@ public record KeySchema(List<Part> parts) {
         return MessageTypes.KEY_OF + type;
     }
 
-    private String text() {
+    String text() {
         return parts.stream()
-                .map(part -> String.join("|", part.names) + " " + part.encoding + " " + part.maxLength)
+                .map(part -> String.join("|", part.names) + " " + part.encoding + " " + part.maxLength
+                        + (parts.indexOf(part) == shard ? SHARD : ""))
                 .collect(Collectors.joining(", "));
     }
 
     /** Reads a text of {@link #entries}. Any other text gives a schema that means the same as no real key. */
     public static KeySchema parse(String text) {
         List<Part> parts = new ArrayList<>();
+        int shard = Sharding.WHOLE;
         for (String part : text.split(", ", -1)) {
-            String[] words = part.split(" ", -1);
+            if (part.endsWith(SHARD)) {
+                shard = parts.size();
+            }
+            String[] words = part.replaceFirst(SHARD + "$", "").split(" ", -1);
             parts.add(words.length == 3 && words[2].matches("\\d{1,9}")
                     ? new Part(List.of(words[0].split("\\|", -1)), words[1], Integer.parseInt(words[2]))
                     : new Part(List.of(part), "unknown", 0));
         }
-        return new KeySchema(List.copyOf(parts));
+        return new KeySchema(List.copyOf(parts), shard);
     }
 
     /** The names of the fields. */
@@ -118,6 +126,16 @@ public record KeySchema(List<Part> parts) {
     public boolean meansSame(KeySchema other) {
         return parts.size() == other.parts.size()
                 && IntStream.range(0, parts.size()).allMatch(i -> parts.get(i).meansSame(other.parts.get(i)));
+    }
+
+    /** Whether equal keys lead to the same domain under both schemas. */
+    public boolean placesAlike(KeySchema other) {
+        return shard == other.shard;
+    }
+
+    /** What places an instance, for people. */
+    public String placedBy() {
+        return shard == Sharding.WHOLE ? "the whole key" : fields().get(shard);
     }
 
     /** For people, like the components of a message: {@code (seat.hall text, seat.number number)}. */

@@ -37,6 +37,9 @@ public final class RegisteredType<A> {
     private final SlotReservations reservations;
     /** Null if the instances have no key. */
     private final @Nullable KeyFormat keyFormat;
+    private final Sharding sharding;
+    /** Those of all domains but the youngest, or none. Volatile: set by the cluster, read by any sender. */
+    private volatile List<KeyFilter> keyFilters = List.of();
     private final Mailbox[] mailboxes;
     private final PanicScope panicScope;
     /** Set while the system is built. */
@@ -71,6 +74,7 @@ public final class RegisteredType<A> {
         keyFormat = key == null ? null : new KeyFormat(definition.name(), key.name(), definition.layout());
         reservations = new SlotReservations(domain, number, definition.name(), key == null ? 1 : count);
         this.homes = homes;
+        sharding = new Sharding(definition, keyFormat);
         mailboxes = new Mailbox[count];
         Arrays.setAll(mailboxes, index -> factory.mailbox(this, index, firstLane + index));
     }
@@ -169,18 +173,47 @@ public final class RegisteredType<A> {
                     + key.getClass().getSimpleName());
         }
         byte[] suffix = KeySuffix.of(Objects.requireNonNull(keyFormat).encode(declared.parts(key)));
-        return new KeyedRecipient(keyed(KeySuffix.hash(MemorySegment.ofArray(suffix), suffix.length)), suffix);
+        return new KeyedRecipient(keyed(suffix), suffix);
     }
 
-    /** The recipient of messages to whichever instance has a key with a hash: in the domain that is asked first. */
-    long keyed(long hash) {
-        return keyedIn(homes.first(hash), hash);
+    /** The recipient, in the domain that is asked first, of messages to the key whose suffix ends these bytes. */
+    public long keyed(byte[] withSuffix) {
+        MemorySegment bytes = MemorySegment.ofArray(withSuffix);
+        return keyedIn(firstHome(bytes, withSuffix.length), KeySuffix.hash(bytes, withSuffix.length));
+    }
+
+    /** The domain that is asked first for the key in a suffix that ends at an offset. */
+    public int firstHome(MemorySegment bytes, long end) {
+        long shard = shardHash(bytes, end);
+        return keyFilters.isEmpty() || mayBeOlder(KeySuffix.hash(bytes, end)) ? homes.first(shard) : homes.last(shard);
+    }
+
+    private boolean mayBeOlder(long hash) {
+        for (KeyFilter filter : keyFilters) {
+            if (filter.mayContain(number, hash)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The hash that places the key in a suffix that ends at an offset. */
+    public long shardHash(MemorySegment bytes, long end) {
+        return sharding.hash(bytes, end);
+    }
+
+    /** Takes the filters of all domains but the youngest. Call it before the first message, which must not be overtaken. */
+    public void useKeyFilters(List<KeyFilter> filters) {
+        if (filters.stream().allMatch(filter -> filter.covers(this))) {
+            keyFilters = filters;
+        }
     }
 
     /** A recipient by key, in the next domain after this one that may have the key; none if there is no other. */
     public long keyedAfter(KeyedRecipient recipient) {
-        long hash = KeySuffix.hash(MemorySegment.ofArray(recipient.suffix()), recipient.suffix().length);
-        int next = homes.next(hash);
+        MemorySegment suffix = MemorySegment.ofArray(recipient.suffix());
+        long hash = KeySuffix.hash(suffix, suffix.byteSize());
+        int next = homes.next(shardHash(suffix, suffix.byteSize()));
         return next == KeyHomes.NONE ? Id.none().bits() : keyedIn(next, hash);
     }
 

@@ -489,7 +489,7 @@ public final class Registry {
     /** An address in the domain where an instance is spawned: the one that has its key, else this one. */
     public long birthplace(EncodedMessage spawning) {
         RegisteredType<?> born = spawned(spawning.type());
-        return born.keyFormat() == null ? here(born.type()).bits() : born.keyed(spawning.keyHash());
+        return born.keyFormat() == null ? here(born.type()).bits() : born.keyed(spawning.payload());
     }
 
     /**

@@ -166,7 +166,8 @@ final class OrderedRead implements QueryRun.Work<Page> {
             kept.take(HeapSize.of(keys));
             Scope all = range.scope;
             List<Object> ids = keys.stream().<Object>map(key -> Objects.requireNonNull(key.getLast())).toList();
-            Scope listed = new Scope(among(ids, all.where()), all.domain(), all.inspecting(), all.timeout());
+            Scope listed =
+                    new Scope(among(ids, all.where()), all.domain(), all.inspecting(), all.timeout(), all.staleness());
             return pass(listed, range.fields, keys.size()).thenCompose(part -> {
                 kept.clear();
                 List<List<@Nullable Object>> tuples = tuples(part);

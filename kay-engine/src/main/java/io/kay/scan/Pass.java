@@ -181,7 +181,7 @@ final class Pass<S extends BatchSink, R> {
         if (plan.scope().inspecting()) {
             UserCode.complete(result, new UserCode.Outcome<>(found, failure));
         } else {
-            host.results.release(result, found, failure, needed);
+            host.results.release(result, found, failure, needed, plan.scope().staleness());
         }
     }
 

@@ -37,6 +37,7 @@ final class QueryProtocol {
     static final String SERVICE = "query/1";
 
     private static final int TERMS_INDEX = 10;
+    private static final int STALENESS_INDEX = 13;
     /** The values of a response that has found something. Machines of an earlier version omit the last two. */
     private static final int FOUND_VALUES = 6;
 
@@ -56,7 +57,7 @@ final class QueryProtocol {
         return ValueBytes.of(List.of(schema.type(), plan.signature(schema), plan.kind().name(), tree(scope.where()),
                 scope.inspecting(), scope.timeout(),
                 plan.keys().stream().map(key -> List.of(key.field(), key.descending())).toList(), plan.fields(),
-                plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes));
+                plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes, scope.staleness()));
     }
 
     /** Machines of an earlier version send none. */
@@ -76,7 +77,8 @@ final class QueryProtocol {
         String signature = (String) next.next();
         Plan plan = new Plan(Plan.Kind.valueOf((String) next.next()),
                 new Scope(schema.checked(condition(next.next())), Id.HERE, (Boolean) next.next(),
-                        (Duration) next.next()),
+                        (Duration) next.next(),
+                        request.size() > STALENESS_INDEX ? (Duration) request.get(STALENESS_INDEX) : Duration.ZERO),
                 ((List<List<?>>) next.next()).stream()
                         .<Ordering<?>>map(key -> new Ordering<>((String) key.get(0), (Boolean) key.get(1)))
                         .toList(),

@@ -195,7 +195,7 @@ final class ShortPass {
         }
         UserCode.Outcome<Optional<Partial>> outcome = UserCode.call(() -> Optional
                 .of(new Partial(total, all != null ? all : Sink.of(filters, plan, attempt.account()), AnswerPage.END)));
-        host.results.release(result, outcome.value(), outcome.failure(), needed);
+        host.results.release(result, outcome.value(), outcome.failure(), needed, plan.scope().staleness());
     }
 
     /** Never throws. */

@@ -21,6 +21,7 @@ import io.kay.query.Row;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.stale.StaleReads;
 
 /** Sends the plans of one actor type to all domains, and merges what they find. Any thread. */
 final class TypeQueries implements QuerySource {
@@ -82,14 +83,14 @@ final class TypeQueries implements QuerySource {
     public CompletableFuture<Page> range(Scope scope, List<String> fields, List<Ordering<?>> order,
             List<@Nullable Object> after, long skip, long limit, boolean whole) {
         OrderedRead read = new OrderedRead(this::run, host.budget,
-                new OrderedRead.Range(scope, fields, order, after, skip, limit, whole));
+                new OrderedRead.Range(ofCaller(scope), fields, order, after, skip, limit, whole));
         return start(scope, read, whole ? "select fewer fields or rows, or read them by a cursor, Stream or Flux"
                 : "select fewer fields, or leave out the order");
     }
 
     @Override
     public CompletableFuture<Page> walk(Scope scope, List<String> fields, List<@Nullable Object> after) {
-        Plan plan = new Plan(Plan.Kind.WALK, scope, List.of(), fields, after, Integer.MAX_VALUE);
+        Plan plan = new Plan(Plan.Kind.WALK, ofCaller(scope), List.of(), fields, after, Integer.MAX_VALUE);
         return start(scope, attempt -> run(attempt, plan).thenApply(part -> {
             List<Row<?>> rows = new ArrayList<>(part.found().size());
             part.found().drain(tuple -> rows.add(OrderedRead.row(fields, 0, tuple)));
@@ -99,7 +100,7 @@ final class TypeQueries implements QuerySource {
 
     @Override
     public CompletableFuture<List<Group>> groups(Scope scope, List<String> by, List<String> of) {
-        Plan plan = new Plan(Plan.Kind.GROUPS, scope,
+        Plan plan = new Plan(Plan.Kind.GROUPS, ofCaller(scope),
                 by.stream().<Ordering<?>>map(field -> new Ordering<>(field, false)).toList(), of, List.of(), 0);
         return start(scope, attempt -> run(attempt, plan).thenApply(all -> ((GroupSink) all.found()).groups()),
                 "add a condition, or group by a field with fewer or shorter values");
@@ -107,8 +108,12 @@ final class TypeQueries implements QuerySource {
 
     @Override
     public CompletableFuture<Explanation> explain(Scope scope) {
-        Plan plan = new Plan(Plan.Kind.GROUPS, scope, List.of(), List.of(), List.of(), 0);
+        Plan plan = new Plan(Plan.Kind.GROUPS, ofCaller(scope), List.of(), List.of(), List.of(), 0);
         return start(scope, attempt -> run(attempt, plan).thenApply(Partial::explanation), "give queries more heap");
+    }
+
+    private static Scope ofCaller(Scope scope) {
+        return scope.allowing(StaleReads.allowed(scope.staleness()));
     }
 
     private <T> CompletableFuture<T> start(Scope scope, QueryRun.Work<T> work, String advice) {

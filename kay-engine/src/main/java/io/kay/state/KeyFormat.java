@@ -139,6 +139,22 @@ public final class KeyFormat {
         return mixed(hash ^ rest);
     }
 
+    /** The hash of a key that consists of one value. */
+    public static long hashOfValue(Object value) {
+        return hash(bytes(value));
+    }
+
+    /** The hash that one of the several parts of the key at an offset would have if it were a key by itself. */
+    public static long hashOfPart(MemorySegment bytes, long key, int part) {
+        long at = key;
+        for (int i = 0; i < part; i++) {
+            at += Integer.BYTES + bytes.get(RowAccess.INT, at);
+        }
+        byte[] value = new byte[bytes.get(RowAccess.INT, at)];
+        MemorySegment.copy(bytes, RowAccess.BYTE, at + Integer.BYTES, value, 0, value.length);
+        return hash(value);
+    }
+
     /** Makes each bit of the result depend on all bits of a value. Results are stored, so it never changes. */
     public static long mixed(long value) {
         long hash = (value ^ value >>> 33) * MIX_1;

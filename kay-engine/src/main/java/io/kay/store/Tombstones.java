@@ -101,6 +101,10 @@ public final class Tombstones {
         return BY_NAME.encode(new Object[] {name});
     }
 
+    public long name(int row) {
+        return get(row, NAME);
+    }
+
     /** Whether a row leads from an id to a key. */
     public boolean isLink(int row) {
         return get(row, TARGET) != 0;

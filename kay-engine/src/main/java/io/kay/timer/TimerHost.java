@@ -61,8 +61,7 @@ final class TimerHost {
                 || !KeySuffix.isAt(MemorySegment.ofArray(spec.payload()), 0, spec.payload().length)) {
             return spec.to();
         }
-        long hash = message(spec).keyHash();
-        return type.keyedIn(registry.homes().first(hash), hash);
+        return type.keyed(spec.payload());
     }
 
     /** Runs an action once after a delay, on the clock. */

@@ -1,5 +1,6 @@
 package io.kay.world;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.Id;
@@ -14,7 +15,7 @@ import io.kay.turn.run.Partition;
  *
  * @param result the id of the instance, or that of none
  */
-record FindOperation(Questions questions, Results results, Partition partition, KeyedRecipient key,
+record FindOperation(Questions questions, Results results, Partition partition, KeyedRecipient key, Duration staleness,
         CompletableFuture<Object> result) implements Operation {
 
     @Override
@@ -27,7 +28,8 @@ record FindOperation(Questions questions, Results results, Partition partition, 
         if (!found.isNone() || next == Id.none().bits()) {
             partition.turn()
                     .completions()
-                    .afterTurn(() -> results.release(result, found, null, partition.turn().watermark().commit()));
+                    .afterTurn(() -> results.release(result, found, null, partition.turn().watermark().commit(),
+                            staleness));
         } else { // through the outbox of the turn, as the messages before and after it are passed on
             CompletableFuture<Object> answer = questions.findAway(partition.turn().runner().outbox(), next, key);
             partition.turn()

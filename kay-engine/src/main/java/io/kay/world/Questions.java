@@ -188,11 +188,12 @@ public final class Questions {
      * Asks this domain for the instance with a key. The answer is its id, or that of none. Fails with a
      * {@link PanickedException} if the actor type is paused before the question has its turn.
      */
-    public CompletableFuture<Object> findHere(Outbox outbox, Mailbox owner, KeyedRecipient key) {
+    public CompletableFuture<Object> findHere(Outbox outbox, Mailbox owner, KeyedRecipient key, Duration staleness) {
         CompletableFuture<Object> result = results.of("the " + owner.type().name() + " with a key", List.of(owner));
         PanickedException paused = panics.reasonNowOrLater(key.to(), result, reason -> fail(result, reason));
         if (paused == null) {
-            outbox.operation(owner, false, new FindOperation(this, results, partitions.of(owner), key, result));
+            outbox.operation(owner, false,
+                    new FindOperation(this, results, partitions.of(owner), key, staleness, result));
         } else {
             fail(result, paused);
         }

@@ -1,5 +1,6 @@
 package io.kay.jdbc;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.guard.Durations;
 import io.kay.guard.Invariants;
 
 /** What the owner of one domain has yet to write, and what it knows to be durable. Any thread. */
@@ -34,6 +36,21 @@ final class Backlog {
     private boolean attempted;
     /** The id of the server to which the domain may write; see {@link History#SERVER}. */
     private String server;
+    /** When the last step began that has passed the fence. Volatile: stale reads take no lock. */
+    private volatile @Nullable Moment confirmed;
+
+    /** A time by two clocks: the monotonic one stands still while a machine is suspended, and the other can be set back. */
+    record Moment(long nanos, long millis) {
+
+        static Moment now() {
+            return new Moment(System.nanoTime(), System.currentTimeMillis());
+        }
+
+        boolean isWithin(Duration time) {
+            return System.nanoTime() - nanos < Durations.nanos(time)
+                    && System.currentTimeMillis() - millis < Durations.millis(time);
+        }
+    }
 
     /**
      * A domain's part in one round of the {@link LogWriter}.
@@ -42,14 +59,14 @@ final class Backlog {
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Step(Backlog backlog, long head, long snapshot, byte @Nullable [] commit, Map<String, byte[]> files,
-            long revision, long checks) {
+            long revision, long checks, Moment begun) {
 
         Ownership ownership() {
             return backlog.ownership;
         }
 
         Step withoutCommit() {
-            return new Step(backlog, head, snapshot, null, files, revision, checks);
+            return new Step(backlog, head, snapshot, null, files, revision, checks, begun);
         }
     }
 
@@ -82,6 +99,11 @@ final class Backlog {
     /** Returns the number to {@link #await}. Only a round that begins later passes it. */
     synchronized long requestCheck() {
         return ++checks;
+    }
+
+    boolean isConfirmedWithin(Duration time) {
+        Moment last = confirmed;
+        return last != null && last.isWithin(time);
     }
 
     synchronized boolean hasPassed(long position, long check) {
@@ -125,6 +147,7 @@ final class Backlog {
 
     synchronized void close() {
         closed = true;
+        confirmed = null;
         notifyAll();
     }
 
@@ -158,8 +181,7 @@ final class Backlog {
 
     synchronized Step next() {
         return new Step(this, head, snapshot, commits.peek(), hasUnsavedFiles() ? Map.copyOf(files) : Map.of(),
-                revision,
-                checks);
+                revision, checks, Moment.now());
     }
 
     /** A statement is about to carry the first commit. Returns whether one has before. */
@@ -185,6 +207,7 @@ final class Backlog {
         }
         savedRevision = step.revision;
         passedChecks = step.checks;
+        confirmed = closed ? null : step.begun;
         notifyAll();
     }
 

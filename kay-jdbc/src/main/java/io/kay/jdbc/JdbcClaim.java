@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -67,6 +68,11 @@ final class JdbcClaim implements ClaimedDomain {
     @Override
     public boolean isCheckedWhileIdle() {
         return true;
+    }
+
+    @Override
+    public boolean isConfirmedWithin(Duration time) {
+        return backlog.isConfirmedWithin(time);
     }
 
     @Override

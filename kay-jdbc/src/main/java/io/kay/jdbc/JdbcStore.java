@@ -2,11 +2,13 @@ package io.kay.jdbc;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,8 @@ import io.kay.storage.start.StateLocation;
 public final class JdbcStore implements DomainStore, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
+
+    private static final String KEY_FILTER = "keys";
 
     private final JdbcStoreSettings settings;
     private final Cache cache;
@@ -148,17 +152,39 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     @Override
     public ClaimedDomain claim(int domain, long granted) {
         Ownership ownership = claims.call("Domain " + domain + " cannot be claimed", sql -> sql.transaction(_ -> {
-            var _ = history().reached(sql); // so that no claim is made on a former primary
-            if (LossMark.isSet(sql)) {
-                throw new SnapshotException(LossMark.REFUSAL);
-            }
-            new Schema(sql, settings).admit(domain);
+            admit(sql, domain);
             return Ownership.take(sql, domain, granted);
         }));
         Cache.Copy copy = download(domain, ownership);
         LOG.info("Domain {} was claimed in PostgreSQL in epoch {}, {}", domain, ownership.epoch(),
                 StateLocation.hasState(copy.directory()) ? "with its state" : "and begins empty");
         return new JdbcClaim(ownership, writer, transfers, cache, copy);
+    }
+
+    private void admit(Sql sql, int domain) throws SQLException {
+        var _ = history().reached(sql); // so that no claim is made on a former primary
+        if (LossMark.isSet(sql)) {
+            throw new SnapshotException(LossMark.REFUSAL);
+        }
+        new Schema(sql, settings).admit(domain);
+    }
+
+    @Internal
+    @Override
+    public Optional<byte[]> keyFilter(int domain, Supplier<Optional<byte[]>> making) {
+        String failure = "The keys of domain " + domain + " cannot be read";
+        return claims.call(failure, sql -> Download.smallFile(sql, domain, KEY_FILTER)).or(() -> {
+            long epoch = claims.call(failure, sql -> sql.transaction(_ -> {
+                admit(sql, domain);
+                return Ownership.endOutsideCluster(sql, domain);
+            }));
+            return making.get().flatMap(made -> claims.call(failure, sql -> {
+                // A server that has lost the fence may have a system that goes on with other keys.
+                sql.update("insert into kay_file select domain, ?, epoch, 0, ? from kay_domain where domain = ?"
+                        + " and epoch >= ? on conflict do nothing", KEY_FILTER, Body.of(made), domain, epoch);
+                return Download.smallFile(sql, domain, KEY_FILTER);
+            }));
+        });
     }
 
     /**
@@ -169,8 +195,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
      * does nothing, but is refused if a system has run in that directory since. An imported journal is replayed at the
      * first start, and a {@code send} before that start times out, so stop normally before you import.
      *
-     * <p>In a cluster of pods, imported instances stay in their domains. Added domains take only new keys, and messages
-     * by key still pass through the imported ones.
+     * <p>In a cluster of pods, imported instances stay in their domains. Added domains take only new keys.
      *
      * @param directory a snapshot directory; for a cluster, with the folders of all its domains
      * @return false if it was imported before, and is unchanged or gone

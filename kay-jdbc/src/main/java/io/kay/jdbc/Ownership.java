@@ -45,4 +45,11 @@ record Ownership(int domain, long epoch, long owner, long seq, String server) {
             throw new SQLException("The server does not know the claim that was just made", "40001");
         }
     }
+
+    /** Fences the owner of a domain unless a cluster has granted it, and returns the epoch. Call it in a transaction. */
+    static long endOutsideCluster(Sql sql, int domain) throws SQLException {
+        return sql.number("select granted from kay_domain where domain = ? for update", domain) == 0
+                ? take(sql, domain, 0).epoch
+                : sql.number("select epoch from kay_domain where domain = ?", domain);
+    }
 }

@@ -93,6 +93,8 @@
  * pieces are uploaded, but changes that are spread over all instances touch all pieces. One transaction then replaces
  * the snapshot, and deletes older pieces and commits.
  *
+ * <p>The snapshots of a start and of a move keep the stored instances and their commits, and add only the rest.
+ *
  * <p>The cache may be stale, damaged or missing at a start, as only files with the right hashes are used. If it is
  * wiped while the system runs, commits go on, one snapshot may fail, and the next writes everything again. Do not
  * change its files under a running system, as they are mapped. Several processes may share one cache.

@@ -93,7 +93,8 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                             + parameter.getSimpleName());
         }
         String name = PlainModel.record(call);
-        return "%s%spublic record %s(%s) implements %s {}\n".formatted(annotations(call, "Essential", "FromBrowser"),
+        return "%s%spublic record %s(%s) implements %s {}\n".formatted(
+                annotations(call, "Essential", "FromBrowser", "MayBeStale"),
                 formerly(name, mirrors.formerNames(call)), name, String.join(", ", components),
                 isBirth(call) ? birthType() : "io.kay.Question<" + actor.name() + ", " + answer(call).box() + ">");
     }

@@ -38,7 +38,8 @@ import io.kay.processor.Assumptions.Role;
 record ClassDescription(Mirrors mirrors, List<String> listed) {
 
     /** No generated code depends on these, so a newer kay may add them to a trait that users have compiled against. */
-    private static final Set<String> READ_AT_RUN_TIME = Set.of("io.kay.api.DeathGuard", "io.kay.api.UsesReserve");
+    private static final Set<String> READ_AT_RUN_TIME =
+            Set.of("io.kay.api.DeathGuard", "io.kay.api.TaggedKeys", "io.kay.api.UsesReserve");
 
     /** The constants of an enum, or the components of a record with their types. */
     List<String> parts(TypeElement type) {

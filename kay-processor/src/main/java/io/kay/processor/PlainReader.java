@@ -86,7 +86,8 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
     void checkPlacement(TypeElement type) {
         for (ExecutableElement method : ElementFilter.methodsIn(type.getEnclosedElements())) {
             boolean marked = Stream.<Element>concat(Stream.of(method), method.getParameters().stream())
-                    .anyMatch(each -> !PlainModel.annotations(each, "Caller", "Essential", "FromBrowser", "RequestId")
+                    .anyMatch(each -> !PlainModel
+                            .annotations(each, "Caller", "Essential", "FromBrowser", "MayBeStale", "RequestId")
                             .isEmpty());
             if (marked && (!method.getModifiers().contains(Modifier.PUBLIC) || mirrors.has(method, Names.RECEIVE)
                     || (mirrors.has(type, Names.ACTOR_TYPE) && !mirrors.isPlain(type)))) {

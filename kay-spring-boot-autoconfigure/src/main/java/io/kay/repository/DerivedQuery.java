@@ -1,6 +1,7 @@
 package io.kay.repository;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -37,6 +38,7 @@ import io.kay.query.Operator;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
 import io.kay.query.QuerySchema;
+import io.kay.stale.StaleReads;
 import io.kay.state.FieldKind;
 
 /** The condition and the order that the name and the parameters of a method mean. Immutable. */
@@ -54,6 +56,7 @@ final class DerivedQuery<A> {
     private final PartTree tree;
     private final List<Class<?>> parameters;
     private final Query<A> ordered;
+    private final Duration declaredStaleness;
     private final boolean byKey;
     private final boolean byKeys;
     private final List<List<Criterion>> alternatives = new ArrayList<>();
@@ -72,6 +75,7 @@ final class DerivedQuery<A> {
         this.tree = names.parse(isFindAllById(method) ? "findAllByIdIn" : method.getName());
         this.parameters = List.of(method.getParameterTypes());
         this.ordered = sorted(Query.from(actors), tree.getSort());
+        this.declaredStaleness = KayRepositories.staleness(method, repository);
         if (tree.isDistinct()) {
             throw new IllegalArgumentException("Distinct is not supported, and no instance comes twice; remove it, or"
                     + " use query().countBy for the values of a field");
@@ -189,17 +193,18 @@ final class DerivedQuery<A> {
 
     /** The query for a call. It is there at once, unless a key must be looked up. */
     CompletableFuture<Query<A>> bind(Object[] arguments) {
-        Query<A> query = sorted(ordered, argument(arguments, Sort.class).orElse(Sort.unsorted())
+        Duration staleness = StaleReads.allowed(declaredStaleness);
+        Query<A> query = sorted(ordered.mayBeStale(staleness), argument(arguments, Sort.class).orElse(Sort.unsorted())
                 .and(argument(arguments, Pageable.class).map(Pageable::getSort).orElse(Sort.unsorted())));
         Iterator<Object> values =
                 IntStream.range(0, arguments.length).filter(this::isValue).mapToObj(i -> arguments[i]).iterator();
         if (byKey) {
-            return find(values.next())
+            return StaleReads.allow(staleness, () -> find(values.next()))
                     .thenApply(id -> query
                             .where(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, id.stream().toArray())));
         }
         if (byKeys) {
-            return findAll(values.next())
+            return StaleReads.allow(staleness, () -> findAll(values.next()))
                     .thenApply(ids -> query.where(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, ids.toArray())));
         }
         return CompletableFuture.completedFuture(query.where(alternatives.stream()

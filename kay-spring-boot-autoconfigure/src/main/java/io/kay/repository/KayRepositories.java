@@ -2,6 +2,7 @@ package io.kay.repository;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ import io.kay.Actors;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.query.Query;
 import io.kay.redact.HiddenFields;
+import io.kay.stale.StaleReads;
 
 /** Makes repositories. Spring Boot calls it for each one that it finds; so can a test, with the test kit's system. */
 public final class KayRepositories {
@@ -58,7 +60,8 @@ public final class KayRepositories {
         for (Method method : repository.getMethods()) {
             try {
                 if (method.getName().equals("query") && method.getParameterCount() == 0) {
-                    methods.put(method, _ -> all);
+                    Query<A> query = all.mayBeStale(staleness(method, repository));
+                    methods.put(method, _ -> query);
                 } else if (Modifier.isAbstract(method.getModifiers()) || isOwn(method)) {
                     DerivedQuery<A> query = new DerivedQuery<>(actors, names, method, repository);
                     methods.put(method,
@@ -78,6 +81,11 @@ public final class KayRepositories {
         });
         proxy.addAdvice(new DefaultMethodInvokingMethodInterceptor());
         return repository.cast(proxy.getProxy(repository.getClassLoader()));
+    }
+
+    /** What a method declares, or else its repository. */
+    static Duration staleness(Method method, Class<?> repository) {
+        return StaleReads.declaredBy(method).or(() -> StaleReads.declaredBy(repository)).orElse(Duration.ZERO);
     }
 
     /** The default methods of kay's interfaces serve other implementations; derived, they take one query. */

@@ -13,6 +13,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +27,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.data.repository.NoRepositoryBean;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.testcontainers.junit.jupiter.Container;
 import org.testcontainers.junit.jupiter.Testcontainers;
@@ -55,6 +57,9 @@ import io.kay.jdbc.JdbcStore;
 import io.kay.jdbc.JdbcStoreSettings;
 import io.kay.link.DomainCallException;
 import io.kay.reactive.ReactiveActorSystem;
+import io.kay.repository.KayRepositories;
+import io.kay.repository.KayRepository;
+import io.kay.stale.MayBeStale;
 import io.kay.watched.Scoreboard.Read;
 import io.kay.watched.Scoreboard.Score;
 
@@ -316,5 +321,39 @@ class WatchersOnPostgresTests {
                 .collectList()
                 .block(LONG)).containsExactly(1, 2, 3);
         assertThat(calls).hasValue(2);
+    }
+
+    record Points(int points) {}
+
+    @MayBeStale(seconds = 3600)
+    @NoRepositoryBean
+    interface Scores extends KayRepository<Scoreboard, Integer> {
+
+        Optional<Points> findByNumber(int number);
+
+        long countByPoints(int points);
+
+        @MayBeStale(seconds = 0)
+        long countByPointsGreaterThan(int points);
+    }
+
+    @Test
+    void aRepositoryThatMayBeStaleAnswersWhileNoStatementEnds() throws SQLException {
+        Engine system = pod("only").system();
+        system.ask(new Scoreboard.Open(1), new Scoreboard.Score()).join();
+        Scores scores = KayRepositories.create(system, Scores.class);
+        assertThat(scores.countByPointsGreaterThan(0)).isOne();
+        CompletableFuture<Long> fresh;
+
+        try (Connection blocker = plain.getConnection()) {
+            blocker.createStatement().execute("begin; lock table " + schema + ".kay_domain");
+
+            assertThat(scores.findByNumber(1)).contains(new Points(1));
+            assertThat(scores.countByPoints(1)).isOne();
+            assertThat(scores.query().count().join()).isOne();
+            fresh = CompletableFuture.supplyAsync(() -> scores.countByPointsGreaterThan(0), Thread::startVirtualThread);
+            await().during(PERIOD.multipliedBy(10)).until(() -> !fresh.isDone());
+        }
+        assertThat(fresh.join()).isOne();
     }
 }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
+import io.kay.Timer;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -50,6 +52,9 @@ class ClusterTests extends InBrowser {
 
             browser.go("machines");
             browser.sees(card("east"), "domain " + east.system().domain() + " running 2 0");
+            Timer traffic = west.system().sendEvery(Duration.ofMillis(20), there, new Car.Drive(12.5f));
+            browser.sees(card("east"), "crossing", "100.0 %");
+            traffic.cancel();
             browser.sees(card("Links"), "east connected");
             browser.assertAccessible("cluster");
 

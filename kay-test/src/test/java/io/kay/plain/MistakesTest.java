@@ -68,6 +68,7 @@ class MistakesTest {
             public Thread worker() { return null; }                            | Cart.Worker | remove public
             public void add(World world) {}                                    | Cart.add    | private World world
             @Essential void add() {}                                           | Cart.add    | make it public
+            @io.kay.stale.MayBeStale(seconds = 2) void add() {}                | Cart.add    | make it public
             @Key private String name; @Spawn public void open(String name) {}  | Cart.open   | remove that parameter
             """)
     void theCompilerRefuses(String members, String thing, String wayOut) throws IOException {

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +15,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.SnapshotException;
+import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.FixedDomains;
@@ -28,6 +35,7 @@ import io.kay.link.DomainIdentity;
 import io.kay.persistence.Snapshots;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
+import io.kay.route.KeyFilter;
 import io.kay.storage.commit.PodCommits;
 import io.kay.store.ChunkStorage;
 import io.kay.store.MemoryBudget;
@@ -35,6 +43,8 @@ import io.kay.worker.SharedThreads;
 
 /** The real front and domains of a pod. One thread at a time; what takes long has a thread of its own. */
 final class StoreRuntime implements PodRuntime {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
     /** For each wait in the pause of a move. Together they stay below the default timeout of asks. */
     private static final Duration GRACE = Duration.ofSeconds(1);
@@ -55,6 +65,7 @@ final class StoreRuntime implements PodRuntime {
     private final MemoryBudget budget;
     private final InheritedLimit inherited;
     private final Front front;
+    private final List<KeyFilter> keyFilters;
     private final Neighbours frontsNeighbours;
     private final RunningSystems running = new RunningSystems();
     private final WorkerShares workers = new WorkerShares(Runtime.getRuntime().availableProcessors());
@@ -77,10 +88,12 @@ final class StoreRuntime implements PodRuntime {
         front = budget.share().build(builder(lease.number(), lease.incarnation(), table)::buildFront);
         try {
             inherited = InheritedLimit.apply(domains, budget);
+            keyFilters = keyFilters(table);
         } catch (RuntimeException e) {
             front.close();
             throw e;
         }
+        front.endpoint().useKeyFilters(keyFilters);
         frontsNeighbours = new Neighbours(front);
         front.endpoint().onStop(() -> {
             await(() -> !front.endpoint().hasOpenQuestions() && front.streams().isDrained(table.domains().keySet()),
@@ -89,6 +102,30 @@ final class StoreRuntime implements PodRuntime {
         });
         follow(table);
         links.add(front.streams());
+    }
+
+    /** The filters of the domains that had state before others were added. Without one of them, none helps. */
+    private List<KeyFilter> keyFilters(ClusterTable table) {
+        List<List<Integer>> shares = table.keyShares();
+        List<Integer> older = shares.stream().limit(shares.size() - 1L).flatMap(List::stream).toList();
+        try {
+            List<KeyFilter> filters = older.stream()
+                    .flatMap(number -> domains.store().keyFilter(number, () -> readKeys(number, table)).stream())
+                    .map(KeyFilter::decode)
+                    .toList();
+            return filters.size() == older.size() ? filters : List.of();
+        } catch (SnapshotException | NoRoomException e) {
+            LOG.warn(
+                    "All calls by key from this pod pass the domains {}, as their keys cannot be read. The next start tries"
+                            + " again. {}",
+                    older, LocalDomain.describe(e));
+            return List.of();
+        }
+    }
+
+    private Optional<byte[]> readKeys(int number, ClusterTable table) {
+        int incarnation = Objects.requireNonNull(table.domains().get(number)).incarnation();
+        return within(budget.trial(), builder(number, incarnation, table)::readKeys).map(KeyFilter::encode);
     }
 
     /** Any thread. */
@@ -229,6 +266,7 @@ final class StoreRuntime implements PodRuntime {
             this.claim = claim;
             this.label = label;
             this.neighbours = new Neighbours(system);
+            system.endpoint().useKeyFilters(keyFilters);
             system.endpoint().onStop(this::disconnect);
             system.endpoint().calls().serve(SHORTEN_LOG, nothing -> snapshots.shortenLog().handle((_, _) -> nothing));
             var _ = waking(claim.lost());

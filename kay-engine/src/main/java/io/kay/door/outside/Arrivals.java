@@ -60,6 +60,8 @@ final class Arrivals {
     private final Adoption adoption;
     private final ForeignMessages foreign;
     private final Run run = new Run();
+    /** In the block that is being delivered. */
+    private int answers;
 
     /** Messages that follow one another to the same inbox. They are copied together. */
     private final class Run {
@@ -119,17 +121,20 @@ final class Arrivals {
     /**
      * Delivers all messages, and before that appends them to the journal.
      *
+     * @return how many of them are no answers
      * @throws MalformedFrameException if a byte is wrong; then it delivers none of them
      * @throws io.kay.JournalException if the journal cannot keep them; it delivers none either
      * @throws io.kay.link.UnreadableMessageException if one must wait for another build; nor then
      */
-    void deliver(Arrival arrival, PeerMessages theirs) {
+    int deliver(Arrival arrival, PeerMessages theirs) {
+        answers = 0;
         Block block = arrival.messages();
         adoption.adoptAll(block, theirs);
         if (routing.tracing() != null) {
             outbox.trace(block.trace());
         }
         durability.log().arrive(outbox, adoption.hasKeys(), () -> deliver(arrival));
+        return block.messages() - answers;
     }
 
     private void deliver(Arrival arrival) {
@@ -330,6 +335,7 @@ final class Arrivals {
     }
 
     private void answer(Block block, int offset, short tag) {
+        answers++;
         int asker = Envelope.asker(block, offset);
         MessageType question = messages.of(tag == PeerMessages.UNKNOWN ? NO_TAG : tag);
         if (Envelope.isAway(asker) && OtherDomains.isGuest(Envelope.domain(asker))) {

@@ -30,6 +30,7 @@ import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.stale.StaleReads;
 import io.kay.world.Questions;
 
 /** Questions from external threads. Any thread. */
@@ -40,8 +41,10 @@ public final class Asks {
     private final Ingress ingress;
     private final AskExpiry expiry;
     private final AnswerPages pages;
+    private final Rechecks rechecks;
 
-    public Asks(Ingress ingress, Questions questions, AskExpiry expiry, AnswerPages pages) {
+    public Asks(Ingress ingress, Questions questions, AskExpiry expiry, AnswerPages pages, Rechecks rechecks) {
+        this.rechecks = rechecks;
         this.registry = ingress.routing().registry();
         this.expiry = expiry;
         this.questions = questions;
@@ -100,8 +103,19 @@ public final class Asks {
         return submit(null, ingress.encode(Envelope.TRY_SPAWN, to, type, spawning), timeout);
     }
 
+    /** How stale the answer to a question of this thread may be. In a batch it must not overtake, so it may not. */
+    public Duration staleness(Class<?> question) {
+        Duration allowed = StaleReads.allowedFor(question);
+        return allowed.isZero() || ingress.isInBatch() ? Duration.ZERO : allowed;
+    }
+
     /** Callers refuse first what a panic holds up, as the inbox of a paused partition may stay full. */
     private <R> CompletableFuture<R> submit(@Nullable Input birth, Input question, Duration timeout) {
+        Duration staleness =
+                question.kind() == Envelope.QUESTION ? staleness(question.type().codec().type()) : Duration.ZERO;
+        if (!staleness.isZero() && rechecks.canCall(Id.domain(question.to()))) {
+            return typed(rechecks.askStale(birth, question, staleness, timeout));
+        }
         try (Entry entry = ingress.admit(Policy.ASK, question.to(), question.typeAfter(birth))) {
             Throwable meanwhile = expiry.refusal(question.to(), question.typeAfter(birth));
             if (meanwhile != null) {
@@ -109,6 +123,9 @@ public final class Asks {
             }
             AskFuture answer = expiry.expect(question.to(), question.type(), timeout);
             SystemFuture.continueIn(answer, ingress.routing().tracing(), entry.outbox().trace());
+            if (!staleness.isZero() && ingress.gate().fencesReads()) {
+                answer.allow(staleness);
+            }
             if (birth == null) {
                 entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
             } else {
@@ -129,7 +146,7 @@ public final class Asks {
         }
         ingress.publish(owner); // successive requests of one client run on different threads
         try (Entry entry = ingress.admit(Policy.LOOKUP)) {
-            return found(questions.findHere(entry.outbox(), owner, key));
+            return found(questions.findHere(entry.outbox(), owner, key, staleness(KeyAddress.class)));
         } catch (ActorSystemStoppedException e) {
             return CompletableFuture.failedFuture(e);
         }

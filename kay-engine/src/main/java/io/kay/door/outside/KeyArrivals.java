@@ -64,7 +64,11 @@ final class KeyArrivals {
             return true;
         }
         return !compared.computeIfAbsent(List.of(named.name(), schema),
-                _ -> KeySchema.parse(schema).meansSame(KeySchema.of(named.definition())));
+                _ -> {
+                    KeySchema own = KeySchema.of(named.definition());
+                    KeySchema sent = KeySchema.parse(schema);
+                    return sent.meansSame(own) && sent.placesAlike(own);
+                });
     }
 
     /**

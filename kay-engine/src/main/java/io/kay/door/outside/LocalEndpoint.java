@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
@@ -35,6 +36,7 @@ import io.kay.message.MessageTypes;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.PendingAsks;
 import io.kay.route.Fronts;
+import io.kay.route.KeyFilter;
 import io.kay.route.Mailbox;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
@@ -60,6 +62,7 @@ public final class LocalEndpoint implements DomainEndpoint {
     private final Forwarding forwarding;
     private final DomainCalls calls = new DomainCalls();
     private final Durability durability;
+    private final LongAdder crossed = new LongAdder();
     /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
     private volatile boolean refusing;
     private volatile long refusedAt;
@@ -205,7 +208,8 @@ public final class LocalEndpoint implements DomainEndpoint {
             arrivals.put(arrival.stream(), ofStream);
         }
         try {
-            ofStream.deliver(arrival, theirs);
+            int calls = ofStream.deliver(arrival, theirs);
+            crossed.add(registry.fronts().contains(arrival.stream().from()) ? 0 : calls);
             durability.delivered(arrival.messages());
             refusing = false;
             return true;
@@ -255,6 +259,16 @@ public final class LocalEndpoint implements DomainEndpoint {
     public void shareKeys(List<List<Integer>> domains) {
         forwarding.successors().share(domains);
         timers.outside().handOver();
+    }
+
+    /** As {@link io.kay.route.RegisteredType#useKeyFilters}, for all types. */
+    public void useKeyFilters(List<KeyFilter> filters) {
+        registry.types().forEach(type -> type.useKeyFilters(filters));
+    }
+
+    /** The messages and questions that other domains have sent here since the start. Those of fronts do not count. */
+    public long crossed() {
+        return crossed.sum();
     }
 
     /**

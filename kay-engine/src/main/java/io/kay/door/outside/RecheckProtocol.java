@@ -6,9 +6,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.Arrays;
 
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,8 @@ import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.door.Input;
 import io.kay.failure.HandlerFailedException;
+import io.kay.guard.Durations;
+import io.kay.link.DomainCallException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MalformedMessageException;
@@ -43,26 +47,56 @@ import io.kay.route.Registry;
  *           int length and UTF-8 of the trace context (-1 for none), the payload with its key
  * response  the payload of an {@link Envelope#ANSWER}; empty if the front must ask through its stream instead
  * </pre>
+ *
+ * <p>For a question that may be stale, two longs of nanoseconds take the place of the known answer: its staleness and its
+ * timeout. The response {@link Envelope#INTERRUPTED} says that it may have been handled.
  */
 final class RecheckProtocol {
 
     static final String SERVICE = "kay.recheck";
+    static final String STALE_SERVICE = "kay.stale-read";
 
     private static final int DIGEST_BYTES = 32;
 
     /** A request that has passed all checks. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Request(Input question, byte[] knownDigest, @Nullable TraceContext trace) {}
+    record Request(Input question, byte[] terms, @Nullable TraceContext trace) {
+
+        Duration staleness() {
+            return Duration.ofNanos(ByteBuffer.wrap(terms).getLong(0));
+        }
+
+        Duration timeout() {
+            return Duration.ofNanos(ByteBuffer.wrap(terms).getLong(Long.BYTES));
+        }
+    }
 
     private RecheckProtocol() {}
 
-    static byte[] request(Registry registry, Input question, byte[] knownDigest, @Nullable TraceContext trace) {
+    static byte[] terms(Duration staleness, Duration timeout) {
+        byte[] terms = new byte[DIGEST_BYTES];
+        ByteBuffer.wrap(terms).putLong(Durations.nanos(staleness)).putLong(Durations.nanos(timeout));
+        return terms;
+    }
+
+    /** Whether a call has brought no outcome, although its question may have been handled. */
+    static boolean isInDoubt(byte @Nullable [] response, @Nullable Throwable failure) {
+        return response != null ? Arrays.equals(response, new byte[] {Envelope.INTERRUPTED})
+                : !(failure instanceof DomainCallException known
+                        && known.reason() != DomainCallException.Reason.FAILED);
+    }
+
+    static boolean foundNobody(byte @Nullable [] response) {
+        return Arrays.equals(response, new byte[] {Envelope.NO_INSTANCE});
+    }
+
+    static byte[] request(Registry registry, Input question, byte[] terms, @Nullable TraceContext trace) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeLong(question.to());
             out.writeInt(question.type().codec().nameHash());
             out.write(schemas(registry, question.to(), question.type()));
-            out.write(knownDigest);
+            out.write(terms);
             if (trace == null) {
                 out.writeInt(-1);
             } else {
@@ -91,7 +125,7 @@ final class RecheckProtocol {
                     || !Arrays.equals(in.readNBytes(DIGEST_BYTES), schemas(registry, to, type))) {
                 return null;
             }
-            byte[] knownDigest = in.readNBytes(DIGEST_BYTES);
+            byte[] terms = in.readNBytes(DIGEST_BYTES);
             int traceBytes = in.readInt();
             TraceContext trace = traceBytes < 0 ? null
                     : new TraceContext(new String(in.readNBytes(traceBytes), StandardCharsets.UTF_8), null);
@@ -100,7 +134,7 @@ final class RecheckProtocol {
             int end = KeySuffix.isNamedBy(to) ? recipient.checkKey(block.bytes(), 0, payload.length) : payload.length;
             requireEnd(type, type.codec().check(block, 0, end), end);
             return new Request(new Input(Envelope.QUESTION, to, EncodedMessage.checked(type, payload), false),
-                    knownDigest, trace);
+                    terms, trace);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -128,13 +162,13 @@ final class RecheckProtocol {
     }
 
     /** Encodes a failure. It is final only if it happened in the partition: a stopped domain has a successor. */
-    static byte[] failed(Throwable failure) {
+    static byte[] failed(Throwable failure, boolean repeatable) {
         return switch (failure) {
             case HandlerFailedException thrown -> response(FailureSummary.outcome(thrown), FailureSummary.of(thrown));
             case RefusedException refusal -> response(Envelope.REFUSED, InstanceOutcome.describe(refusal));
             case PanickedException panic -> response(Envelope.PANICKED, PanicSummary.of(panic));
             case NoSuchInstanceException _ -> new byte[] {Envelope.NO_INSTANCE};
-            default -> declined();
+            default -> repeatable ? declined() : new byte[] {Envelope.INTERRUPTED};
         };
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.DomainLostException;
 import io.kay.Id;
 import io.kay.KayException;
 import io.kay.Question;
@@ -44,6 +45,8 @@ import io.kay.world.Questions;
  *
  * <p>A former owner would find each answer unchanged. So the gate is skipped only while the store answers, and only
  * where a lost claim is noticed without a commit: by the store's check in each second, or by a pod's table.
+ *
+ * <p>A question that may be stale reaches another pod by such a call too. It may change state, so it is never asked twice.
  */
 public final class Rechecks {
 
@@ -75,7 +78,8 @@ public final class Rechecks {
     /** The system belongs to a pod, so it makes or serves the calls. */
     public void onPod(DomainStreams own) {
         streams = own;
-        own.endpoint().calls().serve(RecheckProtocol.SERVICE, request -> serve(own, request));
+        own.endpoint().calls().serve(RecheckProtocol.SERVICE, request -> serve(own, request, false));
+        own.endpoint().calls().serve(RecheckProtocol.STALE_SERVICE, request -> serve(own, request, true));
     }
 
     /** A question to one instance. Throws whatever its user code throws. */
@@ -144,7 +148,8 @@ public final class Rechecks {
         if (refused != null) { // before the wait for room, as the inbox of a paused partition may stay full
             return questions.refused(refused);
         }
-        boolean byCall = isForCall(Id.domain(question.to()));
+        // A front that does not reach the store may have an old table, which leads to a former owner.
+        boolean byCall = canCall(Id.domain(question.to())) && gate.storeFailure().isEmpty();
         AskFuture answer;
         TraceContext trace;
         try (Entry entry = ingress.admit(Policy.ASK, question.to(), question.type())) {
@@ -165,10 +170,10 @@ public final class Rechecks {
         return answer;
     }
 
-    /** A front that does not reach the store may have an old table, which leads to a former owner. */
-    private boolean isForCall(int domain) {
+    /** Whether this is a front, and the other domain one that serves its calls. */
+    boolean canCall(int domain) {
         return streams != null && registry.fronts().contains(registry.domain()) && !registry.fronts().contains(domain)
-                && registry.others().all().contains(domain) && gate.storeFailure().isEmpty();
+                && registry.others().all().contains(domain);
     }
 
     private void call(Input question, byte[] knownDigest, AskFuture answer, @Nullable TraceContext trace) {
@@ -178,23 +183,68 @@ public final class Rechecks {
                 .call(Id.domain(question.to()), RecheckProtocol.SERVICE,
                         RecheckProtocol.request(registry, question, knownDigest, trace), timeout);
         var _ = answer.handle((_, _) -> call.cancel(false));
-        var _ = call.whenComplete((response, _) -> callbacks.run(() -> finish(question, answer, trace, response)));
+        var _ = call
+                .whenComplete((response, _) -> callbacks.run(() -> finish(null, question, answer, trace, response)));
     }
 
-    private void finish(Input question, AskFuture answer, @Nullable TraceContext trace, byte @Nullable [] response) {
+    private void finish(@Nullable Input birth, Input question, AskFuture answer, @Nullable TraceContext trace,
+            byte @Nullable [] response) {
         try {
             if (response != null && response.length > 0) {
                 pending.answered(answer.number(), question.type(), RecheckProtocol.asAnswer(question.type(), response),
                         0);
             } else if (!answer.isDone()) {
                 try (Entry entry = admit(question, trace)) {
-                    entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
+                    if (birth == null) {
+                        entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
+                    } else {
+                        entry.append(birth, question, answer.number());
+                    }
                 }
             }
         } catch (RuntimeException | Error e) {
             var _ = pending.take(answer.number());
             callbacks.fail(answer, e);
         }
+    }
+
+    /** Asks by a call. If nobody has handled the question, it takes the stream, with its birth if it has one. */
+    AskFuture askStale(@Nullable Input birth, Input question, Duration staleness, Duration patience) {
+        KeyedRecipient key = birth == null ? question.key() : birth.key();
+        Input follower = encoded(question, question.key());
+        Input alone = encoded(follower, key);
+        AskFuture answer;
+        TraceContext trace;
+        try (Entry entry = ingress.admit(Policy.ASK, question.to(), question.type())) {
+            answer = expiry.expect(question.to(), question.type(), patience);
+            trace = entry.outbox().trace();
+            SystemFuture.continueIn(answer, ingress.routing().tracing(), trace);
+        }
+        int domain = Id.domain(question.to());
+        CompletableFuture<byte[]> call = Objects.requireNonNull(streams)
+                .endpoint()
+                .calls()
+                .call(domain, RecheckProtocol.STALE_SERVICE,
+                        RecheckProtocol.request(registry, alone, RecheckProtocol.terms(staleness, patience), trace),
+                        patience);
+        var _ = answer.handle((_, _) -> call.cancel(false));
+        var _ = call.whenComplete((response, failure) -> callbacks.run(() -> {
+            if (!RecheckProtocol.isInDoubt(response, failure)) {
+                finish(birth, follower, answer, trace,
+                        birth != null && RecheckProtocol.foundNobody(response) ? null : response);
+            } else if (pending.take(answer.number()) != null) {
+                answer.completeExceptionally(new DomainLostException(
+                        "Domain " + domain + " has not answered; the question may have been handled or not"));
+            }
+        }));
+        return answer;
+    }
+
+    private static Input encoded(Input question, @Nullable KeyedRecipient key) {
+        return new Input(Envelope.QUESTION, key == null ? question.to() : key.to(), question.type(),
+                question.message() instanceof EncodedMessage bytes ? bytes
+                        : EncodedMessage.onHeap(question.type(), question.message()),
+                key, false);
     }
 
     /** Lets a question through the door in the trace of the thread on whose behalf it is asked. */
@@ -209,7 +259,7 @@ public final class Rechecks {
     // The domain of the instance
 
     /** A domain that is about to move takes no new work, or it might never be done with the old. */
-    private CompletableFuture<byte[]> serve(DomainStreams own, byte[] bytes) {
+    private CompletableFuture<byte[]> serve(DomainStreams own, byte[] bytes, boolean stale) {
         RecheckProtocol.Request request = own.lock().isRefusing() ? null : RecheckProtocol.read(registry, bytes);
         if (request == null || expiry.refusal(request.question().to(), request.question().type()) != null) {
             return CompletableFuture.completedFuture(RecheckProtocol.declined());
@@ -217,13 +267,19 @@ public final class Rechecks {
         Input question = request.question();
         AskFuture answer;
         try (Entry entry = admit(question, request.trace())) {
-            answer = expect(question, request.knownDigest());
+            answer = stale ? expectStale(request) : expect(question, request.terms());
             entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
         } catch (KayException e) {
             return CompletableFuture.completedFuture(RecheckProtocol.declined());
         }
-        return answer.handle((value, failure) -> failure != null ? RecheckProtocol.failed(failure)
+        return answer.handle((value, failure) -> failure != null ? RecheckProtocol.failed(failure, !stale)
                 : RecheckProtocol.answered(bytesOf(question.type(), value)));
+    }
+
+    private AskFuture expectStale(RecheckProtocol.Request request) {
+        AskFuture ask = expiry.expect(request.question().to(), request.question().type(), request.timeout());
+        ask.allow(request.staleness());
+        return ask;
     }
 
     private AskFuture expect(Input question, byte[] knownDigest) {

@@ -163,6 +163,10 @@ public final class ImageReader {
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
             boolean used = count(type) > 0;
+            if (now != null && clustered) {
+                KeyMigration.shardRefusal(now.name(), messages.keys().of(now), KeySchema.of(now.definition()))
+                        .ifPresent(refusals::add);
+            }
             if (now != null && used) {
                 LayoutMigration layout = migration(type, now);
                 String ofKey = keyMigration(now, layout).refusal(clustered);

@@ -3,6 +3,7 @@ package io.kay.storage.migration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.kay.route.KeySchema;
 
@@ -56,6 +57,15 @@ public final class KeyMigration {
             return change() + ". In a cluster the key decides on which machine an instance lives. " + NEW_TYPE;
         }
         return "";
+    }
+
+    /** Why a domain of a cluster cannot go on with this shard key; empty if it can. Other domains may have the instances. */
+    public static Optional<String> shardRefusal(String type, KeySchema old, KeySchema now) {
+        return old.equals(KeySchema.NONE) || now.equals(KeySchema.NONE) || old.placesAlike(now) ? Optional.empty()
+                : Optional.of(type + ": its instances were placed by " + old.placedBy()
+                        + ", but would now be looked for by "
+                        + now.placedBy()
+                        + ". Keep @ShardKey as it was, or declare a new actor type and move the instances there");
     }
 
     /** Names the getter or component at which two paths part. */

@@ -92,6 +92,11 @@ public final class AwaitedRequests {
                 ((hash >>> VERSION_BITS) << PARTITION_BITS) | turn.mailbox().index(), hash & Id.MAX_VERSION);
     }
 
+    /** A hash with the upper half of the one from which a {@link #name} was made. */
+    static long keyHashIn(long name) {
+        return (long) ((Id.slot(name) >>> PARTITION_BITS) << VERSION_BITS | Id.version(name)) << Integer.SIZE;
+    }
+
     /** The row that takes an outcome; {@link InstanceStore#NONE} if it has a better one, has forgotten, or is dead. */
     private int row(Ticket ticket, KeptOutcome outcome) {
         KeyedRows keys = store.keys();

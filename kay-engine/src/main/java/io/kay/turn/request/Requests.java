@@ -1,5 +1,8 @@
 package io.kay.turn.request;
 
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Answer;
@@ -403,5 +406,14 @@ public final class Requests {
 
     private int handler(MessageType type) {
         return turn.type().handler(type.tag());
+    }
+
+    /** The upper halves of the hashes of those keys for which dead instances have left requests. */
+    public LongStream keysOfDead() {
+        Tombstones kept = tombstones();
+        return kept == null ? LongStream.empty()
+                : IntStream.range(0, kept.store().count())
+                        .filter(row -> !kept.isLink(row))
+                        .mapToLong(row -> AwaitedRequests.keyHashIn(kept.name(row)));
     }
 }

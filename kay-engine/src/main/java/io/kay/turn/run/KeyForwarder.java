@@ -37,7 +37,7 @@ final class KeyForwarder {
      */
     boolean pass(Block block, int offset) {
         long hash = KeySuffix.hash(block.bytes(), offset + Envelope.length(block, offset));
-        int next = next(block, offset, hash);
+        int next = next(block, offset);
         if (next == KeyHomes.NONE) {
             return false;
         }
@@ -70,7 +70,8 @@ final class KeyForwarder {
     }
 
     /** A stamp names the next domain, so a replay forwards to the one that knows the duplicate. */
-    private int next(Block block, int offset, long hash) {
+    private int next(Block block, int offset) {
+        long hash = shardHash(block, offset);
         KeyHomes homes = registry.homes();
         int lane = turn.mailbox().lane();
         byte kind = Envelope.kind(block, offset);
@@ -79,7 +80,7 @@ final class KeyForwarder {
             return homes.next(hash, lane);
         }
         if (stamp.to() == Stamp.UNROUTED) {
-            int first = homes.first(hash);
+            int first = turn.type().firstHome(block.bytes(), offset + Envelope.length(block, offset));
             return first == registry.domain() ? homes.next(hash, lane) : first;
         }
         if (Envelope.isSpawn(kind)) {
@@ -90,8 +91,11 @@ final class KeyForwarder {
 
     /** Whether an instance with the key of the message at an offset would be born in this domain. */
     boolean isLast(Block block, int offset) {
-        long hash = KeySuffix.hash(block.bytes(), offset + Envelope.length(block, offset));
-        return registry.homes().next(hash, turn.mailbox().lane()) == KeyHomes.NONE;
+        return registry.homes().next(shardHash(block, offset), turn.mailbox().lane()) == KeyHomes.NONE;
+    }
+
+    private long shardHash(Block block, int offset) {
+        return turn.type().shardHash(block.bytes(), offset + Envelope.length(block, offset));
     }
 
     /** As {@link #pass}, for a message whose recipient may also be named by an id. */

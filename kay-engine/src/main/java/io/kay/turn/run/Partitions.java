@@ -2,13 +2,18 @@ package io.kay.turn.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.route.KeyFilter;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.store.KeyedRows;
 import io.kay.timer.Timers;
 import io.kay.turn.PartitionServices;
 
@@ -74,5 +79,20 @@ public final class Partitions {
     public Partition of(long id) {
         Mailbox mailbox = registry.mailboxOf(id);
         return mailbox == null ? null : of(mailbox);
+    }
+
+    /** The keys of all instances, and of the dead ones whose requests may be repeated. Only while no worker runs. */
+    public KeyFilter keyFilter() {
+        List<Partition> keyed = all().stream().filter(one -> one.store().keys() != null).toList();
+        KeyFilter filter = new KeyFilter(registry(),
+                keyed.stream().mapToLong(one -> one.store().count() + one.requests().keysOfDead().count()).sum());
+        for (Partition partition : keyed) {
+            KeyedRows rows = Objects.requireNonNull(partition.store().keys());
+            LongStream
+                    .concat(IntStream.range(0, partition.store().count()).mapToLong(rows::keyHash),
+                            partition.requests().keysOfDead())
+                    .forEach(hash -> filter.add(partition.type().number(), hash));
+        }
+        return filter;
     }
 }

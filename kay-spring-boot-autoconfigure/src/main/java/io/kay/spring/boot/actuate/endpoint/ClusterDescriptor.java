@@ -45,13 +45,13 @@ record ClusterDescriptor(String machine, @Nullable String leader, @Nullable Stri
      *     {@code RECOVERING}
      * @param problem why it does not run, absent if it does
      * @param failedMove why its last move was called off, absent if it was not
-     * @param instances live instances; like the next two, absent if the domain is unanswered
+     * @param instances live instances; like the next three, absent if the domain is unanswered
      * @param panics unresolved panics
      * @param deadLetters dead letters since it began to run on its machine
      */
     record Domain(int number, String home, String owner, @Nullable String target, String state, int epoch,
             int incarnation, @Nullable String problem, @Nullable String failedMove, @Nullable Long instances,
-            @Nullable Long panics, @Nullable Long deadLetters) {}
+            @Nullable Long panics, @Nullable Long deadLetters, CountsDescriptor.@Nullable Load load) {}
 
     /**
      * The snapshots of the whole cluster.

@@ -78,7 +78,7 @@ public final class ClusterOperations {
         Cluster cluster = clustered.cluster();
         ClusterTable table = clustered.table();
         Map<Object, CountsDescriptor> counts = new HashMap<>();
-        clustered.systems().forEach(one -> counts.put(one.domain(), CountsDescriptor.of(one.inspector().system())));
+        clustered.systems().forEach(one -> counts.put(one.domain(), CountsDescriptor.of(one)));
         List<ClusterDomain> domains =
                 table.domains().values().stream().filter(one -> one.state() != ClusterDomain.State.LOST).toList();
         DomainsDescriptor others =
@@ -116,11 +116,12 @@ public final class ClusterOperations {
                 domain.target().isEmpty() ? null : domain.target(), domain.state().name(), domain.epoch(),
                 domain.incarnation(), table.whyNotRunning(domain.number()).orElse(null),
                 table.whyNotMoved(domain.number()).orElse(null), counts == null ? null : counts.instances(),
-                counts == null ? null : counts.panics(), counts == null ? null : counts.deadLetters());
+                counts == null ? null : counts.panics(), counts == null ? null : counts.deadLetters(),
+                counts == null ? null : counts.load());
     }
 
     CountsDescriptor counts(int domain) {
-        return CountsDescriptor.of(system(domain).inspector().system());
+        return CountsDescriptor.of(system(domain));
     }
 
     /** Adds the complete list of the last dead letters to their samples. */

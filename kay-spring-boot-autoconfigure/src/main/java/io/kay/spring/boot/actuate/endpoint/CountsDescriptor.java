@@ -3,31 +3,50 @@ package io.kay.spring.boot.actuate.endpoint;
 import java.util.Map;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
+import io.kay.engine.Engine;
 import io.kay.inspect.SystemView;
 
 /**
- * A domain in three numbers.
+ * A domain in a few numbers.
  *
  * @param instances live instances
  * @param panics unresolved panics
  * @param deadLetters dead letters since it began to run on its machine
+ * @param load absent if its machine has an older version of kay
  */
-record CountsDescriptor(long instances, long panics, long deadLetters) implements OperationResponseBody {
+record CountsDescriptor(long instances, long panics, long deadLetters, @Nullable Load load)
+        implements OperationResponseBody {
 
-    static CountsDescriptor of(SystemView system) {
+    /**
+     * What a domain has done since it began to run on its machine.
+     *
+     * @param handled the messages that its instances have handled
+     * @param crossed the messages that it has got from other domains
+     * @param epochMillis when they were counted, by the clock of its machine
+     */
+    record Load(long handled, long crossed, long epochMillis) {}
+
+    static CountsDescriptor of(Engine domain) {
+        SystemView system = domain.inspector().system();
         return new CountsDescriptor(system.types().stream().mapToLong(type -> type.counters().instances()).sum(),
                 system.panics().size(),
-                system.deadToNobody() + system.types().stream().mapToLong(type -> type.counters().dead()).sum());
+                system.deadToNobody() + system.types().stream().mapToLong(type -> type.counters().dead()).sum(),
+                new Load(system.types().stream().mapToLong(type -> type.counters().handled()).sum(),
+                        domain.endpoint().crossed(), System.currentTimeMillis()));
     }
 
     /** As another machine has sent it. */
     static CountsDescriptor of(Map<String, Object> view) {
-        return new CountsDescriptor(number(view, "instances"), number(view, "panics"), number(view, "deadLetters"));
+        return new CountsDescriptor(number(view, "instances"), number(view, "panics"), number(view, "deadLetters"),
+                view.get("load") instanceof Map<?, ?> load
+                        ? new Load(number(load, "handled"), number(load, "crossed"), number(load, "epochMillis"))
+                        : null);
     }
 
-    private static long number(Map<String, Object> view, String name) {
+    private static long number(Map<?, ?> view, String name) {
         return ((Number) Objects.requireNonNull(view.get(name), name)).longValue();
     }
 }

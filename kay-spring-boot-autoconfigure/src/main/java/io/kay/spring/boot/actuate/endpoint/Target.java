@@ -216,7 +216,7 @@ sealed interface Target {
      */
     record OfAll() implements Target {}
 
-    /** {@code GET kay/cluster/counts}: Counts the instances, panics and dead letters of each domain. */
+    /** {@code GET kay/cluster/counts}: Counts the instances, messages, panics and dead letters of each domain. */
     record Counts() implements Target {}
 
     /**

@@ -85,12 +85,13 @@ export interface Snapshots {
         store?: { available: boolean; problem?: string };
     };
 }
+export interface Load { handled: number; crossed: number; epochMillis: number }
 export interface Cluster {
     machine: string; leader?: string; obstacle?: string; missingVoters: string[];
     machines: { name: string; host: string; port: number; voter: boolean; state: string; drain?: string }[];
     domains: {
         number: number; owner: string; target?: string; state: string; epoch: number; problem?: string;
-        failedMove?: string; instances?: number; panics?: number;
+        failedMove?: string; instances?: number; panics?: number; load?: Load;
     }[];
     links: {
         machine: string; connected: boolean; bytesSent: number; bytesReceived: number; unconfirmedBytes: number;

@@ -5,9 +5,13 @@ import { html, nothing } from "../lit-html.js";
 import { poll } from "../live.js";
 import { badge, card, figures, heading, loaded, table, warning } from "../parts.js";
 import { each, isCluster, sum, systems } from "../system.js";
-/** @import {Cluster, Pages} from "../answers.js" */
+/** @import {Cluster, Load, Pages} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {Each} from "../system.js" */
+
+const LOAD_WINDOW_MILLIS = 10_000;
+/** @type {Map<string, Load[]>} the latest counts of each run of a domain, oldest first */
+const loads = new Map();
 
 export const machinesView = () => [
     heading("Machines", "and connected pages"),
@@ -50,12 +54,38 @@ function machine(all, name) {
                 domain.target && ` to ${domain.target}`]],
             ["instances", domain => format.count(domain.instances), "number"],
             ["panics", domain => format.count(domain.panics), "number"],
+            ["messages/s", domain => format.short(recentLoad(domain).perSecond), "number"],
+            ["crossing", domain => format.percent(recentLoad(domain).crossing), "number"],
         ], "It runs no domain."),
         domains.map(domain => warning(domain.problem ?? domain.failedMove)),
     ], [
         name === all.leader ? badge("leader") : member?.voter ? badge("voter") : nothing,
         state ? badge(state, state === "UP" ? "good" : "warn") : badge("missing", "bad"),
     ]);
+}
+
+/**
+ * The rate of a domain's messages in the last seconds, and the share of them that other domains have sent.
+ * @param {Cluster["domains"][number]} domain
+ * @returns {{perSecond?: number, crossing?: number}}
+ */
+function recentLoad({ number, epoch, load }) {
+    if (!load) {
+        return {};
+    }
+    const run = `${number}/${epoch}`;
+    const earlier = (loads.get(run) ?? []).filter(one => one.epochMillis < load.epochMillis)
+        .filter((one, i, all) => i === all.length - 1 || load.epochMillis - one.epochMillis <= LOAD_WINDOW_MILLIS);
+    loads.set(run, [...earlier, load]);
+    const [first] = earlier;
+    if (!first) {
+        return {};
+    }
+    const handled = load.handled - first.handled;
+    return {
+        perSecond: 1000 * handled / (load.epochMillis - first.epochMillis),
+        crossing: handled > 0 ? Math.min(1, (load.crossed - first.crossed) / handled) : undefined,
+    };
 }
 
 function pages() {

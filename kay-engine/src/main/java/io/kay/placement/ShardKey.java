@@ -1,0 +1,26 @@
+package io.kay.placement;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks the component of a key that decides in which domain an instance lives. Instances of any types whose shard keys are
+ * equal lie in one domain, so their messages to each other wait for no commit.
+ *
+ * <pre>{@code
+ * record Code(@ShardKey int warehouse, int item) {}
+ * }</pre>
+ *
+ * <p>A key that is no record is its own shard key, so the instance with the key {@code 7} lies with all stock of warehouse
+ * 7. An {@code int} equals a {@code long}, and an enum constant the text of its name.
+ *
+ * <p>Once pods have stored a type, its shard key cannot be added, moved or removed. One process ignores it, and a cluster
+ * with voters refuses it.
+ */
+@Documented
+@Target(ElementType.RECORD_COMPONENT)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface ShardKey {}

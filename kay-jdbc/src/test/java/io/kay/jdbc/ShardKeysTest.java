@@ -1,0 +1,192 @@
+package io.kay.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import io.kay.Actor;
+import io.kay.Actors;
+import io.kay.Id;
+import io.kay.KeyedSpawning;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.Spawn;
+import io.kay.cluster.ClusterSettings;
+import io.kay.cluster.ClusteredSystem;
+import io.kay.cluster.Discovery;
+import io.kay.cluster.hosting.MachineHost;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.placement.ShardKey;
+import io.kay.plain.Calls;
+
+/** Where keys lie on pods, also on those that have grown from one process. */
+@FromTier(Tier.CI)
+class ShardKeysTest extends StoreFixture {
+
+    private static final List<Shelf.Code> CODES =
+            IntStream.range(0, 120).mapToObj(i -> new Shelf.Code("item" + i, i % 12)).toList();
+
+    /** A version of the shelf from before it had a shard key. */
+    @ActorType(name = "Shelf")
+    abstract static class Unplaced implements Actor<Unplaced> {
+
+        record Code(String item, int depot) {}
+
+        record Open(@Key Code code) implements KeyedSpawning<Unplaced> {}
+
+        abstract @Key Code code();
+
+        @Spawn
+        void open(Open open) {}
+    }
+
+    @ActorType
+    abstract static class Torn implements Actor<Torn> {
+
+        record Code(@ShardKey String item, @ShardKey int depot) {}
+
+        record Open(@Key Code code) implements KeyedSpawning<Torn> {}
+
+        abstract @Key Code code();
+
+        @Spawn
+        void open(Open open) {}
+    }
+
+    private JdbcStore podStore() {
+        return store(database, settings().domains(Shelves.DOMAINS));
+    }
+
+    private static Id<Shelf> id(ClusteredSystem pod, Shelf.Code code) {
+        return pod.system().actors(Shelf.class).find(code).join().orElseThrow();
+    }
+
+    private static int domain(ClusteredSystem pod, Shelf.Code code) {
+        return Id.domain(id(pod, code).bits());
+    }
+
+    private static int domainOfDepot(ClusteredSystem pod, long number) {
+        return Id.domain(pod.system().findOrSpawn(Calls.birth(Depot.class, number)).join().bits());
+    }
+
+    private static long crossed(ClusteredSystem pod) {
+        return pod.systems().stream().mapToLong(domain -> domain.endpoint().crossed()).sum();
+    }
+
+    @Test
+    void equalShardKeysShareADomainAndSpreadOverItsPartitions() {
+        ClusteredSystem pod = closing(Shelves.pod(podStore()));
+        Actors<Shelf> shelves = pod.system().actors(Shelf.class);
+        Actors<Depot> depots = pod.system().actors(Depot.class);
+
+        CODES.forEach(code -> shelves.of(code).report());
+
+        assertThat(CODES).allMatch(code -> domain(pod, code) == domainOfDepot(pod, code.depot()));
+        assertThat(CODES.stream().map(code -> domain(pod, code)).distinct()).hasSizeGreaterThan(2);
+        assertThat(CODES.stream().filter(code -> code.depot() == 1).map(code -> Id.slot(id(pod, code).bits()) % 2))
+                .containsOnly(0, 1);
+        await().until(() -> depots.of(1).heard() == 10);
+        assertThat(crossed(pod)).isZero();
+
+        int far = IntStream.range(0, 12)
+                .filter(one -> domainOfDepot(pod, one) != domainOfDepot(pod, 1))
+                .findFirst()
+                .orElseThrow();
+        depots.of(far).supply(1);
+        await().until(() -> shelves.of(Shelves.TEA).sum() == 1 && crossed(pod) == 2); // the call and its birth
+        pod.system().sendAfter(Duration.ofMillis(1), shelves.key(Shelves.TEA), shelves.message(shelf -> shelf.add(5)));
+        await().until(() -> shelves.of(Shelves.TEA).sum() == 6);
+    }
+
+    @Test
+    void podsRefuseAnotherShardKeyAndLoseNothing() {
+        Unplaced.Open birth = new Unplaced.Open(new Unplaced.Code("tea", 1));
+        Id<Unplaced> id;
+        try (ClusteredSystem before = Shelves.pod(podStore(), Unplaced.class, LONG)) {
+            id = before.system().trySpawn(birth).join();
+        }
+
+        assertThatThrownBy(() -> closing(Shelves.pod(podStore())))
+                .hasMessageContainingAll("Shelf", "placed by the whole key", "code.depot", "declare a new actor type");
+
+        assertThat(closing(Shelves.pod(podStore(), Unplaced.class, LONG)).system().findOrSpawn(birth).join())
+                .isEqualTo(id);
+    }
+
+    @Test
+    void aShardKeyMayComeWithTheStepToPods() {
+        try (Engine single = Shelves.builder(Unplaced.class).store(store()).start()) {
+            CODES.forEach(
+                    code -> single.trySpawn(new Unplaced.Open(new Unplaced.Code(code.item(), code.depot()))).join());
+        }
+
+        ClusteredSystem pod = closing(Shelves.pod(podStore()));
+
+        assertThat(CODES).allMatch(code -> domain(pod, code) == 0);
+    }
+
+    @Test
+    void afterOneProcessOnlyItsOwnKeysPassItsDomain() {
+        Actors<Shelf> single = closing(Shelves.builder().store(store()).start()).actors(Shelf.class);
+        List<Shelf.Code> old = CODES.subList(0, 40);
+        List<Shelf.Code> dead = CODES.subList(40, 60);
+        List<Shelf.Code> fresh = CODES.subList(60, 120);
+        CODES.subList(0, 60).forEach(code -> single.of(code).addOnce("first", 7));
+        dead.forEach(code -> single.of(code).remove());
+
+        for (int start = 1; start <= 2; start++) {
+            try (ClusteredSystem pod = Shelves.pod(podStore())) {
+                Actors<Shelf> shelves = pod.system().actors(Shelf.class);
+                long sum = start;
+                assertThat(fresh).allMatch(code -> shelves.of(code).add(1) == sum
+                        && domain(pod, code) == domainOfDepot(pod, code.depot()));
+                assertThat(old).allMatch(code -> shelves.of(code).add(1) == 7 + sum && domain(pod, code) == 0);
+                assertThat(dead).allMatch(code -> shelves.of(code).addOnce("first", 7) == 7);
+                assertThat(crossed(pod)).as("messages that domain 0 has passed on").isZero();
+                assertThat(shelves.count()).as("no repeated request has spawned a shelf").isEqualTo(100);
+            }
+        }
+
+        ClusteredSystem pod = closing(Shelves.pod(podStore()));
+        assertThat(dead).allMatch(code -> pod.system().actors(Shelf.class).of(code).add(1) == 1
+                && domain(pod, code) == domainOfDepot(pod, code.depot()));
+    }
+
+    @Test
+    void theProcessIsFencedBeforeItsKeysAreRead() {
+        Shelf shelf = closing(Shelves.builder().store(store()).start()).actors(Shelf.class).of(Shelves.TEA);
+        shelf.add(1);
+
+        assertThat(podStore().keyFilter(0, () -> {
+            assertThatThrownBy(() -> shelf.add(1)).hasMessageContaining("taken over");
+            return Optional.of(new byte[] {99});
+        })).isPresent();
+
+        assertThatThrownBy(() -> Shelves.builder().store(store()).start()).hasMessageContaining("has a cluster");
+        assertThat(closing(Shelves.pod(podStore())).system().actors(Shelf.class).of(Shelves.TEA).sum())
+                .as("a pod that cannot read the filter goes without")
+                .isOne();
+    }
+
+    @Test
+    void twoShardKeysAreRefusedAndSoAreVoters() {
+        assertThatThrownBy(() -> new ActorSystemBuilder().actorType(Torn.class).build())
+                .hasMessageContainingAll("Torn", "code.item and code.depot", "one component");
+        ClusterSettings voters =
+                ClusterSettings.of("a", List.of("a"), "127.0.0.1", FreePorts.two(), new Discovery.Jdbc(database), temp);
+        assertThatThrownBy(() -> new MachineHost(voters, Shelves.builder().actorTypes(), List.of(), Optional.empty(),
+                LONG, null, ""))
+                .hasMessageContainingAll("Shelf", "@ShardKey", "kay.cluster.domains");
+    }
+}

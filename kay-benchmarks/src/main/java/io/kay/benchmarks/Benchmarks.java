@@ -31,8 +31,10 @@ import io.kay.benchmarks.memory.BacklogTable;
 import io.kay.benchmarks.memory.MemoryTable;
 import io.kay.benchmarks.models.AgentModels;
 import io.kay.benchmarks.mvc.MvcTable;
+import io.kay.benchmarks.orders.OrderTable;
 import io.kay.benchmarks.ptp.OutsideTable;
 import io.kay.benchmarks.ptp.PointToPointTable;
+import io.kay.benchmarks.rollout.RolloutTable;
 import io.kay.benchmarks.savina.SavinaTable;
 import io.kay.benchmarks.scale.ScaleTable;
 import io.kay.benchmarks.scaling.ScalingTable;
@@ -63,6 +65,7 @@ public final class Benchmarks {
     private static final String LOOKUPS = "lookups";
     private static final String MODELS = "models";
     private static final String MOVE = "move";
+    private static final String ORDERS = "orders";
     private static final String PODS = "pods";
     private static final String SEATS = "seats";
     private static final String SNAPSHOT = "snapshot";
@@ -81,7 +84,8 @@ public final class Benchmarks {
                 BroadcastTable.linked(), BrowserTable.table(), BrowserTable.asks(), CompileTable.table(),
                 ScaleTable.table(), DurableTable.table(), TimerTables.fired(), TimerTables.pending(),
                 PostgresAskerTable.table(), PostgresSnapshotTable.table(), PostgresSizeTable.table(),
-                TakeoverTables.afterFailure(), TakeoverTables.withoutFailure(), PodWorkTable.table(),
+                TakeoverTables.afterFailure(), TakeoverTables.withoutFailure(), RolloutTable.table(),
+                PodWorkTable.table(),
                 CommitTables.askers(), CommitTables.interval(),
                 CommitTables.broadcast(), CommitTables.size(), TransferTable.table(),
                 QueryTables.queries(), QueryTables.asks(), TextTable.table(), UndoTable.table());
@@ -99,7 +103,8 @@ public final class Benchmarks {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Say which table: " + tables().stream().map(Table::name).toList() + ", or " + ALL + ", or "
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
-                                + ", or " + LOOKUPS + ", or " + SEATS + ", or " + IMPORTS + ", or " + MODELS + ", or "
+                                + ", or " + LOOKUPS + ", or " + SEATS + ", or " + ORDERS + ", or " + IMPORTS + ", or "
+                                + MODELS + ", or "
                                 + JMH + " and its own options"));
     }
 
@@ -127,6 +132,8 @@ public final class Benchmarks {
                 System.out.println(PodTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(EVENTS)) {
                 System.out.println(EventTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
+            } else if (arguments.length > 0 && arguments[0].equals(ORDERS)) {
+                System.out.println(OrderTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(SEATS)) {
                 System.out.println(SeatTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(IMPORTS)) {

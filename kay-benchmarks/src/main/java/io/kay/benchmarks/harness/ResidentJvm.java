@@ -87,6 +87,10 @@ public class ResidentJvm implements AutoCloseable {
         }
     }
 
+    public final void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
     /** Obeys until the input ends or a command fails, and ends this JVM. */
     public static void serve(Commands commands) {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -42,15 +42,7 @@ final class Contender implements AutoCloseable {
      * @throws IllegalStateException if the seats are not those of the answers
      */
     Sale run(Demand demand, int millis) throws IOException {
-        long server = site.serverNanos();
-        long compilers = process.compilerNanos();
-        long cpu = process.cpuNanos();
-        long start = System.nanoTime();
-        long bookings = process.ask(Command.RUN, demand, millis);
-        long nanos = System.nanoTime() - start;
-        long used = process.cpuNanos() - cpu;
-        long compiled = process.compilerNanos() - compilers;
-        Round round = new Round(bookings, nanos, used - compiled, compiled, site.serverNanos() - server);
+        Round round = Round.of(List.of(process), site::serverNanos, () -> process.ask(Command.RUN, demand, millis));
         return new Sale(round, process.ask(Command.AUDIT));
     }
 

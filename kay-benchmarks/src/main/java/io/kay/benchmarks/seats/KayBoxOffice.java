@@ -9,18 +9,15 @@ import java.util.concurrent.CompletionException;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
 
 import io.kay.ActorSystem;
 import io.kay.KeyAddress;
 import io.kay.RefusedException;
-import io.kay.benchmarks.harness.Libraries;
+import io.kay.benchmarks.kay.KayApplication;
 import io.kay.bookings.Bookings;
 import io.kay.bookings.Declined;
 import io.kay.bookings.Hold;
-import io.kay.fixtures.FreePorts;
 
 /** An actor for each section, with commits in the database. */
 @EnableAutoConfiguration
@@ -29,6 +26,8 @@ final class KayBoxOffice implements BoxOffice {
     private final ActorSystem system;
     private final Bookings bookings;
     private int sections;
+    /** Whether the sections of an event and its bookings share a shard key. Otherwise each section has its own. */
+    private boolean placed;
 
     KayBoxOffice(ActorSystem system, Bookings bookings) {
         this.system = system;
@@ -36,25 +35,17 @@ final class KayBoxOffice implements BoxOffice {
     }
 
     /** The application ends with this JVM. With several domains it is a pod. */
-    static BoxOffice start(String url, String directory, int domains) {
-        SpringApplicationBuilder application = new SpringApplicationBuilder(KayBoxOffice.class)
-                .web(WebApplicationType.NONE)
-                .properties("spring.main.banner-mode=off", "spring.application.name=seats",
-                        "spring.datasource.url=" + url, Libraries.WITHOUT + "=io.kay.events.," + Libraries.MODULITH,
-                        "kay.commits.enabled=true", "kay.failures.policy=undo", "kay.store.type=jdbc",
-                        "kay.store.cache=" + directory + "/cache", "kay.ask.timeout=2m");
-        if (domains > 1) {
-            application.properties("kay.cluster.enabled=true", "kay.cluster.domains=" + domains,
-                    "kay.cluster.machine=pod", "kay.cluster.host=127.0.0.1", "kay.cluster.port=" + FreePorts.two(),
-                    "kay.cluster.insecure=true");
-        }
-        return application.run().getBean(BoxOffice.class);
+    static BoxOffice start(String url, String directory, int domains, boolean placed) {
+        KayBoxOffice office = KayApplication.start(KayBoxOffice.class, url, directory, domains, "kay.ask.timeout=2m")
+                .getBean(KayBoxOffice.class);
+        office.placed = placed;
+        return office;
     }
 
     @Override
     public void open(int count) {
         sections = count;
-        var _ = ofEachSection(number -> system.findOrSpawn(new Section.Open(number)));
+        var _ = ofEachSection(number -> system.findOrSpawn(new Section.Open(code(number))));
     }
 
     @Override
@@ -65,7 +56,9 @@ final class KayBoxOffice implements BoxOffice {
             holds.add(Hold.of(section(seat / SECTION)).withItem(seat % SECTION).withOwner(owner));
         }
         try {
-            var _ = bookings.allOrNone(request.toString(), holds).join();
+            var _ = bookings.allOrNone(
+                    placed ? Bookings.near(code(seats[0] / SECTION).shard(), request.toString()) : request.toString(),
+                    holds).join();
             return true;
         } catch (CompletionException e) {
             if (e.getCause() instanceof RefusedException refused && refused.reason() instanceof Declined declined
@@ -88,7 +81,11 @@ final class KayBoxOffice implements BoxOffice {
         return calls.stream().map(CompletableFuture::join).toList();
     }
 
-    private static KeyAddress<Section> section(int number) {
-        return new KeyAddress<>(Section.class, number);
+    private KeyAddress<Section> section(int number) {
+        return new KeyAddress<>(Section.class, code(number));
+    }
+
+    private Section.Code code(int number) {
+        return new Section.Code(placed ? number / Demand.EVENT : number, number);
     }
 }

@@ -13,6 +13,7 @@ import io.kay.annotation.Spawn;
 import io.kay.bookings.Hold;
 import io.kay.bookings.Holdable;
 import io.kay.failure.Refusal;
+import io.kay.placement.ShardKey;
 
 /** Has the buyer of each of its seats. The item of a hold is the seat, and its owner the buyer's number. */
 @ActorType
@@ -20,14 +21,16 @@ abstract class Section implements Actor<Section>, Holdable {
 
     private static final int HELD = -1;
 
-    record Open(@Key int number) implements KeyedSpawning<Section> {}
+    record Code(@ShardKey int shard, int number) {}
+
+    record Open(@Key Code code) implements KeyedSpawning<Section> {}
 
     record Clear() implements Question<Section, int[]> {}
 
     @Refusal(status = 409)
     record Taken(int seat) {}
 
-    protected abstract @Key int number();
+    protected abstract @Key Code code();
 
     protected abstract IntList buyers();
 

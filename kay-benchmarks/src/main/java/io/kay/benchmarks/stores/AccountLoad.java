@@ -11,7 +11,7 @@ import io.kay.benchmarks.harness.Shares;
 final class AccountLoad {
 
     enum Operation {
-        UPDATES, TRANSFERS, READS
+        UPDATES, TRANSFERS, READS, STALE_READS
     }
 
     private final Accounts accounts;
@@ -63,6 +63,7 @@ final class AccountLoad {
                 gains.addAndGet(to, amount);
             }
             case READS -> require(account, client.balance(account));
+            case STALE_READS -> require(account, client.staleBalance(account));
         }
     }
 

@@ -31,5 +31,10 @@ interface Accounts extends AutoCloseable {
         boolean transfer(int from, int to, int amount) throws SQLException, InterruptedException;
 
         long balance(int account) throws SQLException, InterruptedException;
+
+        /** It may lack the changes of the last two seconds. */
+        default long staleBalance(int account) throws SQLException, InterruptedException {
+            return balance(account);
+        }
     }
 }

@@ -54,23 +54,7 @@ final class Contender implements AutoCloseable {
     }
 
     Round run(Site site, AccountLoad.Operation operation, int clients, int millis) throws IOException {
-        long server = site.serverNanos();
-        long compilers = compilerNanos();
-        long cpu = cpuNanos();
-        long start = System.nanoTime();
-        long calls = active.getFirst().run(operation, clients, millis);
-        long nanos = System.nanoTime() - start;
-        long used = cpuNanos() - cpu;
-        long compiled = compilerNanos() - compilers;
-        return new Round(calls, nanos, used - compiled, compiled, site.serverNanos() - server);
-    }
-
-    private long cpuNanos() {
-        return active.stream().mapToLong(SideProcess::cpuNanos).sum();
-    }
-
-    private long compilerNanos() {
-        return active.stream().mapToLong(SideProcess::compilerNanos).sum();
+        return Round.of(active, site::serverNanos, () -> active.getFirst().run(operation, clients, millis));
     }
 
     /** Checks all balances, and undoes {@link #open}. */

@@ -1,5 +1,6 @@
 package io.kay.benchmarks.stores;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,7 @@ import java.util.stream.IntStream;
 
 import io.kay.KeyAddress;
 import io.kay.engine.Engine;
+import io.kay.stale.StaleReads;
 
 /** An actor for each account. Virtual threads call them by key, through the front of a pod. */
 final class PodAccounts implements Accounts, Accounts.Client {
@@ -57,6 +59,11 @@ final class PodAccounts implements Accounts, Accounts.Client {
     @Override
     public long balance(int account) {
         return front.ask(address(account), new Account.Balance()).join();
+    }
+
+    @Override
+    public long staleBalance(int account) {
+        return StaleReads.allow(Duration.ofSeconds(2), () -> balance(account));
     }
 
     @Override

@@ -49,7 +49,8 @@ public final class PodTable {
     private record Row(Setup setup, Operation operation, int clients) {
 
         String name() {
-            return operation.name().toLowerCase(Locale.ROOT) + ", " + clients + (clients == 1 ? " client" : " clients")
+            return operation.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ", " + clients
+                    + (clients == 1 ? " client" : " clients")
                     + setup.suffix;
         }
     }
@@ -103,6 +104,7 @@ public final class PodTable {
         List<Operation> all = List.of(Operation.values());
         return Stream.of(rows(Setup.ONE_POD, all, 1, 16, 64, 1024),
                 rows(Setup.TWO_PODS, List.of(Operation.UPDATES, Operation.TRANSFERS), 64),
+                rows(Setup.TWO_PODS, List.of(Operation.STALE_READS), 1),
                 rows(Setup.DELAYED, all, 1, 16, 64)).flatMap(rows -> rows);
     }
 

@@ -30,7 +30,7 @@ public final class Site implements Closeable {
     private final List<Runnable> closings = new ArrayList<>();
 
     /** A scenario that needs one. */
-    interface Use extends Scenario {
+    public interface Use extends Scenario {
 
         Outcome run(Site site, Scale scale) throws Exception;
 

@@ -35,6 +35,23 @@ final class Addresses {
         }
     };
 
+    /** The canonical constructors of keys. The JDK keeps no components of records, and looking them up is slow. */
+    private static final ClassValue<Constructor<?>> CONSTRUCTORS = new ClassValue<>() {
+        @Override
+        protected Constructor<?> computeValue(Class<?> type) {
+            try {
+                Constructor<?> constructor = type.getDeclaredConstructor(
+                        Arrays.stream(type.getRecordComponents())
+                                .map(RecordComponent::getType)
+                                .toArray(Class<?>[]::new));
+                var _ = constructor.trySetAccessible();
+                return constructor;
+            } catch (NoSuchMethodException e) {
+                throw new IllegalStateException("Each record has its canonical constructor", e);
+            }
+        }
+    };
+
     private final Map<String, ActorTypeDefinition<?>> holdables;
 
     Addresses(Collection<ActorTypeDefinition<?>> types) {
@@ -91,16 +108,14 @@ final class Addresses {
     }
 
     private static Object record(Class<?> type, Iterator<String> parts) {
-        Class<?>[] types =
-                Arrays.stream(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        Constructor<?> constructor = CONSTRUCTORS.get(type);
+        Class<?>[] types = constructor.getParameterTypes();
         Object[] values = new Object[types.length];
         for (int i = 0; i < types.length; i++) {
             values[i] = types[i].isRecord() ? record(types[i], parts)
                     : KeyText.parse(types[i], parts.next().replace("%2C", ",").replace("%25", "%"));
         }
         try {
-            Constructor<?> constructor = type.getDeclaredConstructor(types);
-            var _ = constructor.trySetAccessible();
             return constructor.newInstance(values);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("A key of type " + type.getName() + " cannot be made", e);

@@ -1,5 +1,6 @@
 package io.kay.query;
 
+import java.lang.SuppressWarnings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -95,11 +96,13 @@ public interface QuerySource {
     record Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout, Duration staleness) {
 
         /** A scope whose result is fresh. */
+        @SuppressWarnings("doclint:missing")
         public Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout) {
             this(where, domain, inspecting, timeout, Duration.ZERO);
         }
 
         /** The same scope, whose result may be so stale. */
+        @SuppressWarnings("doclint:missing")
         public Scope allowing(Duration allowed) {
             return new Scope(where, domain, inspecting, timeout, allowed);
         }

@@ -134,6 +134,12 @@ public final class KeySuffix {
                 && KeyFormat.hash(key(bytes, end)) == hash(bytes, end);
     }
 
+    /** Whether the message at an offset ends with a suffix. One to an id with version 0 only looks as if it did. */
+    public static boolean follows(Block block, int offset) {
+        return isAt(block.bytes(), offset + Envelope.size(Envelope.kind(block, offset)),
+                offset + Envelope.length(block, offset));
+    }
+
     /** Whether a recipient stands for whichever instance has the key behind the payload. */
     public static boolean isNamedBy(long recipient) {
         return Id.version(recipient) == 0 && Id.slot(recipient) != Id.ALL_SLOTS;

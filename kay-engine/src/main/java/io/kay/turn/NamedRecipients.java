@@ -74,7 +74,7 @@ public final class NamedRecipients {
     @Nullable
     public String key(Block block, int offset) {
         KeyedRows known = keysFor(block, offset);
-        return known == null ? null
+        return known == null || !KeySuffix.follows(block, offset) ? null
                 : known.show(KeySuffix.key(block.bytes(), offset + Envelope.length(block, offset)));
     }
 

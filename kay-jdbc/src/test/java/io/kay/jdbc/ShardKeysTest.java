@@ -15,6 +15,7 @@ import io.kay.Actor;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.KeyedSpawning;
+import io.kay.NoSuchInstanceException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
@@ -29,6 +30,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.placement.ShardKey;
 import io.kay.plain.Calls;
+import io.kay.query.Query;
 
 /** Where keys lie on pods, also on those that have grown from one process. */
 @FromTier(Tier.CI)
@@ -188,5 +190,19 @@ class ShardKeysTest extends StoreFixture {
         assertThatThrownBy(() -> new MachineHost(voters, Shelves.builder().actorTypes(), List.of(), Optional.empty(),
                 LONG, null, ""))
                 .hasMessageContainingAll("Shelf", "@ShardKey", "kay.cluster.domains");
+    }
+
+    /** Such an id looks like the recipient of a message by key, but no key follows the message. */
+    @Test
+    void anIdThatNobodyCanHaveIsNotTakenForAKey() {
+        Engine system = closing(Shelves.builder().store(store()).start());
+        Id<Shelf> impossible = new Id<>(Id.bits(0, Id.type(system.all(Shelf.class).bits()), 5, 0));
+
+        system.actors(Shelf.class).send(impossible, shelf -> shelf.add(-77));
+        assertThatThrownBy(() -> system.actors(Shelf.class).of(impossible).add(-77))
+                .isInstanceOf(NoSuchInstanceException.class);
+
+        assertThat(Query.from(system.actors(Shelf.class)).count().join()).isZero();
+        assertThat(system.panics()).isEmpty();
     }
 }

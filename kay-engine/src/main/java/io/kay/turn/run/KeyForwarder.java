@@ -91,7 +91,8 @@ final class KeyForwarder {
 
     /** Whether an instance with the key of the message at an offset would be born in this domain. */
     boolean isLast(Block block, int offset) {
-        return registry.homes().next(shardHash(block, offset), turn.mailbox().lane()) == KeyHomes.NONE;
+        return KeySuffix.follows(block, offset)
+                && registry.homes().next(shardHash(block, offset), turn.mailbox().lane()) == KeyHomes.NONE;
     }
 
     private long shardHash(Block block, int offset) {
@@ -102,6 +103,7 @@ final class KeyForwarder {
     boolean passIfByKey(Block block, int offset) {
         long recipient = Envelope.recipient(block, offset);
         return KeySuffix.isNamedBy(recipient) && Id.domain(recipient) == registry.domain()
-                && !Envelope.isFromGuest(block, offset) && turn.store().keys() != null && pass(block, offset);
+                && !Envelope.isFromGuest(block, offset) && turn.store().keys() != null
+                && KeySuffix.follows(block, offset) && pass(block, offset);
     }
 }

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.log.LogSize;
 
 class LogBudgetTest {
 
@@ -33,8 +34,14 @@ class LogBudgetTest {
                 assertThat(budget.isExhausted()).isFalse();
                 budget.add(1);
                 assertThat(budget.isExhausted()).isTrue();
-                budget.freed(4L * bound);
-                assertThat(budget.bytes()).isOne();
+                budget.freed(new LogSize(2, 4L * bound));
+                assertThat(budget.kept()).isEqualTo(new LogSize(1, 1));
+
+                LogBudget next = new LogBudget(directory, () -> state);
+                next.inherit(new LogSize(9, bound));
+                assertThat(next.wantsSnapshot()).isFalse();
+                next.add(1);
+                assertThat(next.wantsSnapshot()).isTrue();
             }
         }
     }

@@ -39,6 +39,7 @@ import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
 import io.kay.door.SendBatch;
+import io.kay.door.outside.Asks;
 import io.kay.door.outside.LocalEndpoint;
 import io.kay.guest.GuestHost;
 import io.kay.inspect.Inspector;
@@ -325,7 +326,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A, R> CompletableFuture<R> ask(Id<A> to, Question<? super A, R> question, Duration timeout) {
-        return parts.asks.ask(to, limits.checked(question), timeout);
+        return route(to, question, asks -> asks.ask(to, limits.checked(question), timeout));
     }
 
     @Override
@@ -335,7 +336,7 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
-        return parts.asks.ask(to, limits.checked(question), timeout);
+        return route(to, question, asks -> asks.ask(to, limits.checked(question), timeout));
     }
 
     @Internal
@@ -357,7 +358,12 @@ public class Engine implements ActorSystem, Watchable {
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
-        return parts.asks.ask(limits.checked(birth), limits.checked(question), timeout);
+        return route(birth, question, asks -> asks.ask(limits.checked(birth), limits.checked(question), timeout));
+    }
+
+    /** Chooses the system that takes a question to an id, a key or a birth. */
+    <T> T route(Object to, Object question, Function<Asks, T> asking) {
+        return asking.apply(parts.asks);
     }
 
     @Override

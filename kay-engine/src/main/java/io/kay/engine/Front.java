@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -27,7 +26,6 @@ import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.NamedTimer;
 import io.kay.Panic;
-import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.ResumeAction;
 import io.kay.Snapshot;
@@ -36,10 +34,10 @@ import io.kay.Spawning;
 import io.kay.api.Internal;
 import io.kay.commits.CommitException;
 import io.kay.door.Policy;
+import io.kay.door.outside.Asks;
 import io.kay.guard.StoredName;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.message.Envelope;
-import io.kay.route.KeyedRecipient;
 import io.kay.timer.FrontTimers;
 import io.kay.timer.TimerSetter;
 import io.kay.timer.Timers;
@@ -177,39 +175,24 @@ public final class Front extends Engine {
         }
     }
 
-    @Override
-    public <A, R> CompletableFuture<R> ask(Id<A> to, Question<? super A, R> question, Duration timeout) {
-        return askStaleHere(question, to::bits, home -> home.ask(to, question, timeout))
-                .orElseGet(() -> super.ask(to, question, timeout));
-    }
-
-    @Override
-    public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
-        return askStaleHere(question, () -> parts().registry.recipient(to).to(),
-                home -> home.ask(to, question, timeout))
-                .orElseGet(() -> super.ask(to, question, timeout));
-    }
-
-    @Override
-    public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
-        return askStaleHere(question, () -> parts().ingress.encode(Envelope.SPAWN, birth).to(),
-                home -> home.ask(birth, question, timeout))
-                .orElseGet(() -> super.ask(birth, question, timeout));
-    }
-
     /**
-     * A stream holds each answer until a commit, so a question that may be stale goes straight to its domain. Empty if it
-     * may not be stale, or that domain is on another machine or about to move.
+     * A stream holds each answer until a commit. So a question that may be stale goes straight to its domain, unless that
+     * is on another machine or about to move.
      */
-    private <T> Optional<T> askStaleHere(Object question, LongSupplier recipient, Function<Engine, T> asking) {
+    @Override
+    <T> T route(Object to, Object question, Function<Asks, T> asking) {
         if (parts().asks.staleness(question.getClass()).isZero() || !parts().lifeCycle.accepting()) {
-            return Optional.empty();
+            return super.route(to, question, asking);
         }
-        int home = Id.domain(recipient.getAsLong());
+        int home = Id.domain(switch (to) {
+            case Id<?> id -> id.bits();
+            case KeyAddress<?> key -> parts().registry.recipient(key).to();
+            default -> parts().ingress.encode(Envelope.SPAWN, to).to();
+        });
         for (Engine domain : local) {
             if (domain.domain() == home && domain.phase() == Phase.RUNNING && !domain.streams().lock().isRefusing()) {
                 try {
-                    return Optional.of(asking.apply(domain));
+                    return domain.route(to, question, asking);
                 } catch (ActorSystemStoppedException | CommitException e) {
                     if (e.mayTakeEffect()) {
                         throw e;
@@ -217,7 +200,7 @@ public final class Front extends Engine {
                 }
             }
         }
-        return Optional.empty();
+        return super.route(to, question, asking);
     }
 
     @Override
@@ -294,8 +277,7 @@ public final class Front extends Engine {
 
     @Override
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
-        KeyedRecipient to = parts().registry.recipient(key);
-        return askStaleHere(key, to::to, home -> home.parts().asks.<A>find(to)).orElseGet(() -> parts().asks.find(to));
+        return route(key, key, asks -> asks.find(parts().registry.recipient(key)));
     }
 
     @Override

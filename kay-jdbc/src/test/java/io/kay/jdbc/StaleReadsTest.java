@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -66,6 +67,8 @@ class StaleReadsTest extends StoreFixture {
             assertThat(CODES).allMatch(code -> shelves.of(code).glance() == 1)
                     .allMatch(code -> StaleReads.allow(HOUR, shelves.existing(code)::sum) == 1);
             assertThat(Query.from(shelves).mayBeStale(HOUR).within(LONG).count().join()).isEqualTo(20);
+            assertThat(CODES)
+                    .allMatch(code -> StaleReads.allow(ChronoUnit.FOREVER.getDuration(), shelves.of(code)::sum) == 1);
             assertThat(StaleReads.allow(HOUR, Query.from(shelves)::count).join()).isEqualTo(20);
             assertThatThrownBy(shelves.existing(new Shelf.Code("none", 1))::glance)
                     .isInstanceOf(NoSuchInstanceException.class);

@@ -1,16 +1,15 @@
 package io.kay.persistence;
 
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.commit.Section;
 import io.kay.storage.snapshot.Manifest;
-import io.kay.store.InstanceStore;
 import io.kay.store.StoreImage;
-import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
 /**
@@ -21,7 +20,7 @@ final class KeptStores {
 
     private final Manifest earlier;
     private final boolean atStart;
-    private final IdentityHashMap<InstanceStore, Manifest.Store> kept = new IdentityHashMap<>();
+    private final Map<Integer, StoreImage> kept = new HashMap<>();
 
     /**
      * Keeps nothing before {@link #choose}.
@@ -40,26 +39,25 @@ final class KeptStores {
     /** Call it at the cut, before the commit forgets the changes. What a restore has converted is in no log. */
     void choose(Partitions partitions) {
         Manifest.Thin thin = earlier.thin();
-        Map<Integer, Manifest.Store> saved = earlier.stores()
+        Set<Integer> logged = partitions.all()
                 .stream()
-                .filter(store -> thin == null || thin.stores().contains(store.key()))
-                .collect(Collectors.toMap(Manifest.Store::key, store -> store));
-        for (Partition partition : partitions.all()) {
-            Manifest.Store store = saved.get(Section.key(partition.type().number(), partition.mailbox().index()));
-            if (store != null && !(atStart && partition.store().hasChanged())) {
-                kept.put(partition.store(), store);
-            }
-        }
+                .filter(partition -> !(atStart && partition.store().hasChanged()))
+                .map(partition -> Section.key(partition.type().number(), partition.mailbox().index()))
+                .filter(key -> thin == null || thin.stores().contains(key))
+                .collect(Collectors.toSet());
+        earlier.stores()
+                .stream()
+                .filter(store -> logged.contains(store.key()))
+                .forEach(store -> kept.put(store.key(), store.image()));
     }
 
     @Nullable
-    StoreImage imageOf(InstanceStore store) {
-        Manifest.Store saved = kept.get(store);
-        return saved == null ? null : saved.image();
+    StoreImage imageOf(int type, int partition) {
+        return kept.get(Section.key(type, partition));
     }
 
     Manifest.Thin describe(long loggedCommits) {
         return new Manifest.Thin(earlier.commonBytes(), loggedCommits,
-                kept.values().stream().map(Manifest.Store::key).collect(Collectors.toUnmodifiableSet()));
+                Set.copyOf(kept.keySet()));
     }
 }

@@ -28,7 +28,6 @@ import io.kay.storage.snapshot.SnapshotWriter;
 import io.kay.store.ChunkPart;
 import io.kay.store.ChunkSink;
 import io.kay.store.ChunkStorage;
-import io.kay.store.InstanceStore;
 import io.kay.store.StoreImage;
 import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
@@ -125,8 +124,8 @@ public final class SnapshotJob implements ChunkSink {
     // Any thread
 
     @Override
-    public @Nullable StoreImage kept(InstanceStore store) {
-        return kept == null ? null : kept.imageOf(store);
+    public @Nullable StoreImage kept(int type, int partition) {
+        return kept == null ? null : kept.imageOf(type, partition);
     }
 
     @Override

@@ -31,8 +31,8 @@ public interface ChunkSink {
         }
     };
 
-    /** The earlier image that a thin snapshot keeps of a store; null if the store is to be saved as it is now. */
-    default @Nullable StoreImage kept(InstanceStore store) {
+    /** The earlier image that a thin snapshot keeps of a partition's instances; null if they are to be saved anew. */
+    default @Nullable StoreImage kept(int type, int partition) {
         return null;
     }
 

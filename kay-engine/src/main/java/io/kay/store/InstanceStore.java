@@ -455,10 +455,6 @@ public final class InstanceStore implements Rows {
      * @param name prefix of the names of all parts
      */
     public StoreImage image(String name, ChunkSink snapshot) {
-        StoreImage kept = snapshot.kept(this);
-        if (kept != null) {
-            return kept;
-        }
         List<TailImage> tailImages = grows ? tails.image("tails-" + name, snapshot) : List.of();
         return new StoreImage(count, tails.externalLimit(), rows.image("rows-" + name, count, snapshot),
                 slots.image("slots-" + name, snapshot), tailImages,

@@ -34,6 +34,7 @@ import io.kay.route.Routing;
 import io.kay.store.ChunkSink;
 import io.kay.store.InstanceStore;
 import io.kay.store.Leftovers;
+import io.kay.store.StoreImage;
 import io.kay.timer.HandlerTimers;
 import io.kay.timer.OrphanSweep;
 import io.kay.timer.PartitionTime;
@@ -499,8 +500,10 @@ public final class Partition implements Asker {
             turn.user().retain(ofUsers);
             turn.essential().retain(ofEssential);
             String name = type().number() + "-" + mailbox.index();
+            StoreImage kept = sink.kept(type().number(), mailbox.index());
             PartitionImage image = new PartitionImage(mailbox,
-                    store.image(name, sink).with(ownTimers.image(name, sink)), requests.image(name, sink),
+                    (kept == null ? store.image(name, sink) : kept).with(ownTimers.image(name, sink)),
+                    requests.image(name, sink),
                     store.freed(), ofUsers, ofEssential,
                     underWay.stream().map(BroadcastPass::image).toList(), replies.unanswered());
             taken = true;

@@ -61,7 +61,7 @@ public final class Snapshots {
     /** How long shutdown waits for a snapshot. */
     private static final Duration STOP_PATIENCE = Duration.ofMinutes(10);
 
-    /** The next owner of a domain applies this much of a log in about a tenth of a second. */
+    /** The next owner of a domain may apply this much of a log while callers wait. */
     private static final long SHORT_LOG_BYTES = 4 << 20;
     /** The first regular snapshot after a thin one waits no longer, so that frequent restarts cannot put it off for ever. */
     private static final Duration AFTER_THIN = Duration.ofMinutes(1);

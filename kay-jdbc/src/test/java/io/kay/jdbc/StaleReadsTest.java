@@ -139,7 +139,7 @@ class StaleReadsTest extends StoreFixture {
         ClusteredSystem next = closing(
                 Shelves.pod(store(database, settings().domains(Shelves.DOMAINS)), Shelf.class, Duration.ofSeconds(3)));
         assertThat(next.system().actors(Shelf.class).of(Shelves.TEA).add(1)).isEqualTo(2);
-        Thread.sleep(Shelves.STALENESS);
+        Thread.sleep(Shelves.STALENESS); // until then, the old answer is allowed
         frozen.outputWriter().append('\n').flush();
         signal(frozen, "CONT");
 

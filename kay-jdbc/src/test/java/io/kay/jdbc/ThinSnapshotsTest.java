@@ -29,6 +29,7 @@ import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.jdbc.ShardKeysTest.Unplaced;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
 import io.kay.storage.file.Disk;
@@ -119,6 +120,22 @@ class ThinSnapshotsTest extends StoreFixture {
                 }
             }
         });
+    }
+
+    @Test
+    void aConvertedTypeIsSavedAnewBesideOneThatIsKept() throws IOException {
+        Engine old = closing(Shelves.builder(Unplaced.class).store(store()).start());
+        for (int depot = 0; depot < 5; depot++) {
+            old.trySpawn(new Unplaced.Open(new Unplaced.Code("tea", depot))).join();
+            old.actors(Depot.class).of(1).hear();
+        }
+
+        for (long run = 1; run <= 3; run++) {
+            Engine system = takeOver();
+            assertThat(system.actors(Shelf.class).existing(Shelves.TEA).add(1)).isEqualTo(run);
+            assertThat(system.actors(Depot.class).of(1).heard()).isEqualTo(5);
+            assertThat(files(store().prefetch(0))).anyMatch(file -> file.endsWith("thin"));
+        }
     }
 
     @Test

@@ -14,7 +14,6 @@ public class Product {
         @Override public String toString() { return "Only " + available + " of " + sku + " are available"; }
     }
 
-    private World world;
     @Key @MaxLength(20) private String sku;
     private int cents;
     private Stock stock;
@@ -28,14 +27,12 @@ public class Product {
         this.stock = new Stock(stock, 0, 0);
     }
 
-    public void hold(String customer, int count, Answer<Cart.Content> answer) {
+    public Cart.Line hold(int count) {
         if (count > stock.available()) {
-            world.refuse(answer, new OutOfStock(sku, stock.available()));
-            return;
+            throw new RefusedException(new OutOfStock(sku, stock.available()));
         }
         change(-count, count, 0);
-        Cart.Line line = new Cart.Line(sku, count, cents);
-        world.send(Cart.class, customer, cart -> cart.put(line, answer));
+        return new Cart.Line(sku, count, cents);
     }
 
     public void release(int count) { change(count, -count, 0); }

@@ -26,6 +26,7 @@ module io.kay.engine {
     exports io.kay.reactive;
     exports io.kay.run;
     exports io.kay.stale;
+    exports io.kay.transaction;
     exports io.kay.upgrade;
 
     // For generated code
@@ -68,5 +69,6 @@ module io.kay.engine {
     exports io.kay.store to io.kay.cluster, io.kay.test;
     exports io.kay.timer to io.kay.test;
     exports io.kay.turn.run to io.kay.test;
+    exports io.kay.turn.transaction to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.worker to io.kay.cluster, io.kay.test;
 }

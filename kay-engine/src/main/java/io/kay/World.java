@@ -494,6 +494,93 @@ public interface World {
         throw noCalls();
     }
 
+    /**
+     * {@return a reference to an instance of a plain actor class} A call of it returns the answer or throws the refusal,
+     * and makes the running handler a transaction: all changes and sends take effect together or not at all.
+     *
+     * <p>The handler runs again after each call, so it must reach the outside only through this world. All types
+     * involved need the failure policy undo.
+     *
+     * @param <A> the actor type
+     * @param type a plain actor class
+     * @param to a key, a {@link KeyAddress} or an {@link Id}
+     */
+    default <A> A of(Class<A> type, Object to) {
+        throw noTransactions();
+    }
+
+    /**
+     * {@return a reference like that of {@link #of}, whose calls never create the instance}
+     *
+     * @param <A> the actor type
+     * @param type a plain actor class
+     * @param to a key, a {@link KeyAddress} or an {@link Id}
+     */
+    default <A> A existing(Class<A> type, Object to) {
+        throw noTransactions();
+    }
+
+    /**
+     * {@return the answer to a call within the {@linkplain #of transaction} of the running handler}
+     *
+     * @param <A> the actor type
+     * @param <R> the answer
+     * @param to an id
+     * @param question what the instance is asked
+     */
+    default <A, R> R call(Id<A> to, Question<? super A, R> question) {
+        throw noTransactions();
+    }
+
+    /**
+     * {@return the answer to a call within the {@linkplain #of transaction} of the running handler}
+     *
+     * @param <A> the actor type
+     * @param <R> the answer
+     * @param to a key
+     * @param question what the instance is asked
+     */
+    default <A, R> R call(KeyAddress<A> to, Question<? super A, R> question) {
+        throw noTransactions();
+    }
+
+    /**
+     * {@return the answer to a call within the {@linkplain #of transaction} of the running handler}
+     *
+     * @param <A> the actor type
+     * @param <R> the answer
+     * @param to a birth, which takes place first if nobody has its key
+     * @param question what the instance is asked
+     */
+    default <A, R> R call(KeyedSpawning<A> to, Question<? super A, R> question) {
+        throw noTransactions();
+    }
+
+    /**
+     * {@return the id of an instance that is created within the {@linkplain #of transaction} of the running handler}
+     *
+     * @param <A> the actor type
+     * @param birth what its {@code @Spawn} method gets
+     * @throws KeyTakenException if an instance has the key
+     */
+    default <A> Id<A> call(KeyedSpawning<A> birth) {
+        throw noTransactions();
+    }
+
+    /**
+     * {@return the id of an instance that is created within the {@linkplain #of transaction} of the running handler}
+     *
+     * @param <A> the actor type
+     * @param birth what its {@code @Spawn} method gets
+     */
+    default <A> Id<A> call(Spawning<A> birth) {
+        throw noTransactions();
+    }
+
+    private static UnsupportedOperationException noTransactions() {
+        return new UnsupportedOperationException("This World has no transactions; use send or ask");
+    }
+
     private static UnsupportedOperationException noCalls() {
         return new UnsupportedOperationException("This World cannot call plain classes; send a record");
     }

@@ -53,6 +53,8 @@ import io.kay.benchmarks.stores.TakeoverTables;
 import io.kay.benchmarks.stores.TransferTable;
 import io.kay.benchmarks.texts.TextTable;
 import io.kay.benchmarks.timers.TimerTables;
+import io.kay.benchmarks.transactions.CallTable;
+import io.kay.benchmarks.transactions.TransactionTable;
 
 /** Measures the table that is named, or all, and prints it. */
 public final class Benchmarks {
@@ -68,6 +70,7 @@ public final class Benchmarks {
     private static final String ORDERS = "orders";
     private static final String PODS = "pods";
     private static final String SEATS = "seats";
+    private static final String TRANSACTIONS = "transactions";
     private static final String SNAPSHOT = "snapshot";
 
     private Benchmarks() {}
@@ -88,7 +91,7 @@ public final class Benchmarks {
                 PodWorkTable.table(),
                 CommitTables.askers(), CommitTables.interval(),
                 CommitTables.broadcast(), CommitTables.size(), TransferTable.table(),
-                QueryTables.queries(), QueryTables.asks(), TextTable.table(), UndoTable.table());
+                QueryTables.queries(), QueryTables.asks(), TextTable.table(), UndoTable.table(), CallTable.table());
     }
 
     /**
@@ -103,7 +106,8 @@ public final class Benchmarks {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Say which table: " + tables().stream().map(Table::name).toList() + ", or " + ALL + ", or "
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
-                                + ", or " + LOOKUPS + ", or " + SEATS + ", or " + ORDERS + ", or " + IMPORTS + ", or "
+                                + ", or " + LOOKUPS + ", or " + SEATS + ", or " + TRANSACTIONS + ", or " + ORDERS
+                                + ", or " + IMPORTS + ", or "
                                 + MODELS + ", or "
                                 + JMH + " and its own options"));
     }
@@ -134,6 +138,8 @@ public final class Benchmarks {
                 System.out.println(EventTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(ORDERS)) {
                 System.out.println(OrderTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
+            } else if (arguments.length > 0 && arguments[0].equals(TRANSACTIONS)) {
+                System.out.println(TransactionTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(SEATS)) {
                 System.out.println(SeatTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(IMPORTS)) {

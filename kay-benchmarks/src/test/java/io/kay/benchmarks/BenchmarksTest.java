@@ -32,6 +32,7 @@ import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.seats.SeatTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.stores.PodTable;
+import io.kay.benchmarks.transactions.TransactionTable;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -139,6 +140,17 @@ class BenchmarksTest {
 
         assertThat(section).contains("| 64 clients | kay, 1 domain |", "| 1 client | kay, 8 domains |",
                 "| 64 clients, hot event | PostgreSQL, transaction |", "| 64 clients | PostgreSQL, function |")
+                .doesNotContain("NaN");
+    }
+
+    @Test
+    void transactionsAreMeasuredOnEachSideAndAllBalancesMatch() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        String section = TransactionTable.measure(List.of("--count=512", "--rounds=20", "--warmups=1", "--repeats=1"));
+
+        assertThat(section)
+                .contains("| eight hot, across branches | kay, 8 domains |", "| random, within a branch | JDBC |")
                 .doesNotContain("NaN");
     }
 

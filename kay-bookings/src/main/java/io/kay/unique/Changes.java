@@ -39,6 +39,7 @@ import io.kay.unique.Owner.Wish;
  * only adopts a value whose claim has its ticket. That needs no order of messages, and each step may be repeated. An
  * alarm does so, as replies end with a crash or a move.
  */
+@SuppressWarnings("deprecation")
 final class Changes {
 
     static final int RETRY_SECONDS = 5;

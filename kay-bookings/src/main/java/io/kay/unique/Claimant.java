@@ -25,7 +25,10 @@ import io.kay.annotation.ActorTrait;
  * <p>A claim takes 76 bytes off the heap, whatever the length of its value, and the owner 65 more for it. The trait
  * adds 24 bytes to each row, and a change that waits takes about 1 KB. An application without a {@code Claimant} has
  * none of this.
+ *
+ * @deprecated annotate the field with {@link io.kay.transaction.Unique}, under which a refused sign-up has no effect
  */
+@Deprecated
 @ActorTrait
 public interface Claimant extends Owner {
 

@@ -1,11 +1,15 @@
 package io.kay.unique;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
@@ -38,8 +42,15 @@ import io.kay.unique.Owner.Request;
  *     that wants the value wait.
  * <li>If two instances want each other's value, both are refused. Free one value first.
  * </ul>
+ *
+ * @deprecated annotate the field with {@link io.kay.transaction.Unique}, under which a refused sign-up has no effect
  */
+@Deprecated
 public final class Claims {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Claims.class);
+    /** A pod builds a system for each of its domains. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private final Supplier<ActorSystem> system;
 
@@ -63,6 +74,13 @@ public final class Claims {
      */
     public static void addTo(ActorSystemBuilder builder) {
         builder.actorType(Claim.class).actorType(Search.class);
+        builder.actorTypes()
+                .stream()
+                .filter(type -> Claimant.class.isAssignableFrom(type.type()) && WARNED.add(type.type().getName()))
+                .forEach(type -> LOG.warn(
+                        "{} uses Claimant, which is deprecated: a sign-up that it refuses still has effects, and it does not notice a changed rule."
+                                + " Put @Unique, of io.kay.transaction, on the field instead. Then start once with kay.snapshot.discard-types=KayClaim,KayClaimSearch and kay.snapshot.discard-fields={}",
+                        type.name(), "%1$s.kayClaims,%1$s.kayClaimChanges,%1$s.kayClaimRetry".formatted(type.name())));
     }
 
     /**

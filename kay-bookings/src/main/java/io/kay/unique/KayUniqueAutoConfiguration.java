@@ -18,6 +18,7 @@ import io.kay.spring.boot.autoconfigure.LateCustomizer;
 /** Provides {@link Claims}, and adds their actor types if the application has a {@link Claimant}. */
 @Internal
 @AutoConfiguration(after = KayAutoConfiguration.class)
+@SuppressWarnings("deprecation")
 public final class KayUniqueAutoConfiguration {
 
     KayUniqueAutoConfiguration() {}

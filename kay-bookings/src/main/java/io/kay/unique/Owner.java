@@ -16,6 +16,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.api.Internal;
+import io.kay.extension.Spelling;
 import io.kay.hidden.Hidden;
 
 /**
@@ -24,7 +25,7 @@ import io.kay.hidden.Hidden;
  */
 @Internal
 @ActorTrait
-@SuppressWarnings("doclint:missing") // public only for generated code
+@SuppressWarnings({"doclint:missing", "deprecation"}) // public only for generated code
 public interface Owner {
 
     /** A value that the instance has: the key of its claim, and the ticket that is written there. */

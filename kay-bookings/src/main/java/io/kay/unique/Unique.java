@@ -17,6 +17,7 @@ import io.kay.World;
 import io.kay.annotation.ActorTrait;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.CheckReturnValue;
+import io.kay.extension.Spelling;
 
 /**
  * A kind of value that no two instances share, such as the e-mail address of customers. Declare it as a constant. Its
@@ -60,7 +61,9 @@ import io.kay.annotation.CheckReturnValue;
  * letter; then claim the values again.
  *
  * @param <A> the actor type of the owners, or a trait if several types share the values
+ * @deprecated annotate the field with {@link io.kay.transaction.Unique}, under which a refused sign-up has no effect
  */
+@Deprecated
 public final class Unique<A extends Claimant> {
 
     static final int MAX_NAME = 32;

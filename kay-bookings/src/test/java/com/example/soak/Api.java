@@ -34,6 +34,7 @@ import io.kay.unique.Claims;
 import io.kay.unique.Taken;
 
 /** The commands of a test. They do what controllers would. */
+@SuppressWarnings("deprecation")
 class Api {
 
     /** What a caller has learnt of a booking. A refusal that no correct call can get is a state of null. */

@@ -19,6 +19,7 @@ import io.kay.unique.Unique;
 
 /** Is born with an address that no other has. */
 @ActorType
+@SuppressWarnings("deprecation")
 public abstract class Customer implements Actor<Customer>, Claimant {
 
     static final Unique<Customer> EMAIL = Unique.ignoringCase(Customer.class, "email");

@@ -19,6 +19,7 @@ import io.kay.fixtures.Tier;
 
 /** Measures the figures of the guide. */
 @FromTier(Tier.SOAK)
+@SuppressWarnings("deprecation")
 class ClaimBytesTests {
 
     private static final int VALUES = 100_000;

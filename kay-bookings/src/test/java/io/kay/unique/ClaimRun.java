@@ -33,6 +33,7 @@ import io.kay.simulation.Simulation;
 import io.kay.unique.User.Deed;
 
 /** One simulated life of users who want the same few names, in domains with commits that crash and move. One thread. */
+@SuppressWarnings("deprecation")
 final class ClaimRun implements AutoCloseable {
 
     static final String TWO_OWNERS = "a name with two living owners";

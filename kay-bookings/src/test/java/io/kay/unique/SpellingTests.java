@@ -19,9 +19,11 @@ import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.RefusedException;
+import io.kay.extension.Spelling;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
+@SuppressWarnings("deprecation")
 class SpellingTests {
 
     @ParameterizedTest

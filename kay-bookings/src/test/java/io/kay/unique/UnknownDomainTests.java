@@ -12,6 +12,7 @@ import io.kay.Id;
 import io.kay.test.ActorTestKit;
 
 /** The owner's domain may be unknown because it was given up, or because it has only just joined. */
+@SuppressWarnings("deprecation")
 class UnknownDomainTests {
 
     @Test

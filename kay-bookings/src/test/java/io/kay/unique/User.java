@@ -17,6 +17,7 @@ import io.kay.annotation.Spawn;
 /** An owner in a {@link ClaimRun}. It refuses a name that begins with a capital and ends with a small letter. */
 @ActorType
 @ExpireWhenIdle("5m")
+@SuppressWarnings("deprecation")
 abstract class User implements Actor<User>, Claimant {
 
     static final Unique<User> NAME = Unique.ignoringCase(User.class, "name");

@@ -4,7 +4,7 @@ package io.kay.commit;
 public enum Section {
 
     STORE(1), TIMERS(2), MESSAGES(3), PASSES(4), REPLIES(5), PANICS(6), EXTENTS(7), CLOCK(8),
-    DEFERRED(20), WAITING(21), STREAMS(9), FORWARDING(10);
+    DEFERRED(20), WAITING(21), STREAMS(9), FORWARDING(10), TRANSACTIONS(11);
 
     private final byte code;
 

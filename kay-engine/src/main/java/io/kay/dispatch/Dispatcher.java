@@ -31,6 +31,12 @@ public abstract class Dispatcher {
         safepoint = ofWorker;
     }
 
+    /** Has {@link #receive} return after the running record, until the next {@link #runBy}. */
+    public final void endBatch() {
+        safepoint = new Safepoint();
+        safepoint.wanted(true);
+    }
+
     /** Moves the flyweight to a row. */
     public abstract void at(MemorySegment chunk, long row);
 

@@ -73,6 +73,9 @@ public abstract class SingleCalls extends Dispatcher {
                 if (end <= i) { // its row dies, or the worker is wanted
                     return end;
                 }
+                if (safepoint.isWanted()) {
+                    return ~i;
+                }
             } finally {
                 afterCall();
             }

@@ -52,6 +52,10 @@ import io.kay.storage.start.Persistence;
 import io.kay.storage.start.StateLocation;
 import io.kay.storage.start.UpgradeSettings;
 import io.kay.store.ChunkStorage;
+import io.kay.turn.transaction.CallingTypes;
+import io.kay.turn.transaction.ClaimType;
+import io.kay.turn.transaction.DomainTransactions;
+import io.kay.turn.transaction.UniqueRule;
 
 /**
  * Builds an actor system. Every setting has a default; a value out of range is rejected by its setter. Not thread-safe.
@@ -208,6 +212,9 @@ public final class ActorSystemBuilder {
         ActorTypeDefinitions.requireCurrent(type);
         PlainType.check(type);
         types.put(type, dependencies);
+        if (!UniqueRule.of(type).isEmpty()) {
+            types.put(ClaimType.INSTANCE, dependencies); // it asks for none
+        }
         return this;
     }
 
@@ -859,6 +866,10 @@ public final class ActorSystemBuilder {
         requireUsableCommits();
         Settings settings = settings(dryRun);
         Assembly.requireSupported(settings, journal);
+        if (identity != null && !commits && !execution.isVirtual()
+                && types.keySet().stream().anyMatch(CallingTypes::calls)) {
+            throw DomainTransactions.needsCommits();
+        }
         if (claimed != null) {
             RemoteStart remote = new RemoteStart(execution, types, snapshots);
             return new Engine(dryRun ? remote.read(settings, claimed.directory()) : remote.resume(settings, claimed));
@@ -920,7 +931,8 @@ public final class ActorSystemBuilder {
         journal = null; // an earlier process's journal is read all the same
         try (Engine engine = Interrupts.setAside(() -> buildWhole(true))) {
             publishing.dryRun(engine.parts().partitions);
-            return engine.restored().isPresent() ? engine.restoreReport()
+            return engine.restored().isPresent()
+                    ? Stream.concat(engine.restoreReport().stream(), engine.parts().partitions.duplicates()).toList()
                     : Stream.concat(Stream.of("There is no snapshot"), engine.restoreReport().stream()).toList();
         } finally {
             journal = wanted;

@@ -58,6 +58,7 @@ import io.kay.route.Operations;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.sample.Sampling;
+import io.kay.scan.ClaimLookup;
 import io.kay.scan.Courtesy;
 import io.kay.scan.HeapBudget;
 import io.kay.scan.Queries;
@@ -82,6 +83,8 @@ import io.kay.turn.run.PanicResolver;
 import io.kay.turn.run.PanicRetries;
 import io.kay.turn.run.Partitions;
 import io.kay.turn.run.QueueChanges;
+import io.kay.turn.transaction.DomainTransactions;
+import io.kay.turn.transaction.LambdaTransactions;
 import io.kay.worker.AskDiagnosis;
 import io.kay.worker.SlowCalls;
 import io.kay.worker.Worker;
@@ -124,6 +127,8 @@ final class Assembly {
     final PendingAsks pendingAsks;
     final DomainAnswers domainAnswers;
     final AskExpiry expiry;
+    final DomainTransactions transactions;
+    final LambdaTransactions lambdas;
     final Partitions partitions;
     final SlowCalls slowCalls;
     final BlockingTasks offloaded;
@@ -223,9 +228,13 @@ final class Assembly {
         domainAnswers = pendingAsks.ofMany();
         List<PendingReplies> replies = new ArrayList<>();
         expiry = new AskExpiry(pendingAsks, replies, panics, timers, callbacks, execution);
+        DomainCalls calls = new DomainCalls();
+        transactions = new DomainTransactions(routing, calls, lifeCycle, execution, new DomainTransactions.Options(
+                sending.askTimeout(), settings.commits(), place.inCluster(), settings.publishing().sink()));
         partitions = new Partitions(registry,
                 new PartitionServices(storage, routing, deadLetters, panics, timers, replies, expiry, this::diagnosis,
-                        ingress, workers, execution, execution, firstAsk, parking.intake(routing, storage, execution)));
+                        ingress, workers, execution, execution, firstAsk, parking.intake(routing, storage, execution)),
+                transactions);
         partitions.all().forEach(partition -> replies.add(partition.replies()));
         List<CommitPart> changes = settings.commits() ? trackChanges() : List.of();
         execution.built(partitions);
@@ -239,8 +248,10 @@ final class Assembly {
         asks = new Asks(ingress, questions, expiry, pages, rechecks);
 
         // Other domains, and browsers
-        endpoint = place.inCluster() ? new LocalEndpoint(ingress, questions, pages, pendingAsks, expiry, timers) : null;
-        DomainCalls calls = endpoint == null ? new DomainCalls() : endpoint.calls();
+        endpoint = place.inCluster() ? new LocalEndpoint(ingress, questions, pages, pendingAsks, expiry, timers, calls)
+                : null;
+        lambdas = new LambdaTransactions(transactions, mailbox -> partitions.of(mailbox).transactions(), results,
+                timers, ingress);
         StoredMessages messages = orReturnMemory(() -> past.messages(registry, settings.memory().chunkBytes()));
         parking.connect(partitions, results, callbacks, calls, messages);
         streams = endpoint == null ? null : link(endpoint, past, messages, front);
@@ -252,7 +263,8 @@ final class Assembly {
         // Workers, the stored state, and those who look at it
         hire();
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
-                execution, new Courtesy(workers, pendingAsks, execution), queryBudget), calls);
+                execution, new Courtesy(workers, pendingAsks, execution), queryBudget), calls,
+                new ClaimLookup(transactions.rules(), asks));
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution, durability);
         PanicRetries.serve(partitions, resolver, callbacks);

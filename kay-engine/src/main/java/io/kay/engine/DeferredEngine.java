@@ -290,6 +290,11 @@ final class DeferredEngine extends Engine {
     }
 
     @Override
+    public <R extends @Nullable Object> R transact(Supplier<R> calls, boolean readOnly) {
+        return claimed().transact(calls, readOnly);
+    }
+
+    @Override
     public String crashCost() {
         return current().crashCost();
     }

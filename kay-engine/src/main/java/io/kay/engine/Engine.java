@@ -10,8 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collector;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +61,8 @@ import io.kay.route.Watchable;
 import io.kay.route.WatchedQuestion;
 import io.kay.timer.Repeat;
 import io.kay.timer.TimerSetter;
+import io.kay.transaction.Transactions;
+import io.kay.turn.transaction.DomainTransactions;
 import io.kay.worker.Worker;
 import io.kay.world.SingleCollect;
 
@@ -66,7 +70,7 @@ import io.kay.world.SingleCollect;
  * An actor system in this process, built by {@link ActorSystemBuilder}. It accepts messages immediately, and handles
  * them once {@link #start} has been called.
  */
-public class Engine implements ActorSystem, Watchable {
+public class Engine implements ActorSystem, Watchable, Transactions.Provider, SystemTransactions.Backend {
 
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
@@ -568,6 +572,27 @@ public class Engine implements ActorSystem, Watchable {
     /** {@return the one-way messages that could not be handled, in all domains} */
     public ParkedMessages parked() {
         return parts.parking.messages();
+    }
+
+    @Override
+    public Transactions transactions() {
+        return new SystemTransactions(() -> this);
+    }
+
+    @Internal
+    @Override
+    public <R extends @Nullable Object> R transact(Supplier<R> calls, boolean readOnly) {
+        if (shown().stream().anyMatch(domain -> domain.workers.isCurrent())) {
+            throw new IllegalStateException(
+                    "A handler is a transaction already, and must not wait for another; call by world.of");
+        }
+        return parts.lambdas.run(calls, readOnly, limits::checked);
+    }
+
+    /** {@return the transactions of the domains that this system shows} */
+    @Internal
+    public List<DomainTransactions> domainTransactions() {
+        return shown().stream().map(domain -> domain.transactions).toList();
     }
 
     /** {@return what parks messages in each domain that this system shows; none where nothing can be parked} */

@@ -23,6 +23,7 @@ import io.kay.failure.OnFailure;
 import io.kay.route.Registry;
 import io.kay.route.TypeNames;
 import io.kay.storage.start.Persistence;
+import io.kay.turn.transaction.UniqueRule;
 
 /**
  * Which actor types undo the calls that fail, and what a panic pauses.
@@ -78,11 +79,17 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
             for (ActorTypeDefinition<?> type : types) {
                 OnFailure declared = type.type().getAnnotation(OnFailure.class);
                 String name = type.name();
-                if (policyOf.getOrDefault(name, declared == null ? ofAll : declared.value()) == FailurePolicy.UNDO) {
+                boolean unique = !UniqueRule.of(type).isEmpty();
+                if (policyOf.getOrDefault(name,
+                        declared != null ? declared.value() : unique ? FailurePolicy.UNDO : ofAll)
+                        == FailurePolicy.UNDO) {
                     found.undoing.add(name);
                     if (orderOf.getOrDefault(name, declared != null && declared.keepOrder())) {
                         found.ordered.add(name);
                     }
+                } else if (unique) {
+                    throw new IllegalArgumentException(name
+                            + " has a @Unique field, which needs the failure policy undo; remove its policy panic");
                 }
             }
             return found;

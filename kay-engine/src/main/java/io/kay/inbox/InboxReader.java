@@ -206,7 +206,7 @@ public final class InboxReader {
         return committed == null ? 0 : committed.bytes();
     }
 
-    static boolean walk(Block block, MessageVisitor visitor) {
+    public static boolean walk(Block block, MessageVisitor visitor) {
         for (int at = block.readOffset(); at < block.end(); at += Envelope.length(block, at)) {
             if (!visitor.visit(block, at)) {
                 return false;

@@ -29,6 +29,11 @@ public final class DomainCalls {
 
         /** As {@link DomainCalls#call}. */
         CompletableFuture<byte[]> call(int domain, String service, byte[] request, Duration timeout);
+
+        /** As {@link DomainCalls#callBriefly}. */
+        default CompletableFuture<byte[]> callBriefly(int domain, String service, byte[] request, Duration timeout) {
+            return call(domain, service, request, timeout);
+        }
     }
 
     private final Map<String, Service> services = new ConcurrentHashMap<>();
@@ -56,6 +61,16 @@ public final class DomainCalls {
         return links != null ? links.call(domain, service, request, timeout)
                 : CompletableFuture.failedFuture(new DomainCallException(DomainCallException.Reason.UNREACHABLE,
                         "This system is not connected with domain " + domain + ". Try again when it has started"));
+    }
+
+    /**
+     * As {@link #call}, for a service that returns at once. In this process it runs on the caller's thread, and its
+     * response has no timeout.
+     */
+    public CompletableFuture<byte[]> callBriefly(int domain, String service, byte[] request, Duration timeout) {
+        Carrier links = carrier;
+        return links == null ? call(domain, service, request, timeout)
+                : links.callBriefly(domain, service, request, timeout);
     }
 
     CompletableFuture<byte[]> answer(String machine, String name, byte[] request) {

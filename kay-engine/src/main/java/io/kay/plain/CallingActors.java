@@ -45,7 +45,10 @@ public abstract class CallingActors<A> implements Actors<A> {
     @Override
     public final A of(Object to) {
         Objects.requireNonNull(to, "The key is null");
-        return plain().reference(to, (message, _) -> await(() -> call(to, message)));
+        return plain().reference(to, (message, _) -> {
+            Caller open = OpenTransaction.current();
+            return open == null ? await(() -> call(to, message)) : open.invokePlain(plain(), to, checked(message));
+        });
     }
 
     @Override
@@ -55,12 +58,17 @@ public abstract class CallingActors<A> implements Actors<A> {
 
     @Override
     public final Id<A> create() {
-        return await(() -> system.trySpawn(plain().spawning(null)));
+        return createBy(plain().spawning(null));
     }
 
     @Override
     public final Id<A> create(Consumer<? super A> call) {
-        return await(() -> system.trySpawn(birth(call)));
+        return createBy(birth(call));
+    }
+
+    private Id<A> createBy(Spawning<A> birth) {
+        Caller open = OpenTransaction.current();
+        return open == null ? await(() -> system.trySpawn(birth)) : open.call(birth);
     }
 
     @Override
@@ -68,16 +76,19 @@ public abstract class CallingActors<A> implements Actors<A> {
 
     @Override
     public final <R> CompletableFuture<R> ask(Object to, Function<? super A, R> call) {
+        OpenTransaction.requireNone("Actors.ask");
         return askChecked(to, question(call));
     }
 
     @Override
     public final CompletableFuture<Void> run(Object to, Consumer<? super A> call) {
+        OpenTransaction.requireNone("Actors.run");
         return call(to, plain().record(to, call)).thenAccept(_ -> {});
     }
 
     @Override
     public final void send(Object to, Consumer<? super A> call) {
+        OpenTransaction.requireNone("Actors.send");
         PlainType<A> plain = plain();
         Message<A> message = checked(plain.message(plain.record(to, call)));
         KeyedSpawning<A> birth = plain.firstUse(to);
@@ -122,8 +133,8 @@ public abstract class CallingActors<A> implements Actors<A> {
     private <R> R await(Supplier<? extends CompletableFuture<? extends R>> call) {
         if (isWorker()) {
             throw new IllegalStateException("A call of " + name()
-                    + " waits for its answer, which a handler must not; use world.send or world.ask");
-        } else if (NON_BLOCKING != null && NON_BLOCKING.isInstance(Thread.currentThread())) {
+                    + " waits for its answer, which a handler must not; use world.of, world.send or world.ask");
+        } else if (isOnEventLoop()) {
             throw new IllegalStateException("A call of " + name() + " waits for its answer, which the thread "
                     + Thread.currentThread().getName() + " must not; use ask or run, which return a future");
         }
@@ -132,5 +143,9 @@ public abstract class CallingActors<A> implements Actors<A> {
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
+    }
+
+    public static boolean isOnEventLoop() {
+        return NON_BLOCKING != null && NON_BLOCKING.isInstance(Thread.currentThread());
     }
 }

@@ -1,5 +1,6 @@
 package io.kay.plain;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -11,7 +12,7 @@ import io.kay.Reply;
 import io.kay.World;
 
 /** Gives a world the calls of plain classes, by its methods that take records. */
-public abstract class CallingWorld implements World {
+public abstract class CallingWorld extends Caller implements World {
 
     protected CallingWorld() {}
 
@@ -20,7 +21,7 @@ public abstract class CallingWorld implements World {
         PlainType<A> plain = PlainType.of(type);
         Object recorded = plain.record(to, call);
         if (recorded instanceof KeyedSpawning<?> only) {
-            var _ = trySpawn(only);
+            sendBirth(only);
             return;
         }
         Message<A> message = plain.message(recorded);
@@ -51,5 +52,22 @@ public abstract class CallingWorld implements World {
     @Override
     public final <A> Message<A> message(Class<A> type, Consumer<? super A> call) {
         return Calls.message(type, call);
+    }
+
+    /** Sends a birth whose outcome nobody waits for. */
+    public void sendBirth(KeyedSpawning<?> birth) {
+        var _ = trySpawn(birth);
+    }
+
+    @Override
+    public final <A> A of(Class<A> type, Object to) {
+        PlainType<A> plain = PlainType.of(type);
+        return plain.reference(Objects.requireNonNull(to, "The key is null"),
+                (message, _) -> invokePlain(plain, to, message));
+    }
+
+    @Override
+    public final <A> A existing(Class<A> type, Object to) {
+        return of(type, to instanceof Id ? to : PlainType.of(type).address(to));
     }
 }

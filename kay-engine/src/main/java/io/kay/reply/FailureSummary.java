@@ -82,7 +82,7 @@ public final class FailureSummary {
     }
 
     /** The failure in what {@link #of} made; null for the description of any other outcome. */
-    static @Nullable HandlerFailedException read(byte[] bytes) {
+    public static @Nullable HandlerFailedException read(byte[] bytes) {
         Block block = EncodedMessage.open(bytes);
         block.seek(0);
         if (bytes.length < Long.BYTES || block.nextLong() != MARK) {

@@ -92,6 +92,11 @@ public final class KeyHomes {
         return next == NONE || successors.isKnown(lane, next) || beganWith(next) ? next : NONE;
     }
 
+    /** All domains that share the keys; none until this one has heard of them. */
+    public List<Integer> all() {
+        return Arrays.stream(joined).flatMapToInt(Arrays::stream).boxed().toList();
+    }
+
     /** Whether this domain has learnt its place among the others. */
     public boolean isShared() {
         return beganWith(own);

@@ -196,8 +196,12 @@ public final class Mailbox {
      * @param begun whether the turn left user messages unfinished
      */
     public boolean hasWork(boolean begun) {
-        return !tasks.isEmpty() || !essential.isEmpty() || !pending.isEmpty(lane)
-                || (!isPaused() && (begun || !user.isEmpty()));
+        return hasUrgentWork() || (!isPaused() && (begun || !user.isEmpty()));
+    }
+
+    /** As {@link #hasWork}, while the partition reads no user messages. */
+    public boolean hasUrgentWork() {
+        return !tasks.isEmpty() || !essential.isEmpty() || !pending.isEmpty(lane);
     }
 
     @Override

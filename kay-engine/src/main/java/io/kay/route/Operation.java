@@ -13,4 +13,14 @@ public interface Operation {
     default boolean onlyReads() {
         return false;
     }
+
+    /** Whether it reads rows without their locks, and so waits a little for the transactions that are ahead of it. */
+    default boolean isQuery() {
+        return false;
+    }
+
+    /** Whether it calls a handler on each instance. */
+    default boolean isCollect() {
+        return false;
+    }
 }

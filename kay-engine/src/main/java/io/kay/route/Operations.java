@@ -33,4 +33,10 @@ public final class Operations {
             }
         });
     }
+
+    /** As {@link Operation#isCollect}, for one that stays pending. */
+    public boolean isCollect(long number) {
+        Operation operation = pending.get(number);
+        return operation != null && operation.isCollect();
+    }
 }

@@ -510,6 +510,11 @@ public final class Outbox {
         return messages(lane) > 0 && block(lane).spawns();
     }
 
+    /** Whether a birth may be unpublished. */
+    public boolean mayHaveBirths() {
+        return births;
+    }
+
     /** Whether a birth was appended since the last call. */
     public boolean takeBirths() {
         boolean any = births;

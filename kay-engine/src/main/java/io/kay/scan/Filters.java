@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.query.Condition;
 import io.kay.query.Condition.AllOf;
 import io.kay.query.Condition.AnyOf;
@@ -17,12 +18,24 @@ import io.kay.query.Operator;
 import io.kay.query.QuerySchema;
 import io.kay.state.FieldKind;
 import io.kay.state.StateLayout;
+import io.kay.turn.transaction.UniqueRule;
 
 /** Compiles checked conditions for the rows of one actor type. */
-record Filters(QuerySchema schema, StateLayout layout) {
+record Filters(QuerySchema schema, StateLayout layout, List<UniqueRule> rules) {
 
     /** Elements of lists are in one piece, also if the rows lie in columns. */
     private static final StateLayout IN_ONE_PIECE = new StateLayout(List.of(), StateLayout.FIRST_FIELD);
+
+    Filters(QuerySchema schema, ActorTypeDefinition<?> type) {
+        this(schema, type.layout(), UniqueRule.of(type));
+    }
+
+    /** Null unless the field is unique. */
+    @Nullable
+    UniqueRule ruleOf(FieldPath field) {
+        return rules.isEmpty() ? null
+                : rules.stream().filter(rule -> rule.field().name().equals(field.name())).findFirst().orElse(null);
+    }
 
     Filter of(Condition<?> condition) {
         return switch (condition) {
@@ -31,6 +44,10 @@ record Filters(QuerySchema schema, StateLayout layout) {
             case Not<?> not -> of(not.part()).not();
             case Comparison<?> comparison -> {
                 FieldPath field = schema.path(comparison.field());
+                UniqueRule rule = ruleOf(field);
+                if (rule != null && comparison.operator() == Operator.IN) {
+                    yield new UniqueValueFilter(new TextView(field, layout), rule.spelling(), comparison.values());
+                }
                 Filter filter = comparison.operator() == Operator.NULL ? isNull(field)
                         : compare(field, comparison.operator(), comparison.values());
                 if (field.kind() == FieldKind.ALARM && comparison.operator() != Operator.NULL) {

@@ -21,6 +21,7 @@ import io.kay.route.RegisteredType;
 import io.kay.state.FieldKind;
 import io.kay.state.KeyFormat;
 import io.kay.store.ValueHash;
+import io.kay.turn.transaction.UniqueRule;
 
 /** Finds the {@link Lookup} for a checked condition, by the indexes and the key of one actor type. For one condition. */
 final class Lookups {
@@ -78,6 +79,12 @@ final class Lookups {
     private @Nullable Lookup ofValues(FieldPath field, List<Object> values) {
         int index = indexed.indexOf(field.name());
         KeyFormat key = keyOf(field);
+        // An index has the hashes of the values as they are written, but a unique one has many spellings.
+        if (index >= 0 && UniqueRule.of(type.definition())
+                .stream()
+                .anyMatch(rule -> rule.field().name().equals(field.name()))) {
+            return null;
+        }
         if ((index < 0 && key == null) || values.size() > valuesLeft) {
             return null;
         }

@@ -204,6 +204,11 @@ final class Pass<S extends BatchSink, R> {
         }
 
         @Override
+        public boolean isQuery() {
+            return true;
+        }
+
+        @Override
         public void abandon(Throwable reason) {
             result.completeExceptionally(reason);
         }

@@ -23,9 +23,11 @@ public final class Queries {
 
     private final QueryHost host;
     private final DomainCalls calls;
+    private final ClaimLookup claims;
     private final Map<String, TypeQueries> types = new ConcurrentHashMap<>();
 
-    public Queries(QueryHost host, DomainCalls calls) {
+    public Queries(QueryHost host, DomainCalls calls, ClaimLookup claims) {
+        this.claims = claims;
         this.host = host;
         this.calls = calls;
         calls.serve(QueryProtocol.SERVICE, this::answer);
@@ -45,7 +47,7 @@ public final class Queries {
     }
 
     private TypeQueries queries(RegisteredType<?> type) {
-        return types.computeIfAbsent(type.name(), _ -> new TypeQueries(host, calls, type));
+        return types.computeIfAbsent(type.name(), _ -> new TypeQueries(host, calls, claims, type));
     }
 
     /** It never waits for heap, as the asker may hold that of its own machine meanwhile. The asker tries again. */

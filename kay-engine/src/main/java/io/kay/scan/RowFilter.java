@@ -16,7 +16,7 @@ public final class RowFilter {
 
     public RowFilter(ActorTypeDefinition<?> type, Condition<?> condition) {
         QuerySchema schema = new QuerySchema(type);
-        filter = new Filters(schema, type.layout()).of(schema.checked(condition));
+        filter = new Filters(schema, type).of(schema.checked(condition));
     }
 
     public boolean test(MemorySegment chunk, long row, Tails tails) {

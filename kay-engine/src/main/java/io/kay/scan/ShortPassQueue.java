@@ -111,6 +111,11 @@ final class ShortPassQueue {
         }
 
         @Override
+        public boolean isQuery() {
+            return true;
+        }
+
+        @Override
         public void abandon(Throwable reason) {
             passes.forEach(pass -> pass.abandon(reason));
         }

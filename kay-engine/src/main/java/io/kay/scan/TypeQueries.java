@@ -28,16 +28,18 @@ final class TypeQueries implements QuerySource {
 
     private final QueryHost host;
     private final DomainCalls calls;
+    private final ClaimLookup claims;
     private final RegisteredType<?> type;
     private final Filters filters;
     /** One for each partition, in their order. */
     private final List<ShortPassQueue> queues;
 
-    TypeQueries(QueryHost host, DomainCalls calls, RegisteredType<?> type) {
+    TypeQueries(QueryHost host, DomainCalls calls, ClaimLookup claims, RegisteredType<?> type) {
+        this.claims = claims;
         this.host = host;
         this.calls = calls;
         this.type = type;
-        this.filters = new Filters(new QuerySchema(type.definition()), type.definition().layout());
+        this.filters = new Filters(new QuerySchema(type.definition()), type.definition());
         this.queues = host.partitions.of(type).stream().map(partition -> new ShortPassQueue(host, partition)).toList();
     }
 
@@ -158,6 +160,11 @@ final class TypeQueries implements QuerySource {
     }
 
     private CompletableFuture<Partial> run(Attempt attempt, Plan plan) {
+        return filters.rules().isEmpty() || host.isStarting() ? gather(attempt, plan)
+                : claims.narrow(plan, filters).thenCompose(narrowed -> gather(attempt, narrowed));
+    }
+
+    private CompletableFuture<Partial> gather(Attempt attempt, Plan plan) {
         Optional<List<Long>> ids = plan.ids(schema());
         List<Integer> domains = new ArrayList<>(domains(plan.scope().domain()));
         ids.ifPresent(listed -> domains.removeIf(domain -> listed.stream().noneMatch(id -> Id.domain(id) == domain)));

@@ -72,10 +72,12 @@ public final class StateBefore {
     /** An image of what is known now, for any thread. Later changes do not affect it. */
     public Image image() {
         List<TailUndo.@Nullable Image> contents = new ArrayList<>();
-        layout.withTails().forEach(field -> {
-            TailUndo undo = undos.get(field.offset());
-            contents.add(undo == null ? null : undo.image());
-        });
+        for (StateField field : layout.fields()) {
+            if (field.hasTail()) {
+                TailUndo undo = undos.get(field.offset());
+                contents.add(undo == null ? null : undo.image());
+            }
+        }
         return new Image(layout, row, contents, companions);
     }
 
@@ -128,6 +130,15 @@ public final class StateBefore {
 
         private static Content content(TailUndo.Image undo) {
             return new Content(undo.used(), undo.savedFrom(), undo.saved(), Arrays.copyOf(undo.log(), undo.logEnd()));
+        }
+
+        /** The bytes that it has of growing values. */
+        public long tailBytes() {
+            long bytes = 0;
+            for (TailUndo.Image undo : contents) {
+                bytes += undo == null ? 0 : undo.savedBytes() + undo.logEnd();
+            }
+            return bytes;
         }
 
         /** Whether a growing value, by the order of the fields, may differ from the later one. */

@@ -39,6 +39,7 @@ public abstract class Tails {
             MemorySegment.ofArray(new byte[] {1, 0}).get(RowAccess.SHORT, 0) == 1 ? 0 : Integer.SIZE;
 
     private final StateLayout layout;
+    private final StateField[] growing;
     private final @Nullable TailUndo[] undos;
     private final byte[] shortText = new byte[SHORT_TEXT];
     /** Created when the first short text is read. */
@@ -61,6 +62,7 @@ public abstract class Tails {
 
     protected Tails(StateLayout layout) {
         this.layout = layout;
+        this.growing = layout.growing().toArray(StateField[]::new);
         int fields = layout.stride() / Integer.BYTES;
         this.undos = new TailUndo[fields];
         this.companionCalls = new long[fields];
@@ -393,7 +395,7 @@ public abstract class Tails {
     public final StateBefore keepBefore(byte[] before, MemorySegment chunk, long row) {
         Map<Integer, TailUndo> taken = new HashMap<>();
         Map<Integer, Object> companions = new HashMap<>();
-        for (StateField field : layout.growing()) {
+        for (StateField field : growing) {
             int index = field.offset() / Integer.BYTES;
             TailUndo undo = undos[index];
             if (undo != null && undo.isOf(calls, chunk, row)) {
@@ -410,7 +412,7 @@ public abstract class Tails {
     /** Keeps the current state of an instance. */
     public final StateBefore keep(MemorySegment chunk, long row) {
         Map<Integer, Object> companions = new HashMap<>();
-        for (StateField field : layout.growing()) {
+        for (StateField field : growing) {
             if (field.kind() == FieldKind.EXTERNAL) {
                 putPresent(companion(chunk, row, field.offset()), field, companions);
             }
@@ -519,9 +521,36 @@ public abstract class Tails {
     }
 
     /** Whether the last handler call was on this row and has written to a growing value. */
-    final boolean isChanged(MemorySegment chunk, long row, StateField field) {
+    public final boolean isChanged(MemorySegment chunk, long row, StateField field) {
         TailUndo undo = undos[field.offset() / Integer.BYTES];
         return undo != null && undo.isOf(calls, chunk, row);
+    }
+
+    /** The same for any growing value or companion. */
+    public final boolean isAnyChanged(MemorySegment chunk, long row) {
+        for (StateField field : growing) {
+            if (isChanged(chunk, row, field)) {
+                return true;
+            }
+        }
+        return hasChangedCompanions();
+    }
+
+    /** Whether the current handler call has set or removed a companion. */
+    public final boolean hasChangedCompanions() {
+        return companionsChanged && Arrays.stream(companionCalls).anyMatch(changedIn -> changedIn == calls);
+    }
+
+    /** A {@code String} value as it was before the last handler call, if that was on this row. A text is always replaced whole. */
+    public final String stringBefore(MemorySegment chunk, long row, StateField field) {
+        TailUndo of = undos[field.offset() / Integer.BYTES];
+        TailUndo.Image undo = of == null || !of.isOf(calls, chunk, row) ? null : of.image();
+        if (undo == null) {
+            return getString(chunk, row, field.offset());
+        }
+        byte[] content = new byte[undo.used()];
+        undo.copySaved(MemorySegment.ofArray(content), 0, 0, content.length);
+        return TextBytes.decode(content);
     }
 
     // Values with a setter
@@ -760,7 +789,7 @@ public abstract class Tails {
         if (!kept.isEmpty()) {
             List.copyOf(kept(chunk, row)).forEach(this::forget); // nothing rolls a dead instance back
         }
-        for (StateField field : layout.growing()) {
+        for (StateField field : growing) {
             if (field.kind() == FieldKind.EXTERNAL) {
                 externals().remove(StateReader.id(chunk, row), ref(chunk, row, field.offset()));
             }

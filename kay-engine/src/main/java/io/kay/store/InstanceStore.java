@@ -386,7 +386,28 @@ public final class InstanceStore implements Rows {
             beforeRemoval.accept(row);
         }
         long id = id(row);
-        if (keys != null) {
+        takeOut(row, true, Id.version(id));
+        deaths++;
+        retire(id);
+    }
+
+    /**
+     * Removes a row as if its instance had not been born, so that it can be born later with the same id.
+     *
+     * @param keyed whether it has been {@linkplain KeyedRows#put put} among the keys; if not, it must be the last row
+     */
+    public void unspawn(int row, boolean keyed) {
+        takeOut(row, keyed, Id.version(id(row)) - 1);
+    }
+
+    /** Frees the slot of an id that no instance has or will get. */
+    public void retire(long id) {
+        free(reservations.successor(id));
+    }
+
+    private void takeOut(int row, boolean keyed, int lastVersion) {
+        long id = id(row);
+        if (keys != null && keyed) {
             keys.remove(row);
         }
         if (grows) {
@@ -403,11 +424,9 @@ public final class InstanceStore implements Rows {
             alarms.include(row);
             indexes.markMoved(row);
         }
-        slots.set(localSlot(id), -Id.version(id));
+        slots.set(localSlot(id), -lastVersion);
         count = last;
-        deaths++;
         rows.trim(count);
-        free(reservations.successor(id));
     }
 
     /** Takes back an id whose instance is not born after all. */

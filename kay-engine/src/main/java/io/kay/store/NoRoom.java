@@ -10,7 +10,7 @@ public final class NoRoom {
 
     private NoRoom() {}
 
-    static OutOfMemoryError error(long bytes, String reason) {
+    public static OutOfMemoryError error(long bytes, String reason) {
         return new OutOfMemoryError("No room for " + bytes + MARK + reason);
     }
 

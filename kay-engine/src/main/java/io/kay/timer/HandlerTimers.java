@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Timer;
 import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Outbox;
 
@@ -164,5 +165,16 @@ public final class HandlerTimers extends TimerSetter {
             }
         }
         unstarted.clear();
+    }
+
+    /** Carries out a command of {@link StagedTimers}, between two handlers. Its delay counts from now. */
+    public void apply(Block staged) {
+        TimerCommand command = TimerCommand.read(staged, 0);
+        time.expire();
+        if (command.kind() == Envelope.CANCEL_NAMED_TIMER) {
+            var _ = command(command);
+        } else {
+            var _ = set(command.spec());
+        }
     }
 }

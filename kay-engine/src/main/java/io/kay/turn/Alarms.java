@@ -1,7 +1,9 @@
 package io.kay.turn;
 
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ public final class Alarms implements AlarmClock {
     private int uncoveredCount;
     /** Instances that were rolled back after the handler of an alarm threw. */
     private final ArrayDeque<Long> retries = new ArrayDeque<>();
+    private final Set<Long> queued = new HashSet<>();
     private final List<AlarmDefinition> repeating;
     /** The epoch for which the repeating alarms were last pulled back. */
     private @Nullable ClockEpoch pulledBack;
@@ -141,7 +144,17 @@ public final class Alarms implements AlarmClock {
     }
 
     public boolean isPaused(int row) {
-        return paused.reason(store.id(row)) != null;
+        return paused.reason(store.id(row)) != null || (!queued.isEmpty() && queued.contains(store.id(row)));
+    }
+
+    /** An alarm of an instance waits for its lock, or is a transaction. Ticks pass it over as if it were paused. */
+    public void queue(long id) {
+        queued.add(id);
+    }
+
+    public void dequeue(long id) {
+        queued.remove(id);
+        include(id);
     }
 
     /** Begins a part of a tick: catches up with the jumps of the clock. */

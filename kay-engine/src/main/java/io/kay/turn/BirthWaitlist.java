@@ -165,6 +165,22 @@ public final class BirthWaitlist {
         inGrace = null;
     }
 
+    /** Runs an action when all births have been read that are published by now, or lie in external outboxes. */
+    public void afterInbox(Runnable action) {
+        gate.fetch(true);
+        sender.deliver(turn.mailbox(), new Operation() {
+            @Override
+            public void run() {
+                action.run();
+            }
+
+            @Override
+            public void abandon(Throwable reason) {
+                // The transaction that waits for it ends with the system.
+            }
+        });
+    }
+
     /** Whether any message may be waiting. */
     public boolean isInUse() {
         return collected != null || inGrace != null || marked != null;

@@ -147,7 +147,7 @@ public final class CallProbe {
     }
 
     /** Calls of one handler follow. Returns whether they are traced, or rare enough to be timed, one by one. */
-    boolean before(MessageKind kind, int subject, boolean watched) {
+    public boolean before(MessageKind kind, int subject, boolean watched) {
         boolean traced = trace != null && kind != MessageKind.ALARM && trace.beforeCall((short) subject);
         return sample(kind, subject, watched) || traced;
     }

@@ -1,6 +1,7 @@
 package io.kay.turn;
 
 import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
 import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.door.OutputGate;
 import io.kay.inbox.InboxReader;
 import io.kay.lifecycle.TimeSource;
+import io.kay.message.Block;
 import io.kay.message.MessageKind;
 import io.kay.panic.PanicEvidence;
 import io.kay.redact.HiddenFields;
@@ -58,6 +60,7 @@ public final class TurnState {
     /** The handler call that read the wall clock last: its message within a batch, and its instance. */
     private int timedMessage;
     private long timedInstance;
+    private @Nullable TransactionHooks transactions;
 
     public TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
             OutputGate gate) {
@@ -227,6 +230,46 @@ public final class TurnState {
         return undoes && runner().call().undo();
     }
 
+    /** The partition takes part in transactions from now on. Until then, the next three methods change nothing. */
+    public void enlist(TransactionHooks hooks) {
+        if (transactions == null) {
+            transactions = hooks;
+        }
+    }
+
+    /** See {@link TransactionHooks#returned}. */
+    public void returned(int handled, boolean dies) {
+        if (transactions != null) {
+            transactions.returned(handled, dies);
+        }
+    }
+
+    /** See {@link TransactionHooks#threw}. */
+    public Throwable threw(Throwable thrown) {
+        return transactions == null ? thrown : transactions.threw(thrown);
+    }
+
+    /** See {@link TransactionHooks#queueIfLocked}. */
+    public boolean queueIfLocked(int recipient, Block block, int offset) {
+        return transactions != null && transactions.queueIfLocked(recipient, block, offset);
+    }
+
+    public boolean isSuspended() {
+        return transactions != null && transactions.isSuspended();
+    }
+
+    public boolean isEnlisted() {
+        return transactions != null;
+    }
+
+    /** Whether the last handler call, which must be on this row, has changed its instance. */
+    public boolean hasChanged(int handled) {
+        MemorySegment chunk = store.chunk(handled);
+        long offset = store.offset(handled);
+        return store.tails().isAnyChanged(chunk, offset)
+                || !Arrays.equals(rowBefore(handled), store.layout().copy(chunk, offset));
+    }
+
     public Watches watches() {
         return watches;
     }
@@ -287,7 +330,7 @@ public final class TurnState {
     }
 
     /** The bytes of a row before the current or last handler call, which must be on this row. */
-    private byte[] rowBefore(int changed) {
+    public byte[] rowBefore(int changed) {
         byte[] was = store.layout().copy(store.chunk(changed), store.offset(changed));
         dispatcher().before(MemorySegment.ofArray(was));
         return was;

@@ -1,6 +1,9 @@
 package io.kay.turn;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
@@ -146,6 +149,19 @@ public final class UndoableCall implements RunningCalls.Call {
 
     /** The open call has failed: none of its effects happens. Returns whether there was one. */
     boolean undo() {
+        return undoKeeping(List.of());
+    }
+
+    /** Hands over the actions that wait for the success of the open call. */
+    public void moveActionsTo(List<Runnable> later) {
+        if (!onSuccess.isEmpty()) {
+            later.addAll(onSuccess);
+            onSuccess.clear();
+        }
+    }
+
+    /** As {@link #undo}, but some of the ids that the call has spawned stay reserved. */
+    public boolean undoKeeping(List<Long> ids) {
         if (!open) {
             return false;
         }
@@ -157,7 +173,7 @@ public final class UndoableCall implements RunningCalls.Call {
         outbox.endSavepoint();
         publishHeld();
         runAll(onFailure);
-        withdrawal.retireIds();
+        withdrawal.retireIds(ids);
         return true;
     }
 
@@ -195,7 +211,7 @@ public final class UndoableCall implements RunningCalls.Call {
     /** Frees what the messages of a failed call have reserved. */
     private final class Withdrawal implements OutboxSavepoint.Withdrawn {
 
-        private final LongStream.Builder unborn = LongStream.builder();
+        private final List<Long> unborn = new ArrayList<>(0);
 
         @Override
         public void message(Block block, int offset) {
@@ -209,11 +225,12 @@ public final class UndoableCall implements RunningCalls.Call {
         }
 
         /** The handler has seen these ids and may have logged them, so no other instance gets them. */
-        void retireIds() {
-            long[] ids = unborn.build().toArray();
-            if (ids.length == 0) {
+        void retireIds(List<Long> kept) {
+            if (unborn.isEmpty()) {
                 return;
             }
+            unborn.removeAll(new HashSet<>(kept));
+            long[] ids = unborn.stream().mapToLong(Long::longValue).toArray();
             for (RegisteredType<?> type : routing.registry().types()) {
                 type.reservations().retire(LongStream.of(ids).filter(id -> Id.type(id) == type.number()).toArray());
             }

@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.NoSuchInstanceException;
+import io.kay.guard.UserCode;
 import io.kay.route.SentMessages;
 import io.kay.state.RowView;
 import io.kay.store.InstanceStore;
@@ -93,6 +94,11 @@ public final class Watches {
         } catch (Throwable thrown) { // any of them: an inspection must not panic the system
             LOG.error("A watch failed", thrown);
         }
+    }
+
+    /** A transaction has installed a new state in the row of a watched instance. */
+    public void changed(int row, String subject, boolean died, RowView before) {
+        UserCode.run("A watch", subject, () -> seen(turn.store().id(row), subject, died, null, before, turn.view(row)));
     }
 
     /** Records that an instance's handler threw. */

@@ -199,6 +199,11 @@ public final class CollectOperation<R, C, X> {
         }
 
         @Override
+        public boolean isCollect() {
+            return true;
+        }
+
+        @Override
         public void abandon(Throwable reason) {
             result.completeExceptionally(reason);
         }

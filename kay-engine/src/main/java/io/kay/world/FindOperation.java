@@ -44,6 +44,11 @@ record FindOperation(Questions questions, Results results, Partition partition, 
     }
 
     @Override
+    public boolean isQuery() {
+        return true;
+    }
+
+    @Override
     public void abandon(Throwable reason) {
         result.completeExceptionally(reason);
     }

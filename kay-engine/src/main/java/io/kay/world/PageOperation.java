@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.kay.AnswerPage;
 import io.kay.KayException;
+import io.kay.RefusedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
@@ -19,6 +20,7 @@ import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
 import io.kay.turn.AnswerCopy;
+import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
 import io.kay.turn.run.Partition;
 
@@ -98,6 +100,9 @@ public final class PageOperation<R> implements Operation {
                 }
                 Dispatcher dispatcher = turn.at(row);
                 turn.beginCall();
+                if (partition.requests().takes(handler) && partition.transactions().isLocked(row)) {
+                    throw Suspended.SIGNAL; // remembering the request would change the instance
+                }
                 if (decoded == null || asked.codec().carriesArrays()) {
                     decoded = question.decode(blocks);
                 }
@@ -106,6 +111,9 @@ public final class PageOperation<R> implements Operation {
                 R answer = (R) AnswerCopy.of(blocks, asked, Objects.requireNonNull(
                         partition.requests().takes(handler) ? partition.requests().collect(row, asked, decoded)
                                 : dispatcher.answer(handler, decoded, turn.world())));
+                if (!partition.requests().takes(handler)) {
+                    turn.returned(row, false);
+                }
                 turn.probe().after(1);
                 answers.add(answer);
                 turn.endCall();
@@ -116,7 +124,7 @@ public final class PageOperation<R> implements Operation {
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
             turn.probe().after(1);
-            KayException reason = partition.failures().askedOfMany(thrown, turn.store().id(row), question);
+            KayException reason = partition.failures().askedOfMany(causeOf(thrown), turn.store().id(row), question);
             turn.completions().afterTurn(() -> results.release(result, null, reason, turn.watermark().commit()));
             return;
         }
@@ -125,8 +133,23 @@ public final class PageOperation<R> implements Operation {
         turn.completions().afterTurn(() -> results.release(result, page, null, turn.watermark().commit()));
     }
 
+    private Throwable causeOf(Throwable caught) {
+        Throwable thrown = turn.threw(caught);
+        if (!(thrown instanceof Suspended)) {
+            return thrown;
+        }
+        partition.transactions().dropSuspension();
+        return new RefusedException(turn.type().name()
+                + " is asked page by page, so it can neither call nor change while a transaction has locked it; use collect or send");
+    }
+
     @Override
     public boolean onlyReads() {
+        return true;
+    }
+
+    @Override
+    public boolean isQuery() {
         return true;
     }
 

@@ -48,6 +48,7 @@ import io.kay.timer.Repeat;
 import io.kay.turn.Runner;
 import io.kay.turn.UndoableCall;
 import io.kay.turn.run.Partition;
+import io.kay.turn.transaction.PartitionTransactions;
 
 /** The world of the handlers that one worker runs. */
 public final class TurnWorld extends CallingWorld {
@@ -120,9 +121,14 @@ public final class TurnWorld extends CallingWorld {
 
     @Override
     public <A> Id<A> spawn(Spawning<A> spawning) {
-        here();
+        PartitionTransactions transactions = here().transactions();
         admit(spawning);
-        return new Id<>(outbox.spawn(spawning));
+        return new Id<>(transactions.repeatsDraws() ? transactions.spawn(spawning) : outbox.spawn(spawning));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object to, @Nullable Object question) {
+        return here().transactions().call(to, question);
     }
 
     @Override
@@ -323,17 +329,14 @@ public final class TurnWorld extends CallingWorld {
     @Override
     public void publish(Object event) {
         Partition running = here();
-        Objects.requireNonNull(event, "event");
+
         Class<?> type = running.type().definition().type();
-        if (services.events == null) {
-            throw new IllegalStateException(type.getSimpleName() + " publishes " + event.getClass().getSimpleName()
-                    + ", but the system has no events. Add the dependency io.kay:kay-events");
-        }
+        EventSink events = EventSink.required(services.events, type, event);
         if (!call.isOpen()) {
             throw new IllegalStateException(type.getSimpleName() + " publishes " + event.getClass().getSimpleName()
                     + ", which needs the failure policy undo. Annotate it with @OnFailure(FailurePolicy.UNDO)");
         }
-        services.events.accept(event,
+        events.accept(event,
                 new Publisher(this, type, new Id<>(running.turn().dispatcher().id()), running.turn().identity(),
                         running.admission()));
     }
@@ -421,11 +424,15 @@ public final class TurnWorld extends CallingWorld {
 
     @Override
     public Instant now() {
-        return Instant.ofEpochSecond(0, here().turn().now());
+        Partition running = here();
+        return running.transactions().repeatsDraws() ? running.transactions().now()
+                : Instant.ofEpochSecond(0, running.turn().now());
     }
 
     @Override
     public UUID newUuid() {
-        return here().uuids().next();
+        Partition running = here();
+        return running.transactions().repeatsDraws() ? running.transactions().uuid(running.uuids()::next)
+                : running.uuids().next();
     }
 }

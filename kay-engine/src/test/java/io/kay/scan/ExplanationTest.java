@@ -42,7 +42,7 @@ class ExplanationTest {
         ActorTypeDefinition<Ticket> type = ActorTypeDefinitions.of(Ticket.class);
         Plan plan = new Plan(Plan.Kind.GROUPS, new Scope(Condition.always(), Id.HERE, false, Duration.ofSeconds(1)),
                 List.of(), List.of(), List.of(), 0);
-        Sink sink = Sink.of(new Filters(new QuerySchema(type), type.layout()), plan,
+        Sink sink = Sink.of(new Filters(new QuerySchema(type), type), plan,
                 new HeapAccount(new HeapBudget(1 << 24).open()));
         byte[] response = ValueBytes.of(List.of("found", 3L, List.of(), AnswerPage.END));
 

@@ -38,13 +38,14 @@ import io.kay.observation.KayObservationContext.Operation;
 import io.kay.redact.HiddenValues;
 import io.kay.route.Watchable;
 import io.kay.route.WatchedQuestion;
+import io.kay.transaction.Transactions;
 
 /**
  * An actor system that observes {@code ask} and {@code collect} and delegates everything else. An observation ends
  * with the answer, on the thread of the worker that completes it. Without handlers in the registry it costs nothing.
  * Any thread may use it.
  */
-public final class ObservedActorSystem implements ActorSystem, Watchable {
+public final class ObservedActorSystem implements ActorSystem, Watchable, Transactions.Provider {
 
     private static final KayObservationConvention DEFAULT = new DefaultKayObservationConvention();
 
@@ -422,5 +423,10 @@ public final class ObservedActorSystem implements ActorSystem, Watchable {
     @Override
     public void close() {
         system.close();
+    }
+
+    @Override
+    public Transactions transactions() {
+        return Transactions.of(system);
     }
 }

@@ -10,21 +10,26 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Answer;
 import io.kay.Fate;
 import io.kay.Id;
+import io.kay.KeyTakenException;
+import io.kay.NoSuchInstanceException;
 import io.kay.World;
 import io.kay.dispatch.AlarmDefinition;
 import io.kay.dispatch.Dispatcher;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
+import io.kay.reply.Throttled;
 import io.kay.route.RegisteredType;
 import io.kay.state.AlarmClock;
 import io.kay.state.Rows;
 import io.kay.state.StateReader;
+import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
 
 /** Notifies a probe of each message before its handler is called. The probe throws instead if a fault is planned. */
 final class ProbedDispatcher extends Dispatcher {
 
     private final SimulationProbe probe;
+    private final TurnState turn;
     private final Dispatcher generated;
     private final List<MessageCodec<?>> handled;
     private final List<AlarmDefinition> alarms;
@@ -37,6 +42,7 @@ final class ProbedDispatcher extends Dispatcher {
     ProbedDispatcher(SimulationProbe probe, TurnState turn, Dispatcher generated, Consumer<Object> kept) {
         this.published = event -> turn.runner().call().whenKept(() -> kept.accept(event));
         this.probe = probe;
+        this.turn = turn;
         this.generated = generated;
         this.type = turn.type();
         this.handled = turn.type().definition().handled();
@@ -78,12 +84,25 @@ final class ProbedDispatcher extends Dispatcher {
 
     private <T extends @Nullable Object> T handle(Object message, World world, Function<World, T> handler) {
         Id<?> recipient = self;
+        int traced = probe.trace().events().size();
+        boolean[] suspended = {false};
+        if (turn.isEnlisted()) {
+            turn.runner().call().ifUndone(() -> {
+                if (suspended[0] || turn.isSuspended()) {
+                    probe.trace().withdraw(traced);
+                }
+            });
+        }
         probe.handling(recipient, message);
         probe.sender(recipient);
         try {
             return handler.apply(new ProbedWorld(world, recipient, probe, published));
         } catch (Throwable thrown) { // rethrown; under the policy undo nothing else would tell the test
-            if (type.undoes()) {
+            suspended[0] = thrown instanceof Suspended || turn.isSuspended();
+            // In a transaction, these come from calls. The first two refuse, and the last is the business of the asker.
+            boolean ofCall = turn.isEnlisted() && (thrown instanceof NoSuchInstanceException
+                    || thrown instanceof KeyTakenException || thrown instanceof Throttled);
+            if (type.undoes() && !suspended[0] && !ofCall) {
                 probe.faults().undone(new UndoneCall(type.name(), message, thrown));
             }
             throw thrown;
@@ -110,6 +129,9 @@ final class ProbedDispatcher extends Dispatcher {
                     probed -> generated.receive(handler, block, payloads, rows, store, each, each + 1, probed));
             if (end <= i) { // its row dies, or the worker is wanted
                 return end;
+            }
+            if (safepoint.isWanted()) {
+                return ~i;
             }
         }
         return to;

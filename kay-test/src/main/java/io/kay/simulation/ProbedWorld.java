@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collector;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
@@ -70,6 +72,16 @@ final class ProbedWorld extends CallingWorld {
     @Override
     public <A> Reply<Id<A>> trySpawn(KeyedSpawning<A> spawning) {
         return new ProbedReply<>(world.trySpawn(spawning));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object to, @Nullable Object question) {
+        return ((CallingWorld) world).invoke(to, question);
+    }
+
+    @Override
+    public void sendBirth(KeyedSpawning<?> birth) {
+        ((CallingWorld) world).sendBirth(birth);
     }
 
     @Override

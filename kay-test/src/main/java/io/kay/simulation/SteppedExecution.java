@@ -62,6 +62,7 @@ final class SteppedExecution implements Execution, StepSource {
     private @Nullable LifeCycle lifeCycle;
     private @Nullable Partitions partitions;
     private @Nullable Committer committer;
+    private boolean commitsStalled;
     private @Nullable GlobalSafepoint safepoint;
     private BiConsumer<Committer, Commits> commitSteps = (steps, _) -> committer = steps;
     private boolean late;
@@ -166,7 +167,7 @@ final class SteppedExecution implements Execution, StepSource {
     }
 
     private long commitDue() {
-        long delay = committer == null ? Committer.NEVER : committer.delay();
+        long delay = committer == null || commitsStalled ? Committer.NEVER : committer.delay();
         return delay == Committer.NEVER ? Long.MAX_VALUE : nanoTime() + delay;
     }
 
@@ -225,7 +226,7 @@ final class SteppedExecution implements Execution, StepSource {
         if (clock.isDue()) {
             steps.add(this::fire);
         }
-        if (committer != null && committer.delay() == 0) {
+        if (committer != null && !commitsStalled && committer.delay() == 0) {
             // Without a seed the first step is taken, and handlers that never rest would keep all commits away.
             steps.add(steps() % LONGEST_DELAY_STEPS == 0 ? 0 : steps.size(), committer::step);
         }
@@ -483,5 +484,14 @@ final class SteppedExecution implements Execution, StepSource {
         if (!offloaded.isShutdown()) {
             offloaded.execute(action);
         }
+    }
+
+    /** No further commit is made, as if the disk hung. */
+    void stallCommits() {
+        commitsStalled = true;
+    }
+
+    void commitOnce() {
+        Objects.requireNonNull(committer).commitNow();
     }
 }

@@ -1,5 +1,6 @@
 package io.kay.simulation;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.link.DomainCallException;
+import io.kay.link.DomainCalls;
 import io.kay.link.DomainStreams;
 import io.kay.link.Domains;
 import io.kay.link.Exchange;
@@ -26,6 +28,8 @@ public final class SteppedLinks {
     private final Transit transit;
     private final Map<String, SteppedConnection> connections = new HashMap<>();
     private final Map<String, Domains> peers = new HashMap<>();
+    /** Completes when there is a new connection or topology. */
+    private CompletableFuture<Boolean> changed = new CompletableFuture<>();
 
     /**
      * @param machine name of the machine
@@ -55,7 +59,17 @@ public final class SteppedLinks {
     /** Connects a domain of this machine. Its messages pass as soon as the topology says that it runs here. */
     public void add(DomainStreams streams) {
         domains.add(streams);
-        streams.endpoint().calls().connect((to, service, request, _) -> call(to, service, request));
+        streams.endpoint().calls().connect(new DomainCalls.Carrier() {
+            @Override
+            public CompletableFuture<byte[]> call(int to, String service, byte[] request, Duration timeout) {
+                return SteppedLinks.this.call(to, service, request);
+            }
+
+            @Override
+            public CompletableFuture<byte[]> callBriefly(int to, String service, byte[] request, Duration timeout) {
+                return callWhenLinked(to, service, request);
+            }
+        });
         streams.endpoint().onDeparture(to -> {
             SteppedConnection connection = connections.get(domains.location(to).machine());
             if (connection != null) {
@@ -63,6 +77,19 @@ public final class SteppedLinks {
             }
         });
         refresh();
+    }
+
+    /** Real links wait for a connection too. A transaction would otherwise wait for the clock, which stands still. */
+    private CompletableFuture<byte[]> callWhenLinked(int to, String service, byte[] request) {
+        SteppedConnection connection = connections.get(domains.location(to).machine());
+        return connection != null && !connection.isBroken() ? call(to, service, request)
+                : changed.thenCompose(_ -> callWhenLinked(to, service, request));
+    }
+
+    private void retryCalls() {
+        CompletableFuture<Boolean> waiting = changed;
+        changed = new CompletableFuture<>();
+        waiting.complete(true);
     }
 
     /** Unlike a frame, a call arrives at once. */
@@ -88,6 +115,7 @@ public final class SteppedLinks {
     public void update(Topology topology) {
         domains.update(topology);
         refresh();
+        retryCalls();
     }
 
     private void refresh() {
@@ -111,6 +139,8 @@ public final class SteppedLinks {
         other.peers.put(machine(), domains);
         near.exchange().refresh();
         far.exchange().refresh();
+        retryCalls();
+        other.retryCalls();
     }
 
     private Exchange newExchange(SteppedLinks peer, Runnable wake) {

@@ -1,5 +1,7 @@
 package io.kay.test;
 
+import static org.awaitility.Awaitility.await;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -29,6 +31,7 @@ import io.kay.Question;
 import io.kay.Spawning;
 import io.kay.api.Internal;
 import io.kay.engine.Engine;
+import io.kay.engine.SystemTransactions;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.EngineModule;
 import io.kay.parking.ParkedMessage;
@@ -39,6 +42,7 @@ import io.kay.simulation.Simulation;
 import io.kay.simulation.SimulationFaults;
 import io.kay.simulation.Trace.Event;
 import io.kay.simulation.Trace.Kind;
+import io.kay.transaction.Transactions;
 
 /**
  * An actor system driven by a test, step by step on the test's thread. Nothing happens unless one of these methods
@@ -427,6 +431,11 @@ public final class ActorTestKit implements AutoCloseable {
                     }
                 });
         return ((CallingActors<A>) system().actors(type)).callingThrough(current, _ -> {});
+    }
+
+    /** {@return what makes a transaction of the calls in a lambda} It stays valid after a crash. */
+    public Transactions transactions() {
+        return new SystemTransactions(() -> run.engine(machine));
     }
 
     /** {@return the messages that found no instance so far} */

@@ -11,6 +11,7 @@ import io.kay.spring.boot.test.KayTest;
 import io.kay.unique.Claims;
 
 @KayTest
+@SuppressWarnings("deprecation")
 class ClaimsSliceTests {
 
     @RepeatedTest(2)

@@ -39,6 +39,7 @@ import io.kay.unique.Unique;
 @ParameterizedClass
 @EnumSource(FailurePolicy.class)
 @FromTier(Tier.CI)
+@SuppressWarnings("deprecation")
 class ClaimsTests {
 
     private static final Taken TAKEN = new Taken("email");

@@ -20,6 +20,7 @@ import io.kay.unique.Unique;
 
 /** The guide's customer, with further ways to change, fail and die. */
 @ActorType
+@SuppressWarnings("deprecation")
 public abstract class Customer implements Actor<Customer>, Claimant {
 
     public static final Unique<Customer> EMAIL = Unique.ignoringCase(Customer.class, "email");

@@ -14,6 +14,7 @@ import io.kay.unique.Unique;
 /** An owner with a key, whose idle time is longer than the week between the checks of a claim. */
 @ActorType
 @ExpireWhenIdle("30d")
+@SuppressWarnings("deprecation")
 public abstract class Guest implements Actor<Guest>, Claimant {
 
     public static final Unique<Guest> EMAIL = Unique.ignoringCase(Guest.class, "email");

@@ -20,6 +20,7 @@ import io.kay.Id;
 import io.kay.unique.Claims;
 
 @SpringBootApplication(exclude = DataSourceAutoConfiguration.class)
+@SuppressWarnings("deprecation")
 class ShopApplication {
 
     /** As in the guide. */

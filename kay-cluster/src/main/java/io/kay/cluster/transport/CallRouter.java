@@ -106,4 +106,10 @@ record CallRouter(Domains domains, Map<String, Link> links) implements DomainCal
         return new DomainCallException(Reason.FAILED, what + " has " + bytes.length + " bytes, and at most "
                 + DomainCalls.MAX_BYTES + " pass between domains. Ask for less, as by a limit");
     }
+
+    @Override
+    public CompletableFuture<byte[]> callBriefly(int domain, String service, byte[] request, Duration timeout) {
+        boolean here = domains.location(domain).machine().equals(domains.machine()) && domains.streams(domain) != null;
+        return here ? domains.answer(domain, service, request) : call(domain, service, request, timeout);
+    }
 }

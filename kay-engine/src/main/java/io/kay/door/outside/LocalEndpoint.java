@@ -60,7 +60,7 @@ public final class LocalEndpoint implements DomainEndpoint {
     private final AskExpiry expiry;
     private final Timers timers;
     private final Forwarding forwarding;
-    private final DomainCalls calls = new DomainCalls();
+    private final DomainCalls calls;
     private final Durability durability;
     private final LongAdder crossed = new LongAdder();
     /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
@@ -75,7 +75,8 @@ public final class LocalEndpoint implements DomainEndpoint {
     };
 
     public LocalEndpoint(Ingress ingress, Questions questions, AnswerPages pages, PendingAsks asks, AskExpiry expiry,
-            Timers timers) {
+            Timers timers, DomainCalls calls) {
+        this.calls = calls;
         this.timers = timers;
         this.registry = ingress.routing().registry();
         this.blocks = ingress.routing().blocks();

@@ -21,6 +21,7 @@ import io.kay.store.InstanceStore;
 import io.kay.timer.TimerSearch;
 import io.kay.timer.Timers;
 import io.kay.turn.run.Partition;
+import io.kay.turn.transaction.LockView;
 
 /** Reads what one domain has about one id or key. Any thread; for one request. */
 public final class InstanceProbe {
@@ -112,9 +113,11 @@ public final class InstanceProbe {
         }
         MessageSearch search = new MessageSearch(partition.queued(), id.bits(), key, alive, time);
         Listing<InstanceView.Waiting> waiting = search.run();
-        return new InstanceView(alive ? partition.image(row) : null, !alive && search.hasBirth(),
+        LockView lock = partition.transactions().lockOf(id.bits(), key);
+        return new InstanceView(alive ? partition.image(row) : null,
+                !alive && (search.hasBirth() || (lock != null && lock.exclusive())),
                 partition.isPaused() || partition.turn().paused().reason(id.bits()) != null, waiting,
-                alive ? new AnswerSearch(partition, row).run() : Listing.of(List.of()));
+                alive ? new AnswerSearch(partition, row).run() : Listing.of(List.of()), lock);
     }
 
     /** The panics of the instance and those that pause its type or the system, the oldest first. Needs no worker. */

@@ -8,6 +8,7 @@ import io.kay.Instance;
 import io.kay.extension.Listing;
 import io.kay.message.MessageKind;
 import io.kay.route.MessageSample;
+import io.kay.turn.transaction.LockView;
 
 /**
  * What the owner of a partition has seen of one id or key between two turns.
@@ -19,7 +20,13 @@ import io.kay.route.MessageSample;
  * @param answers those that it may owe
  */
 public record InstanceView(@Nullable Instance<?> instance, boolean unborn,
-        boolean paused, Listing<Waiting> waiting, Listing<Owed> answers) {
+        boolean paused, Listing<Waiting> waiting, Listing<Owed> answers, @Nullable LockView lock) {
+
+    /** An instance that no transaction has locked. */
+    public InstanceView(@Nullable Instance<?> instance, boolean unborn, boolean paused, Listing<Waiting> waiting,
+            Listing<Owed> answers) {
+        this(instance, unborn, paused, waiting, answers, null);
+    }
 
     /**
      * A message that waits.

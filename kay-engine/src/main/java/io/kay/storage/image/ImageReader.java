@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,11 @@ public final class ImageReader {
     /** Partitions with work to do. */
     private final Set<Partition> busy = new LinkedHashSet<>(); // in order, so that simulations can be repeated
     private final List<String> report = new ArrayList<>();
-    private final List<CommittedIds> committedIds = new ArrayList<>();
+    /** These two are by the number of the type. */
+    private final Map<Integer, CommittedIds> committedIds = new LinkedHashMap<>();
+    private final Map<Integer, TransactionsReader> transactions = new HashMap<>();
+    /** The ids of the births that transactions have stored. */
+    private final List<Long> reserved = new ArrayList<>();
 
     /**
      * The restoring of a snapshot.
@@ -162,7 +167,7 @@ public final class ImageReader {
         boolean clustered = snapshot.section(StreamsWriter.STREAMS).isPresent();
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
-            boolean used = count(type) > 0;
+            boolean used = count(type) > 0 || transactions(type).hasUnfinished();
             if (now != null && clustered) {
                 KeyMigration.shardRefusal(now.name(), messages.keys().of(now), KeySchema.of(now.definition()))
                         .ifPresent(refusals::add);
@@ -196,7 +201,15 @@ public final class ImageReader {
 
     /** Applies the births and deaths of the commits to the free ids. Call after {@link IdReservations} was built. */
     public void correctIds() {
-        committedIds.forEach(CommittedIds::correct);
+        committedIds.forEach((type, ids) -> {
+            reserved.stream().filter(id -> Id.type(id) == type).forEach(ids::unborn);
+            ids.correct();
+        });
+    }
+
+    private TransactionsReader transactions(Manifest.Type type) {
+        return transactions.computeIfAbsent(type.number(),
+                _ -> new TransactionsReader(type, snapshot, commits, messages));
     }
 
     /** What was done with the actor types, line by line. */
@@ -205,7 +218,8 @@ public final class ImageReader {
     }
 
     private void gone(Manifest.Type type) {
-        long instances = StoredInstances.of(type, snapshot, commits);
+        transactions(type).requireFinished("is no longer an actor type");
+        long instances = StoredInstances.of(type, snapshot, commits) + transactions(type).births();
         if (instances > 0 && !discarded.contains(type.name())) {
             throw new SnapshotException("Snapshot " + manifest.name() + " contains " + instances + " instances of "
                     + type.name() + ", which is no longer an actor type. If its class was renamed, annotate it with"
@@ -253,7 +267,8 @@ public final class ImageReader {
             open.open(partition, messages, blocks, report);
             partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
             boolean buildsIndexes = partition.store().indexes().loaded();
-            if (partition.turn().alarms().indexLoaded() || buildsIndexes) {
+            transactions(old).restoreMessages(partition, lanes, reserved::add);
+            if (partition.turn().alarms().indexLoaded() || buildsIndexes || !partition.transactions().isIdle()) {
                 busy.add(partition);
             }
         }
@@ -284,7 +299,7 @@ public final class ImageReader {
     private void committedQueues(Manifest.Type old, RegisteredType<?> type, OpenPanicsReader open) {
         CommittedIds ids =
                 new CommittedIds(type.reservations(), partitions.of(type).stream().map(Partition::store).toList());
-        committedIds.add(ids);
+        committedIds.put(old.number(), ids);
         open.births().forEach(ids::unborn);
         for (Manifest.Store store : stores(old)) {
             Partition partition = partitions.of(type).get(store.partition());
@@ -314,6 +329,9 @@ public final class ImageReader {
     private void instances(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, boolean rekeyed,
             OpenPanicsReader open) {
         long instances = count(old);
+        if (rekeyed) {
+            transactions(old).requireFinished("has another key");
+        }
         // A new key is indexed by the conversion, after panics were rolled back: their handlers may have set its field.
         boolean newKey = rekeyed && type.keyFormat() != null;
         if (newKey) {
@@ -367,6 +385,7 @@ public final class ImageReader {
 
     private void panics(Manifest.Type old, RegisteredType<?> type, List<InstanceStore> stores, OpenPanicsReader open) {
         open.readState(stores);
+        transactions(old).restoreChanges(partitions.of(type), stores, open.conversion(), reserved::add);
         if (!commits.isPresent()) {
             section("panics", new PanicsReader(old, partitions.of(type), stores, messages, busy, unborn)::read);
         }

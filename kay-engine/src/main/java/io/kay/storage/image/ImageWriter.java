@@ -23,6 +23,7 @@ import io.kay.panic.PanicEvidence;
 import io.kay.reply.PendingReply;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Registry;
+import io.kay.state.RollbackFormat;
 import io.kay.storage.migration.StoredBackfills;
 import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.snapshot.Manifest;
@@ -79,6 +80,7 @@ public final class ImageWriter {
             String name = name(partition);
             lane("user-" + name, partition.ofUsers());
             lane("essential-" + name, partition.ofEssential());
+            messages += TransactionsReader.write(name, partition.transactions(), writer);
             if (!partition.passes().isEmpty()) {
                 writer.section("sweeps-" + name, out -> passes(out, partition.passes()));
             }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,16 @@ final class LaneReader {
         } else {
             partition.turn().deferred().restore(id, deferred, paused.panic().time());
         }
+    }
+
+    /** Shows each message instead of enqueueing it, and of a pair only the birth. */
+    void forEach(InputStream letters, Partition partition, ObjIntConsumer<Block> visitor) {
+        read(letters, partition, block -> {
+            for (int at = 0; at < block.end(); at += BirthPair.span(block, at)) {
+                visitor.accept(block, at);
+            }
+            blocks.release(block);
+        });
     }
 
     private void read(InputStream letters, Partition partition, Consumer<Block> queue) {

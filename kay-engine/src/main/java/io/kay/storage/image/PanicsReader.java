@@ -13,6 +13,7 @@ import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
+import io.kay.state.RollbackFormat;
 import io.kay.state.StateBefore;
 import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.snapshot.Manifest;

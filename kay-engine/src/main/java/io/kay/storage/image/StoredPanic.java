@@ -25,6 +25,7 @@ import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
 import io.kay.panic.RestoredCause;
 import io.kay.route.EncodedMessage;
+import io.kay.state.RollbackFormat;
 import io.kay.state.StateBefore;
 import io.kay.storage.snapshot.Manifest;
 

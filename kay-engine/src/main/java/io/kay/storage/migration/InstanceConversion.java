@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.state.InstanceBytes;
@@ -103,6 +105,29 @@ public final class InstanceConversion {
             }
         }
         return new Rollback(beginning.row(), values);
+    }
+
+    /** Converts the state that a transaction gives an instance. Changed values are whole, so it fits the converted row. */
+    public StateBefore.Image ofChange(InstanceStore from, int row, StateBefore.Image state) {
+        Rollback converted =
+                rollback(from, row, state, bytes -> MemorySegment.ofArray(new byte[Math.toIntExact(bytes)]));
+        List<StateBefore.@Nullable Content> contents = new ArrayList<>();
+        for (StateField field : newTails) {
+            MemorySegment value = converted.values.get(field);
+            contents.add(value == null ? null : StateBefore.Content.whole(value.toArray(JAVA_BYTE)));
+        }
+        return StateBefore.Image.of(now, converted.row, contents);
+    }
+
+    /** The same for an instance that a transaction creates, whose stored values are whole. */
+    public StateBefore.Image ofBirth(long id, StateLayout old, StateBefore.Image state) {
+        if (migration.isIdentity()) {
+            return state;
+        }
+        RowImage converted = migration.convert(id, RowImage.of(old, state.row(),
+                state.contents().stream().map(value -> value == null ? new byte[0] : value.saved()).toList()));
+        return StateBefore.Image.of(now, converted.row(),
+                converted.contents().stream().<StateBefore.@Nullable Content>map(StateBefore.Content::whole).toList());
     }
 
     private boolean isLarge(InstanceBytes stored, int tail) {

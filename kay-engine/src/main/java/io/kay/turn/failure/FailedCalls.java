@@ -145,6 +145,13 @@ public final class FailedCalls {
                 () -> message.letter(Envelope.MESSAGE, instance));
     }
 
+    /** Counts and logs the failure of a callee, which its transaction undoes. Returns what its caller gets. */
+    public HandlerFailedException callee(Throwable cause, long instance, MessageType handled) {
+        turn.counters().failed();
+        log.failed(cause, instance, handled.codec().name(), "its caller gets a HandlerFailedException");
+        return Answers.failure(turn, instance, handled, cause);
+    }
+
     /** Ends the call of an alarm. */
     public void alarm(Throwable cause, long instance, int alarm) {
         Ending ending = decide(cause, turn.undoEffects(), Subject.ALARM);

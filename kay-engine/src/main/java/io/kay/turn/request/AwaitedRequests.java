@@ -130,7 +130,9 @@ public final class AwaitedRequests {
                 turn.deferred().add(store.id(row), block, offset);
                 return;
             }
-            settle(tables, row, ticket, outcome);
+            if (!turn.queueIfLocked(row, block, offset)) {
+                settle(tables, row, ticket, outcome);
+            }
         } else if (dead != null) {
             for (int tombstone : dead.named(ticket.instance)) {
                 if (takes(dead.tables().of(tombstone), ticket, outcome)) {

@@ -79,7 +79,7 @@ public final class RequestHash {
     }
 
     /** 128 bits that no other bytes have, and from which these cannot be read. */
-    static UUID digest(byte[] bytes) {
+    public static UUID digest(byte[] bytes) {
         try {
             ByteBuffer digest = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes));
             return new UUID(digest.getLong(), digest.getLong());

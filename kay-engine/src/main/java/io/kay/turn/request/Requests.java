@@ -1,5 +1,6 @@
 package io.kay.turn.request;
 
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -7,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Answer;
 import io.kay.Fate;
+import io.kay.KeyTakenException;
 import io.kay.LimitExceededException;
+import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -32,6 +35,7 @@ import io.kay.store.Tombstones;
 import io.kay.turn.Answers;
 import io.kay.turn.Ending;
 import io.kay.turn.PartitionServices;
+import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
 
 /**
@@ -184,9 +188,24 @@ public final class Requests {
         }
         Request request = RequestHash.of(type.untyped(), question);
         Found found = request == null ? null : find(row, type, question, request, true);
-        if (found == null) {
-            return ask(row, type, question, request);
+        return found == null ? ask(row, type, question, request) : knownAnswer(found, type);
+    }
+
+    /** The answer of a callee. Its request is remembered as a part of its change, and so not if it refuses. */
+    public Object call(int row, MessageType type, Object question, Supplier<Object> handler) {
+        Request request = RequestHash.of(type.untyped(), question);
+        Found found = request == null ? null : find(row, type, question, request, true);
+        if (found != null) {
+            return knownAnswer(found, type);
         }
+        Object answer = handler.get();
+        if (request != null) {
+            remember(row, type, request, KeptOutcome.answered(type, answer).bytes());
+        }
+        return answer;
+    }
+
+    private Object knownAnswer(Found found, MessageType type) {
         KeptOutcome outcome = outcome(found.known);
         if (outcome != null && outcome.isAnswerTo(type)) {
             return outcome.answer(type);
@@ -334,6 +353,7 @@ public final class Requests {
         if (survivors == 0) {
             turn.deaths.check(row);
         }
+        turn.returned(row, survivors == 0);
         if (request != null) {
             remember(row, type, request, NO_OUTCOME);
         }
@@ -344,13 +364,13 @@ public final class Requests {
         try {
             Object answer = Answers.present(turn.dispatcher().answer(handler(type), question, turn.world()),
                     turn.type(), question);
+            turn.returned(row, false);
             if (request != null) {
                 remember(row, type, request, KeptOutcome.answered(type, answer).bytes());
             }
             return answer;
-        } catch (RefusedException | LimitExceededException e) {
-            rememberRefusal(row, type, request, e);
-            throw e;
+        } catch (RefusedException | LimitExceededException | NoSuchInstanceException | KeyTakenException e) {
+            throw rememberRefusal(row, type, request, e);
         }
     }
 
@@ -362,6 +382,7 @@ public final class Requests {
             if (fate == Fate.DIE) {
                 turn.deaths.check(row);
             }
+            turn.returned(row, fate == Fate.DIE);
             answers.owed().handled(handle, fate);
             if (request != null) {
                 long expiry = expiry(row, type);
@@ -370,20 +391,24 @@ public final class Requests {
                 table.add(request, expiry, AnswerHandles.ticket(handle), NO_OUTCOME);
             }
             return fate;
-        } catch (RefusedException | LimitExceededException e) {
-            rememberRefusal(row, type, request, e);
-            throw e;
+        } catch (RefusedException | LimitExceededException | NoSuchInstanceException | KeyTakenException e) {
+            throw rememberRefusal(row, type, request, e);
         }
     }
 
     /** Undoes the handler first, and then puts the record out of reach of the caller's undo. */
-    private void rememberRefusal(int row, MessageType type, @Nullable Request request, RuntimeException thrown) {
+    private RuntimeException rememberRefusal(int row, MessageType type, @Nullable Request request,
+            RuntimeException caught) {
+        if (!(turn.threw(caught) instanceof RuntimeException thrown)) {
+            throw Suspended.SIGNAL;
+        }
         if (request != null && Ending.Thrown.of(thrown, type).refuses()) {
             turn.undo(row);
             tables.beginChange(row);
             remember(row, type, request, KeptOutcome.of(type, Ending.refusal(thrown)).bytes());
             tables.beginChange(row);
         }
+        return thrown;
     }
 
     /** A journal recognizes calls by the sizes of the instance's values, so these must stay as in earlier releases. */

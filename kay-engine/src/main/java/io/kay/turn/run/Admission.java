@@ -25,6 +25,7 @@ import io.kay.store.ChunkStorage;
 import io.kay.store.Watermark;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.TurnState;
+import io.kay.turn.transaction.PartitionTransactions;
 
 /**
  * Decides what becomes of the running call of one partition when it meets a limit: new work fails, and work that was
@@ -37,6 +38,7 @@ public final class Admission implements Throttle {
 
     private final TurnState turn;
     private final MessageLoop loop;
+    private final PartitionTransactions transactions;
     private final MessageTypes messages;
     private final ChunkStorage storage;
     private final Overload overload;
@@ -55,7 +57,8 @@ public final class Admission implements Throttle {
     /** The message is null for an alarm, a reply and the engine's work. */
     private record Work(Kind kind, @Nullable Class<?> message, boolean mayDie) {}
 
-    Admission(TurnState turn, MessageLoop loop, PartitionServices services) {
+    Admission(TurnState turn, MessageLoop loop, PartitionTransactions transactions, PartitionServices services) {
+        this.transactions = transactions;
         this.turn = turn;
         this.loop = loop;
         this.messages = services.routing().registry().messages();
@@ -127,6 +130,13 @@ public final class Admission implements Throttle {
     }
 
     private Work running() {
+        Class<?> called = transactions.runningCallee();
+        if (called != null) {
+            return new Work(Kind.NEW, called, mayDie(called));
+        }
+        if (transactions.isInstalling()) {
+            return new Work(Kind.OWN, null, false);
+        }
         boolean ownType = turn.type().type().isAnnotationPresent(UsesReserve.class);
         Block block = loop.runningBlock();
         int offset = block == null ? 0 : loop.currentOffset();

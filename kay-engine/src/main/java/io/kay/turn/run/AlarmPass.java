@@ -9,10 +9,13 @@ import io.kay.store.AlarmIndex;
 import io.kay.store.InstanceStore;
 import io.kay.turn.Alarms;
 import io.kay.turn.MessageBatch;
+import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
 import io.kay.turn.failure.FailedCalls;
 import io.kay.turn.request.OwedAnswers;
 import io.kay.turn.request.RequestTables;
+import io.kay.turn.transaction.Job;
+import io.kay.turn.transaction.PartitionTransactions;
 
 /**
  * Fires the alarms of one partition. A tick goes up the rows in slices, and stays in the inbox until it has passed the
@@ -29,6 +32,7 @@ final class AlarmPass {
     private final RequestTables requests;
     private final IdleExpiry idle;
     private final OwedAnswers owed;
+    private final PartitionTransactions transactions;
     /** The row that the unfinished tick has reached. */
     private int cursor;
     /** The instance and the alarm of the current or last handler call. */
@@ -37,7 +41,9 @@ final class AlarmPass {
     /** A bit for each alarm of that instance that the unfinished tick has fired. */
     private long fired;
 
-    AlarmPass(TurnState turn, FailedCalls failures, IdleExpiry idle, OwedAnswers owed) {
+    AlarmPass(TurnState turn, FailedCalls failures, IdleExpiry idle, OwedAnswers owed,
+            PartitionTransactions transactions) {
+        this.transactions = transactions;
         this.turn = turn;
         this.store = turn.store();
         this.alarms = turn.alarms();
@@ -93,13 +99,51 @@ final class AlarmPass {
                 if (alarm != AlarmRules.NONE) {
                     cursor = row;
                     fired = done | (1L << alarm);
-                    call(row, alarm);
+                    callOrQueue(row, alarm);
                     return;
                 }
             }
         }
         alarms.reindex(first);
         cursor = first + AlarmIndex.ROWS;
+    }
+
+    private void callOrQueue(int row, int alarm) {
+        if (turn.isEnlisted() && transactions.isLocked(row)) {
+            transactions.queue(row, new QueuedAlarm(store.id(row)));
+        } else {
+            call(row, alarm);
+        }
+    }
+
+    /** An alarm that waits for a lock, or whose handler calls. It is not stored, as its row still says that it is due. */
+    private final class QueuedAlarm implements Job {
+
+        private final long id;
+
+        QueuedAlarm(long id) {
+            this.id = id;
+            alarms.queue(id);
+        }
+
+        @Override
+        public void run() {
+            int row = store.find(id);
+            turn.time().expire();
+            int alarm = row == InstanceStore.NONE || turn.paused().reason(id) != null ? AlarmRules.NONE
+                    : rules.firstDue(store.chunk(row), store.offset(row), alarms.now(), 0);
+            if (alarm != AlarmRules.NONE) {
+                turn.watermark().raise();
+                fired = 0;
+                call(row, alarm);
+                idle.done();
+            }
+        }
+
+        @Override
+        public void end() {
+            alarms.dequeue(id);
+        }
     }
 
     private void call(int row, int alarm) {
@@ -127,9 +171,15 @@ final class AlarmPass {
             if (died) {
                 turn.deaths.check(row);
             }
-        } catch (Throwable thrown) { // any of them: JVM errors are panics too
+            turn.returned(row, died);
+        } catch (Throwable caught) { // any of them: JVM errors are panics too
             turn.probe().after(1);
-            failures.alarm(thrown, firing, alarm);
+            Throwable thrown = turn.threw(caught);
+            if (thrown instanceof Suspended) {
+                transactions.suspend(firing, () -> new QueuedAlarm(firing));
+            } else {
+                failures.alarm(thrown, firing, alarm);
+            }
             return;
         }
         turn.endCall();
@@ -164,7 +214,7 @@ final class AlarmPass {
                     : rules.firstDue(store.chunk(row), store.offset(row), alarms.now(), 0);
             if (alarm != AlarmRules.NONE) {
                 fired = 0;
-                call(row, alarm);
+                callOrQueue(row, alarm);
                 idle.done();
             }
         }

@@ -86,6 +86,7 @@ final class Births {
         turn.beginCall();
         dispatcher.spawn(turn.type().handler(Envelope.tag(block, offset)), block, offset + Envelope.size(kind),
                 turn.world());
+        turn.returned(row, false);
         turn.probe().after(1);
         turn.endCall();
         turn.counters().handled++;

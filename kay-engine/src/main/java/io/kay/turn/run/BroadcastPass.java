@@ -14,13 +14,18 @@ import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.InboxReader;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
 import io.kay.message.MessageKind;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
 import io.kay.store.InstanceStore;
 import io.kay.turn.AnswerCopy;
+import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
 import io.kay.turn.failure.FailureRedaction;
+import io.kay.turn.transaction.Job;
+import io.kay.turn.transaction.PartitionTransactions;
 
 /**
  * One broadcast or collect on one turn. It visits every instance alive at its start exactly once, in ascending row
@@ -47,6 +52,10 @@ public final class BroadcastPass {
     private boolean restored;
     /** Where it starts: a row, or an index into the ids. */
     private int next;
+    /** How many instances have yet to answer once they are not locked, and whether all others have. */
+    private int queued;
+    private boolean passed;
+    private boolean hasFailed;
 
     /** Receives the answers. */
     public interface Answers extends Consumer<@Nullable Object> {
@@ -157,8 +166,12 @@ public final class BroadcastPass {
         if (!message.type().codec().carriesArrays() && shared == null && !isRead()) {
             return;
         }
-        boolean finished = remaining == null ? rows() : ids(remaining);
-        if (finished && answers != null) {
+        passed = remaining == null ? rows() : ids(remaining);
+        finishIfAnswered();
+    }
+
+    private void finishIfAnswered() {
+        if (passed && queued == 0 && !hasFailed && answers != null) {
             answers.finished();
         }
     }
@@ -212,9 +225,13 @@ public final class BroadcastPass {
                 hold(store.id(row++));
                 continue;
             }
+            if (turn.isEnlisted() && queueIfLocked(row)) {
+                row++;
+                continue;
+            }
             int watched = turn.watches().nextRow(row);
             int alone = watched == row ? 1 : watched - row;
-            int most = shared == null || passes.requests().takes(handler) ? 1
+            int most = shared == null || goesSingly() || passes.requests().takes(handler) ? 1
                     : Math.min(budget.calls(), store.contiguous(row));
             int count = Math.min(most, Math.min(standing - row, alone));
             boolean measured = budget.isMeasured(count);
@@ -229,12 +246,12 @@ public final class BroadcastPass {
                 if (measured) {
                     budget.took(Math.max(1, handled), clock - begin);
                 }
-            } catch (Throwable thrown) { // any of them: JVM errors are panics too
+            } catch (Throwable caught) { // any of them: JVM errors are panics too
+                Throwable thrown = turn.threw(caught);
                 clock = 0;
                 int failed = count == 1 ? row
                         : row + (int) ((turn.dispatcher().row() - store.offset(row)) / store.layout().step());
-                FailureRedaction.apply(turn, thrown, store.id(failed), message);
-                turn.probe().failed(thrown);
+                show(thrown, store.id(failed));
                 turn.probe().after(failed - row + 1);
                 turn.counters().handled += failed - row;
                 if (failed(thrown, store.id(failed), () -> idsFrom(store, failed + 1))) {
@@ -261,6 +278,11 @@ public final class BroadcastPass {
         for (int i = next; i < ids.length; i++) {
             int rest = i + 1;
             var _ = standIfWanted(i);
+            if (!from.essential && passes.isBlocked()) { // this happens often, so it copies no ids
+                next = i;
+                passes.suspend(this);
+                return false;
+            }
             if (stop()) {
                 return suspend(Arrays.copyOfRange(ids, i, ids.length));
             }
@@ -273,27 +295,99 @@ public final class BroadcastPass {
                 continue;
             }
             next = i;
-            try {
-                touch(row, 1);
-                int handled = call(row, 1);
-                turn.probe().after(1);
-                turn.counters().handled++;
-                if (turn.watches().contains(ids[i])) {
-                    turn.watches().handled(row, shown(), handled == 0);
-                }
-                if (handled == 0) {
-                    store.remove(row);
-                }
-            } catch (Throwable thrown) { // any of them: JVM errors are panics too
-                FailureRedaction.apply(turn, thrown, ids[i], message);
-                turn.probe().failed(thrown);
-                turn.probe().after(1);
-                if (failed(thrown, ids[i], () -> Arrays.copyOfRange(ids, rest, ids.length))) {
-                    return false;
-                }
+            if (!queueIfLocked(row) && endsAt(row, () -> Arrays.copyOfRange(ids, rest, ids.length))) {
+                return false;
             }
         }
         return true;
+    }
+
+    /** Calls the handler on one row. Returns whether a failure has ended or suspended the pass. */
+    private boolean endsAt(int row, Supplier<long[]> rest) {
+        long id = turn.store().id(row);
+        try {
+            touch(row, 1);
+            int handled = call(row, 1);
+            turn.probe().after(1);
+            turn.counters().handled++;
+            if (turn.watches().contains(id)) {
+                turn.watches().handled(row, shown(), handled == 0);
+            }
+            if (handled == 0) {
+                turn.store().remove(row);
+            }
+            return false;
+        } catch (Throwable caught) { // any of them: JVM errors are panics too
+            Throwable thrown = turn.threw(caught);
+            show(thrown, id);
+            turn.probe().after(1);
+            return failed(thrown, id, rest);
+        }
+    }
+
+    private void show(Throwable thrown, long id) {
+        if (!(thrown instanceof Suspended)) {
+            FailureRedaction.apply(turn, thrown, id, message);
+            turn.probe().failed(thrown);
+        }
+    }
+
+    private boolean goesSingly() {
+        return turn.isEnlisted() && (passes.transactions().isCalling() || passes.transactions().hasLocks());
+    }
+
+    /** An essential question is tried first, as it may change nothing. */
+    private boolean queueIfLocked(int row) {
+        PartitionTransactions transactions = passes.transactions();
+        if (!transactions.isLocked(row) || (answers != null && from.essential && !passes.requests().takes(handler))) {
+            return false;
+        }
+        long id = turn.store().id(row);
+        if (answers == null) {
+            transactions.queue(letterTo(id), 0);
+        } else {
+            transactions.queue(row, new LateInstance(id));
+        }
+        return true;
+    }
+
+    private Block letterTo(long id) {
+        return EncodedMessage.open(message.letter(Envelope.MESSAGE, id));
+    }
+
+    /** One instance of a collect that was locked, or whose handler calls. */
+    private final class LateInstance implements Job {
+
+        private final long id;
+
+        LateInstance(long id) {
+            this.id = id;
+            queued++;
+        }
+
+        @Override
+        public void run() {
+            int row = turn.store().find(id);
+            if (row == InstanceStore.NONE || isCancelled()) {
+                return;
+            }
+            if (!from.essential && turn.paused().reason(id) != null) {
+                hold(id);
+            } else {
+                var _ = endsAt(row, () -> new long[0]);
+            }
+        }
+
+        @Override
+        public void end() {
+            queued--;
+            finishIfAnswered();
+        }
+
+        @Override
+        public void abandon(Throwable reason) {
+            BroadcastPass.this.abandon(reason);
+        }
     }
 
     /** Lets a snapshot happen before all instances have been visited. Returns whether anything was done. */
@@ -335,6 +429,12 @@ public final class BroadcastPass {
             if (living < count) {
                 turn.deaths.check(first + living);
             }
+            turn.returned(first + Math.min(living, count - 1), living < count);
+        } else if (goesSingly()) {
+            dispatcher.at(chunk, row);
+            Object answer = dispatcher.answer(handler, handled, turn.world());
+            turn.returned(first, false);
+            taken(answers).accept(answer);
         } else {
             dispatcher.collect(handler, handled, chunk, row, count, turn.world(), taken(answers));
         }
@@ -353,8 +453,13 @@ public final class BroadcastPass {
     /** Passes on answers as they would arrive in another turn. */
     private Consumer<@Nullable Object> taken(Answers taker) {
         if (turn.undoes()) { // a null answer must fail its own call, not the collector
-            return answer -> taker.accept(AnswerCopy.of(passes.blocks(), message.type(),
-                    answer == null ? io.kay.turn.Answers.present(null, turn.type(), shown()) : answer));
+            return answer -> {
+                if (turn.isSuspended()) { // the handler has caught the signal
+                    throw Suspended.SIGNAL;
+                }
+                taker.accept(AnswerCopy.of(passes.blocks(), message.type(),
+                        answer == null ? io.kay.turn.Answers.present(null, turn.type(), shown()) : answer));
+            };
         }
         if (!message.type().question().isAnswerMutable()) {
             return taker;
@@ -364,11 +469,11 @@ public final class BroadcastPass {
     }
 
     private boolean stop() {
-        return (!from.essential && turn.isPaused()) || isCancelled();
+        return (!from.essential && (turn.isPaused() || passes.isBlocked())) || isCancelled();
     }
 
     private boolean isCancelled() {
-        return answers != null && answers.cancelled();
+        return answers != null && (hasFailed || answers.cancelled());
     }
 
     /** The first row at or after the given one whose instance is paused. */
@@ -389,7 +494,16 @@ public final class BroadcastPass {
 
     /** Handles what a handler threw. Returns whether the pass ends or waits because of it. */
     private boolean failed(Throwable thrown, long id, Supplier<long[]> rest) {
+        if (thrown instanceof Suspended) {
+            if (answers == null) {
+                passes.transactions().suspend(id, letterTo(id), 0);
+            } else {
+                passes.transactions().suspend(id, () -> new LateInstance(id));
+            }
+            return false;
+        }
         if (answers != null) {
+            hasFailed = true;
             answers.failed(passes.failures().askedOfMany(thrown, id, message));
             return true;
         }

@@ -1,5 +1,7 @@
 package io.kay.turn.run;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Fate;
@@ -37,11 +39,13 @@ import io.kay.turn.MessageBatch;
 import io.kay.turn.NamedRecipients;
 import io.kay.turn.Parking;
 import io.kay.turn.PartitionServices;
+import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
 import io.kay.turn.failure.ExitDetector;
 import io.kay.turn.failure.FailedCalls;
 import io.kay.turn.failure.FailureRedaction;
 import io.kay.turn.request.Requests;
+import io.kay.turn.transaction.PartitionTransactions;
 
 /** Walks blocks of messages and has each message handled by its recipient. Used by the owner of one partition. */
 final class MessageLoop {
@@ -70,6 +74,7 @@ final class MessageLoop {
     private final FailedCalls failures;
     private final NamedRecipients named;
     private final KeyForwarder forwarder;
+    private final PartitionTransactions transactions;
     /** The number of messages the turn may still handle. */
     private int left;
     /** Offset of the message being handled. */
@@ -107,10 +112,11 @@ final class MessageLoop {
         this.forwarder = new KeyForwarder(turn, routing.registry(), services.sender().durability());
         this.births = new Births(turn, waitlist, answers, forwarder, requests, services);
         this.failures = passes.failures();
+        this.transactions = passes.transactions();
     }
 
     private boolean paused(InboxReader from) {
-        return !from.essential && (turn.isPaused() || passes.isSuspended());
+        return !from.essential && (turn.isPaused() || passes.isSuspended() || passes.isBlocked());
     }
 
     /** Handles messages of an inbox, fewer if a task waits for the turn to end. */
@@ -142,12 +148,18 @@ final class MessageLoop {
                         && continues(from, atMost)) {
                     time.expire();
                     probe.reads(block);
-                    int count = batch.decode(block, block.readOffset(), isPlain() ? left : 1);
+                    int most = isPlain() ? left : 1;
+                    if (turn.isEnlisted() && (most = unlocked(from, block, most)) == 0) {
+                        transactions.queue(block, block.readOffset());
+                        passOver(block, block.readOffset());
+                        continue;
+                    }
+                    int count = batch.decode(block, block.readOffset(), most);
                     if (count > 0) {
                         receive(from, block, count);
                     } else if (Envelope.kind(block, block.readOffset()) == Envelope.TICK) {
                         tick(block, block.readOffset());
-                    } else if (awaitsResume(from, block, block.readOffset())) {
+                    } else if (awaitsResume(from, block, block.readOffset()) || awaitsBirths(from, block)) {
                         waits = true;
                     } else {
                         int offset = block.readOffset();
@@ -156,16 +168,99 @@ final class MessageLoop {
                     }
                 }
             } catch (Throwable thrown) { // everything: JVM errors are panics too
-                FailureRedaction.apply(turn, thrown, messages, named, block, current);
-                probe.failed(thrown);
-                probe.after(1);
-                failed(thrown, from, block, current);
+                threw(thrown, from, block);
             }
             read(from, block);
             if (waits) {
                 return;
             }
         } while (!from.isEmpty() && continues(from, atMost));
+    }
+
+    private void threw(Throwable caught, InboxReader from, Block block) {
+        Throwable thrown = turn.threw(caught);
+        if (thrown instanceof Suspended) {
+            probe.after(1);
+            suspend(block);
+            return;
+        }
+        FailureRedaction.apply(turn, thrown, messages, named, block, current);
+        probe.failed(thrown);
+        probe.after(1);
+        failed(thrown, from, block, current);
+    }
+
+    private void suspend(Block block) {
+        transactions.suspend(named.id(block, current), block, current);
+        if (BirthPair.isAt(block, current)) {
+            passOver(block, block.readOffset());
+        }
+    }
+
+    /** How many messages from the next one on may form a batch; 0 if the next must wait for a lock. */
+    private int unlocked(InboxReader from, Block block, int atMost) {
+        int most = transactions.isCalling() ? 1 : Math.min(atMost, MessageBatch.MAX);
+        int at = block.readOffset();
+        for (int count = 0; count < most && at < block.end() && transactions.hasLocks(); count++) {
+            if (transactions.mustWait(block, at, from.essential)) {
+                return count;
+            }
+            if (Envelope.kind(block, at) != Envelope.MESSAGE) {
+                return count + 1;
+            }
+            at += Envelope.length(block, at);
+        }
+        return most;
+    }
+
+    /** Goes past a message that waits elsewhere, and past its follower. */
+    private void passOver(Block block, int offset) {
+        reached(block, offset, offset + BirthPair.span(block, offset), BirthPair.isAt(block, offset) ? 2 : 1);
+    }
+
+    /** Whether the next entry goes to all instances, of which transactions are still creating some. */
+    private boolean awaitsBirths(InboxReader from, Block block) {
+        if (!turn.isEnlisted() || from.essential) {
+            return false;
+        }
+        byte kind = Envelope.kind(block, block.readOffset());
+        boolean toAll = kind == Envelope.MESSAGE || kind == Envelope.TIMED
+                || (kind == Envelope.OPERATION
+                        && routing.operations().isCollect(Envelope.recipient(block, block.readOffset())));
+        if (toAll) {
+            transactions.receive();
+        }
+        return toAll && (!from.isCurrent(block) || transactions.delaysBroadcast());
+    }
+
+    /** Handles a message that has its turn at a lock, as the first of the inbox. No cut falls in between, which would find it twice. */
+    void handleGranted(Block block) {
+        InboxReader from = turn.user();
+        from.inbox.handled(-block.messages(), -block.end());
+        from.readFirst(List.of(block));
+        var _ = from.current();
+        reading = true;
+        readingEssential = false;
+        start = 0;
+        leftBefore = left = block.messages();
+        while (block.readOffset() < block.end() && from.isCurrent(block)) {
+            int offset = block.readOffset();
+            try {
+                time.expire();
+                probe.reads(block);
+                if (batch.decode(block, offset, 1) > 0) {
+                    receive(from, block, 1);
+                } else {
+                    reached(block, offset, offset + Envelope.length(block, offset), 1);
+                    handle(from, block, offset);
+                }
+            } catch (Throwable thrown) { // as in readBlocks
+                threw(thrown, from, block);
+            }
+        }
+        read(from, block);
+        probe.endReading();
+        reading = false;
     }
 
     /** Tells the inbox what was handled of a block, and returns the block if it has been read to its end. */
@@ -370,10 +465,15 @@ final class MessageLoop {
             if (end >= 0 && end < to) {
                 turn.deaths.check(batch.rows[end]);
             }
+            if (turn.isEnlisted()) {
+                turn.returned(batch.rows[end < 0 ? ~end : Math.min(end, to - 1)], end >= 0 && end < to);
+            }
         } catch (Throwable thrown) { // rethrown, after recording which message failed
             int failed = dispatcher.reached();
-            FailureRedaction.apply(turn, thrown, messages, named, block, batch.offset(failed));
-            probe.failed(thrown);
+            if (!(thrown instanceof Suspended)) {
+                FailureRedaction.apply(turn, thrown, messages, named, block, batch.offset(failed));
+                probe.failed(thrown);
+            }
             probe.after(failed - first + 1);
             counters.handled += failed - first;
             reached(block, batch.offset(failed), batch.end(failed), failed - first + 1);
@@ -487,6 +587,7 @@ final class MessageLoop {
             return;
         }
         Object answer = Answers.present(dispatcher.answer(handler, question, turn.world()), type, question);
+        turn.returned(row, false);
         probe.after(1);
         counters.handled++;
         if (turn.watches().contains(recipient)) {
@@ -544,7 +645,10 @@ final class MessageLoop {
 
     private void operate(Block block, int offset) {
         Operation operation = routing.operations().take(Envelope.recipient(block, offset));
-        if (operation != null) {
+        if (operation != null && operation.isQuery() && !readingEssential && turn.isEnlisted()
+                && transactions.delaysQueries()) {
+            transactions.delay(operation);
+        } else if (operation != null) {
             if (!operation.onlyReads()) {
                 turn.watermark().raise();
             }
@@ -565,6 +669,10 @@ final class MessageLoop {
     /** Puts a message on the waitlist if its recipient may still be born. */
     private boolean awaitBirth(InboxReader from, Block block, int offset) {
         long recipient = Envelope.recipient(block, offset);
+        if (store.unborn(recipient) && transactions.isPromised(recipient)) {
+            transactions.queue(block, offset);
+            return true;
+        }
         if (Envelope.hopeless(block, offset) || !(store.unborn(recipient) || mayPrecedeBirth(from, block, offset))) {
             return false;
         }

@@ -52,6 +52,9 @@ import io.kay.turn.failure.FailedCalls;
 import io.kay.turn.failure.PanicRecorder;
 import io.kay.turn.request.OwedAnswers;
 import io.kay.turn.request.Requests;
+import io.kay.turn.transaction.DomainTransactions;
+import io.kay.turn.transaction.PartitionTransactions;
+import io.kay.turn.transaction.TurnParts;
 
 /**
  * A part of the instances of one actor type, with their messages. One worker at a time runs it, in turns. Owner only,
@@ -78,6 +81,7 @@ public final class Partition implements Asker {
     private final PanicRecorder panics;
     private final FailedCalls failures;
     private final Requests requests;
+    private final PartitionTransactions transactions;
     private final Passes passes;
     private final AlarmPass alarmPass;
     private final MessageLoop loop;
@@ -104,7 +108,7 @@ public final class Partition implements Asker {
     /** Whether a task that copies runs at the start of a turn, and not between two rows of a broadcast. */
     private boolean betweenMessages;
 
-    Partition(Mailbox mailbox, PartitionServices services) {
+    Partition(Mailbox mailbox, PartitionServices services, DomainTransactions domain) {
         this.mailbox = mailbox;
         this.routing = services.routing();
         this.time = services.time();
@@ -129,11 +133,15 @@ public final class Partition implements Asker {
                 durability);
         this.requests = new Requests(turn, services);
         this.failures = new FailedCalls(turn, panics, waitlist, requests.handles(), services);
-        this.passes = new Passes(turn, panics, failures, requests, blocks, time, execution);
+        this.transactions = new PartitionTransactions(turn, services, domain,
+                new TurnParts(requests, failures, waitlist, this::handleGranted, this::timers,
+                        () -> uuids().next(), this::admission, message -> admission().sends(message)));
+        this.passes = new Passes(turn, panics, failures, requests, transactions, services);
         this.hasAlarms = !type.definition().alarms().isEmpty();
         this.ownTimers = timers.of(mailbox);
         OwedAnswers owed = requests.answers().owed();
-        this.alarmPass = new AlarmPass(turn, failures, new IdleExpiry(turn, replies, ownTimers, owed), owed);
+        this.alarmPass =
+                new AlarmPass(turn, failures, new IdleExpiry(turn, replies, ownTimers, owed), owed, transactions);
         this.handlerTimers = new HandlerTimers(timers, ownTimers, turn.time(), new TimerTurn(turn));
         this.orphans = new OrphanSweep(ownTimers, store);
         this.leftovers = new Leftovers(store);
@@ -141,7 +149,15 @@ public final class Partition implements Asker {
         this.firings = new Firings(turn, alarmPass, requests, timers, ownTimers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, services);
         this.uuids = new Uuids(turn, loop, services);
-        this.admission = new Admission(turn, loop, services);
+        this.admission = new Admission(turn, loop, transactions, services);
+    }
+
+    private void handleGranted(Block block) {
+        loop.handleGranted(block);
+    }
+
+    public PartitionTransactions transactions() {
+        return transactions;
     }
 
     public Admission admission() {
@@ -160,6 +176,7 @@ public final class Partition implements Asker {
         requests.answers().owed().begin();
         firings.announceAlarms();
         orphans.restored();
+        transactions.begin();
         if (turn.undoes()) {
             failures.held().begin();
         }
@@ -227,6 +244,9 @@ public final class Partition implements Asker {
         long handledBefore = counters.handled;
         turn.enter(runner);
         passes.resumeInterrupted();
+        if (transactions.hasNotes()) {
+            transactions.receive();
+        }
         boolean copied = !mailbox.tasks().isEmpty() && runTasks();
         waitlist.fence(); // before the essential inbox is read: see the class BirthWaitlist
         if (!turn.essential().isEmpty()) {
@@ -240,21 +260,26 @@ public final class Partition implements Asker {
             passes.resumeSuspended();
             loop.handle(turn.user(), Math.min(runner.turnMessages(), budget.calls()));
         }
+        boolean unfinished = turn.isEnlisted() && transactions.work();
         turn.dispatcher().leave();
         if (turn.undoes()) {
             failures.endTurn();
         }
         waitlist.endTurn();
-        untidy = store.tidy();
+        untidy = store.tidy() || unfinished;
         if (hasAlarms || ownTimers.isUsed()) {
             tidyTimersAndAlarms();
         }
         if (store.hasAbandoned()) {
             runner.completions().announce(store::closeAbandoned);
         }
-        mailbox.left(QueuedMessages.oldest(turn, waitlist), turn.paused().messages(turn.deferred()),
+        mailbox.left(QueuedMessages.oldest(turn, waitlist),
+                turn.paused().messages(turn.deferred()) + (turn.isEnlisted() ? transactions.waitingMessages() : 0),
                 turn.deferred().pairedBirths());
         turn.watermark().endTurn(runner);
+        if (turn.isEnlisted()) {
+            transactions.endTurn();
+        }
         counters.turns++;
         long nanos = runner.readClock() - start;
         long handled = counters.handled - handledBefore;
@@ -297,11 +322,13 @@ public final class Partition implements Asker {
         }
         boolean needsFence = waitlist.needsFence();
         boolean begun = turn.user().isReading() || passes.isSuspended();
+        boolean blocked = passes.isBlocked();
         mailbox.release();
         if (needsFence) {
             execution.retry(timers, () -> mailbox.schedule(time.nanoTime()));
         }
-        if (mailbox.hasWork(begun) && mailbox.reclaim()) {
+        if (((blocked ? mailbox.hasUrgentWork() : mailbox.hasWork(begun)) || transactions.hasNotes())
+                && mailbox.reclaim()) {
             runner.enqueueAgain(mailbox);
         }
     }
@@ -370,7 +397,7 @@ public final class Partition implements Asker {
     public void cutShort(StackTraceElement[] stack) {
         turn.dispatcher().flush();
         var _ = turn.undoEffects(); // this closes the call, so it panics: a retry might end the process again
-        ExitDetector.Call call = ExitDetector.call(stack);
+        ExitDetector.Call call = transactions.cutCalleeShort() ? ExitDetector.Call.OTHER : ExitDetector.call(stack);
         Throwable panic = durability.panicOnExit(() -> ExitDetector.cause(stack));
         if (call == ExitDetector.Call.BROADCAST) {
             passes.cutShort(panic);
@@ -380,6 +407,7 @@ public final class Partition implements Asker {
             alarmPass.cutShort(panic);
         }
         loop.cutShort(call, panic);
+        transactions.cutJobShort();
         turn.watermark().endTurn(turn.runner());
     }
 
@@ -454,13 +482,14 @@ public final class Partition implements Asker {
 
     /** Tells a task that copies rows whether all messages that have arrived are handled completely. */
     public boolean hasHandledAll() {
-        return betweenMessages && mailbox.messages() == 0 && !passes.isSuspended() && !mailbox.tasks().hasChanges();
+        return betweenMessages && mailbox.messages() == 0 && !passes.isSuspended() && !mailbox.tasks().hasChanges()
+                && !(turn.isEnlisted() && transactions.delaysQueries());
     }
 
     /** The queued messages, those from external threads included. */
     public QueuedMessages queued() {
         gate.fetch(false);
-        return new QueuedMessages(turn, waitlist, routing.registry().messages(), time);
+        return new QueuedMessages(turn, waitlist, transactions, routing.registry().messages(), time);
     }
 
     /** The id of the instance with a key, or that of none. */
@@ -505,7 +534,7 @@ public final class Partition implements Asker {
                     (kept == null ? store.image(name, sink) : kept).with(ownTimers.image(name, sink)),
                     requests.image(name, sink),
                     store.freed(), ofUsers, ofEssential,
-                    underWay.stream().map(BroadcastPass::image).toList(), replies.unanswered());
+                    underWay.stream().map(BroadcastPass::image).toList(), replies.unanswered(), transactions.image());
             taken = true;
             return image;
         } finally {
@@ -550,13 +579,14 @@ public final class Partition implements Asker {
     public void abandon(Throwable reason, List<Runnable> abandonments) {
         abandonments.add(turn.watches()::stopped);
         passes.abandon(reason, abandonments);
+        transactions.abandon(reason, abandonments);
         mailbox.tasks().abandon(reason, abandonments);
     }
 
     /** Counts and removes user messages that were never handled. */
     public long unread() {
         return turn.user().countUnread() + turn.essential().countUnread() + turn.deferred().count()
-                + waitlist.count(false) + waitlist.count(true) + passes.unread();
+                + waitlist.count(false) + waitlist.count(true) + passes.unread() + transactions.waitingMessages();
     }
 
     @Override

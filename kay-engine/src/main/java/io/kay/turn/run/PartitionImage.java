@@ -1,6 +1,7 @@
 package io.kay.turn.run;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,8 @@ import io.kay.store.StoreImage;
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
 public record PartitionImage(Mailbox mailbox, StoreImage store, @Nullable StoreImage tombstones, long[] freed,
         List<RetainedBlock> ofUsers,
-        List<RetainedBlock> ofEssential, List<BroadcastPassImage> passes, List<PendingReply.Unanswered> replies) {
+        List<RetainedBlock> ofEssential, List<BroadcastPassImage> passes, List<PendingReply.Unanswered> replies,
+        Map<Long, byte[]> transactions) {
 
     /** All retained blocks. */
     public Stream<RetainedBlock> retained() {

@@ -13,11 +13,13 @@ import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.turn.Alarms;
+import io.kay.turn.PartitionServices;
 import io.kay.turn.TurnExecution;
 import io.kay.turn.TurnState;
 import io.kay.turn.failure.FailedCalls;
 import io.kay.turn.failure.PanicRecorder;
 import io.kay.turn.request.Requests;
+import io.kay.turn.transaction.PartitionTransactions;
 
 /** The broadcasts of one partition that are under way, and what they share. Owner only. */
 public final class Passes {
@@ -29,6 +31,7 @@ public final class Passes {
     private final PanicRecorder panics;
     private final FailedCalls failures;
     private final Requests requests;
+    private final PartitionTransactions transactions;
     private final BlockPool blocks;
     private final TimeSource time;
     private final TurnExecution execution;
@@ -44,15 +47,16 @@ public final class Passes {
     private @Nullable BroadcastPass standing;
     private long numbers;
 
-    Passes(TurnState turn, PanicRecorder panics, FailedCalls failures, Requests requests, BlockPool blocks,
-            TimeSource time, TurnExecution execution) {
+    Passes(TurnState turn, PanicRecorder panics, FailedCalls failures, Requests requests,
+            PartitionTransactions transactions, PartitionServices services) {
+        this.transactions = transactions;
         this.turn = turn;
         this.panics = panics;
         this.failures = failures;
         this.requests = requests;
-        this.blocks = blocks;
-        this.time = time;
-        this.execution = execution;
+        this.blocks = services.routing().blocks();
+        this.time = services.time();
+        this.execution = services.execution();
         this.budgets = new CallBudget[turn.type().definition().handled().size()];
         int most = turn.type().definition().alarms().isEmpty() ? MAX_ROWS : Alarms.BROADCAST_ROWS;
         Arrays.setAll(budgets, _ -> new CallBudget(1, most, ROWS_NANOS));
@@ -72,6 +76,15 @@ public final class Passes {
 
     Requests requests() {
         return requests;
+    }
+
+    PartitionTransactions transactions() {
+        return transactions;
+    }
+
+    /** Whether user messages and broadcasts wait until transactions have ended. */
+    boolean isBlocked() {
+        return turn.isEnlisted() && transactions.blocksInbox();
     }
 
     BlockPool blocks() {

@@ -61,6 +61,9 @@ public final class QueueChanges implements CommitPart {
         commitInboxes(new Edits(out, Section.MESSAGES, key));
         turn.deferred().commit(new Edits(out, Section.DEFERRED, key));
         partition.waitlist().commit(new Edits(out, Section.WAITING, key));
+        if (turn.isEnlisted()) {
+            partition.transactions().commit(new Edits(out, Section.TRANSACTIONS, key));
+        }
         CommittedPasses earlier = passes;
         passes = underWay();
         passes.write(earlier, new Edits(out, Section.PASSES, key));
@@ -72,6 +75,7 @@ public final class QueueChanges implements CommitPart {
         commitInboxes(null);
         turn.deferred().commit(null);
         partition.waitlist().commit(null);
+        partition.transactions().commit(null);
         passes = underWay();
         replies = partition.replies().track(routing);
     }

@@ -1,5 +1,6 @@
 package io.kay.turn.run;
 
+import java.util.List;
 import java.util.function.ObjIntConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -14,16 +15,20 @@ import io.kay.message.MessageTypes;
 import io.kay.turn.BirthWaitlist;
 import io.kay.turn.NamedRecipients;
 import io.kay.turn.TurnState;
+import io.kay.turn.transaction.PartitionTransactions;
 
 /** The messages queued for a partition, as its owner sees them between two turns. Valid only during that call. */
 public final class QueuedMessages {
 
     private final TurnState turn;
     private final BirthWaitlist waitlist;
+    private final PartitionTransactions transactions;
     private final MessageTypes messages;
     private final TimeSource time;
 
-    QueuedMessages(TurnState turn, BirthWaitlist waitlist, MessageTypes messages, TimeSource time) {
+    QueuedMessages(TurnState turn, BirthWaitlist waitlist, PartitionTransactions transactions, MessageTypes messages,
+            TimeSource time) {
+        this.transactions = transactions;
         this.turn = turn;
         this.waitlist = waitlist;
         this.messages = messages;
@@ -75,7 +80,7 @@ public final class QueuedMessages {
             }
             return true;
         };
-        turn.deferred().walk(id, matching);
+        var _ = walkDeferred(id, matching);
         turn.user().walk(matching);
     }
 
@@ -88,7 +93,9 @@ public final class QueuedMessages {
      */
     public long walkDeferred(long id, MessageVisitor visitor) {
         turn.deferred().walk(id, visitor);
-        return turn.deferred().count(id);
+        List<Block> atLock = transactions.waitingFor(id).toList();
+        var _ = atLock.stream().allMatch(block -> InboxReader.walk(block, visitor));
+        return turn.deferred().count(id) + atLock.stream().mapToInt(Block::messages).sum();
     }
 
     /**

@@ -14,10 +14,6 @@ import io.kay.failure.Refusal;
 @ExpireWhenIdle("24h")
 public class Cart {
 
-    // These two are answered later, by other instances. For that, a handler takes a record and an answer handle.
-    public record Add(@RequestId String request, Id<Product> product, int count) implements Question<Cart, Content> {}
-    public record Checkout(@RequestId String request) implements Question<Cart, Wallet.Receipt> {}
-
     public record Content(List<Line> lines) {}
     public record Line(@MaxLength(20) String sku, int count, int cents) {}
 
@@ -33,34 +29,24 @@ public class Cart {
 
     Cart(@Value("${shop.hold}") Duration hold) { this.hold = hold; }
 
-    @Receive void add(Add add, Answer<Content> answer) {
-        if (add.count() < 1 || add.count() > 1000) {
-            throw new RefusedException("count must be 1 to 1000, and is " + add.count());
+    public Content add(@RequestId String request, Id<Product> product, int count) {
+        if (count < 1 || count > 1000) {
+            throw new RefusedException("count must be 1 to 1000, and is " + count);
         }
+        lines.add(world.of(Product.class, product).hold(count));
         expiry.after(hold);
-        world.send(Product.class, add.product(), product -> product.hold(customer, add.count(), answer));
+        return read();
     }
 
-    public void put(Line line, Answer<Content> answer) {
-        lines.add(line);
-        expiry.after(hold);
-        world.answer(answer, read());
-    }
-
-    /** The lines leave with the message, so they can neither expire nor be paid twice meanwhile. */
-    @Receive void checkout(Checkout checkout, Answer<Wallet.Receipt> answer) {
+    /** One transaction: if the wallet refuses, nothing has happened. */
+    public Wallet.Receipt checkout(@RequestId String request) {
         if (lines.isEmpty()) {
             throw new RefusedException(new EmptyCart());
         }
-        world.send(Wallet.class, customer, wallet -> wallet.pay(lines, answer));
+        Wallet.Receipt receipt = world.of(Wallet.class, customer).pay(lines);
         lines.clear();
         expiry.cancel();
-    }
-
-    public void unpaid(List<Line> lines, Wallet.TooLittle reason, Answer<Wallet.Receipt> answer) {
-        this.lines.addAll(lines);
-        expiry.after(hold);
-        world.refuse(answer, reason);
+        return receipt;
     }
 
     @OnAlarm("expiry") void expire() {

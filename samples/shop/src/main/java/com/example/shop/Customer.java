@@ -2,23 +2,23 @@ package com.example.shop;
 
 import io.kay.*;
 import io.kay.annotation.*;
-import io.kay.unique.*;
+import io.kay.transaction.Unique;
 
-/** Abstract only because the trait {@code Claimant} declares its state by accessors. */
 @ActorType
-public abstract class Customer implements Claimant {
-
-    public static final Unique<Customer> EMAIL = Unique.ignoringCase(Customer.class, "email");
+public class Customer {
 
     public record Profile(String name, String email) {}
 
-    private World world;
     @Key @MaxLength(40) private String name;
-    private String email;
+    @Unique(ignoreCase = true) private String email;
 
-    @Spawn public void register(String email) { claimOrDie(EMAIL, email, world); }
+    @Spawn public void register(String email) { move(email); }
 
-    @Override public void claimed(String unique, String value, World world) { email = value; }
-
-    public Profile read() { return new Profile(name, email); }
+    public String move(String email) {
+        if (email.isBlank()) {
+            throw new RefusedException("The email is blank; enter one");
+        }
+        this.email = email.strip();
+        return this.email;
+    }
 }

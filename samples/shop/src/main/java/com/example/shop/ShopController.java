@@ -1,18 +1,15 @@
 package com.example.shop;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.*;
 
 import io.kay.*;
-import io.kay.plain.Calls;
 import io.kay.web.*;
 
 @RestController
-record ShopController(ActorSystem system, Actors<Product> products, Actors<Wallet> wallets, Actors<Cart> carts,
-        Bookkeeping books) {
+record ShopController(Actors<Product> products, Actors<Wallet> wallets, Actors<Cart> carts, Bookkeeping books) {
 
     record Offer(String sku, int cents, int stock) {}
     record Amount(int cents) {}
@@ -44,9 +41,9 @@ record ShopController(ActorSystem system, Actors<Product> products, Actors<Walle
     }
 
     @PostMapping("/carts/{customer}/items")
-    CompletableFuture<Cart.Content> add(@PathVariable String customer, @IdempotencyKey String request,
+    Cart.Content add(@PathVariable String customer, @IdempotencyKey String request,
             @ByKey("sku") Id<Product> product, @RequestParam int count) {
-        return system.ask(Calls.birth(Cart.class, customer), new Cart.Add(request, product, count));
+        return carts.of(customer).add(request, product, count);
     }
 
     @GetMapping("/carts/{customer}")
@@ -54,9 +51,9 @@ record ShopController(ActorSystem system, Actors<Product> products, Actors<Walle
         return carts.existing(customer).read();
     }
 
-    @PostMapping("/carts/{cart}/checkout")
-    CompletableFuture<Wallet.Receipt> checkout(@PathVariable KeyAddress<Cart> cart, @IdempotencyKey String request) {
-        return system.ask(cart, new Cart.Checkout(request));
+    @PostMapping("/carts/{customer}/checkout")
+    Wallet.Receipt checkout(@PathVariable String customer, @IdempotencyKey String request) {
+        return carts.existing(customer).checkout(request);
     }
 
     @GetMapping("/revenue")

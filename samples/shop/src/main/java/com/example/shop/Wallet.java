@@ -41,17 +41,17 @@ public class Wallet implements TaskPublisher {
     public void charged(int cents)          { balance += cents; }
     @Receive void failed(TaskFailed failed) { inDoubt.add(failed.id().toString()); }
 
-    public void pay(List<Cart.Line> lines, Answer<Receipt> answer) {
+    public Receipt pay(List<Cart.Line> lines) {
         long total = lines.stream().mapToLong(line -> (long) line.count() * line.cents()).sum();
         if (total > balance) {
-            world.send(Cart.class, customer, cart -> cart.unpaid(lines, new TooLittle(balance, total), answer));
-            return;
+            throw new RefusedException(new TooLittle(balance, total));
         }
         balance -= total;
+        // A product cannot refuse what it has held, so a send is enough, and locks nothing.
         lines.forEach(line -> world.send(Product.class, line.sku(), product -> product.sell(line.count())));
         world.create(Order.class, order -> order.place(customer, lines, total));
         world.publish(new Paid(customer, lines, total));
-        world.answer(answer, new Receipt(lines, total, balance));
+        return new Receipt(lines, total, balance);
     }
 
     public long read() { return balance; }

@@ -10,8 +10,6 @@ import com.example.shop.Product.Stock;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
-import io.kay.KeyedSpawning;
-import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.events.EventId;
 import io.kay.events.TaskFailed;
@@ -23,17 +21,19 @@ import io.kay.test.ActorTestKitBuilder;
 /** The actors alone, in virtual time and in many orders. */
 class CartTests {
 
-    private static final KeyedSpawning<Cart> CART = Calls.birth(Cart.class, "ann");
-
     private final ActorTestKitBuilder shop = ActorTestKit.of(Cart.class, Order.class, Product.class, Wallet.class)
             .failurePolicy(FailurePolicy.UNDO)
             .dependency(Duration.class, Duration.ofMinutes(30));
+
+    private static Cart cart(ActorTestKit kay) {
+        return kay.actors(Cart.class).of("ann");
+    }
 
     private static Wallet wallet(ActorTestKit kay) { return kay.actors(Wallet.class).of("ann"); }
 
     private static Id<Product> addThreePears(ActorTestKit kay) {
         Id<Product> pear = kay.findOrSpawn(Calls.birth(Product.class, "pear", born -> born.offer(50, 10)));
-        kay.ask(CART, new Cart.Add("add", pear, 3));
+        cart(kay).add("add", pear, 3);
         return pear;
     }
 
@@ -47,7 +47,7 @@ class CartTests {
         shop.seeds(20, kay -> {
             Id<Product> pear = addThreePears(kay);
             kay.advance(Duration.ofMinutes(29));
-            kay.ask(CART, new Cart.Add("more", pear, 1));
+            cart(kay).add("more", pear, 1);
             kay.advance(Duration.ofMinutes(29));
             assertStock(kay, pear, 6, 4, 0);
 
@@ -66,8 +66,8 @@ class CartTests {
             Id<Product> pear = addThreePears(kay);
             wallet(kay).deposit("deposit", 500);
 
-            var first = kay.system().ask(CART, new Cart.Checkout("pay"));
-            var second = kay.system().ask(CART, new Cart.Checkout("pay"));
+            var first = kay.actors(Cart.class).ask("ann", cart -> cart.checkout("pay"));
+            var second = kay.actors(Cart.class).ask("ann", cart -> cart.checkout("pay"));
 
             assertThat(second.join()).isEqualTo(first.join());
             kay.run();
@@ -82,15 +82,15 @@ class CartTests {
     void aRefusedCheckoutStaysRefusedAndKeepsTheCart() {
         shop.seeds(20, kay -> {
             addThreePears(kay);
-            assertRefused(kay, new Cart.Checkout("pay"), new Wallet.TooLittle(0, 150));
+            assertRefused(() -> cart(kay).checkout("pay"), new Wallet.TooLittle(0, 150));
 
             wallet(kay).deposit("deposit", 500);
 
-            assertRefused(kay, new Cart.Checkout("pay"), new Wallet.TooLittle(0, 150));
+            assertRefused(() -> cart(kay).checkout("pay"), new Wallet.TooLittle(0, 150));
             assertThat(kay.published()).isEmpty();
             assertThat(kay.count(Order.class)).isZero();
-            assertThat(kay.ask(CART, new Cart.Checkout("pay again")).paid()).isEqualTo(150);
-            assertRefused(kay, new Cart.Checkout("and again"), new Cart.EmptyCart());
+            assertThat(cart(kay).checkout("pay again").paid()).isEqualTo(150);
+            assertRefused(() -> cart(kay).checkout("and again"), new Cart.EmptyCart());
         });
     }
 
@@ -122,8 +122,8 @@ class CartTests {
         });
     }
 
-    private static void assertRefused(ActorTestKit kay, Question<Cart, ?> question, Record reason) {
-        assertThatThrownBy(() -> kay.ask(CART, question)).isInstanceOfSatisfying(RefusedException.class,
+    private static void assertRefused(Runnable call, Record reason) {
+        assertThatThrownBy(call::run).isInstanceOfSatisfying(RefusedException.class,
                 refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
@@ -132,8 +132,8 @@ class CartTests {
         shop.seeds(20, kay -> {
             Id<Product> pear = addThreePears(kay);
 
-            assertRefused(kay, new Cart.Add("more", pear, 8), new Product.OutOfStock("pear", 7));
-            assertThatThrownBy(() -> kay.ask(CART, new Cart.Add("less", pear, -1))).hasMessageContaining("1 to 1000");
+            assertRefused(() -> cart(kay).add("more", pear, 8), new Product.OutOfStock("pear", 7));
+            assertThatThrownBy(() -> cart(kay).add("less", pear, -1)).hasMessageContaining("1 to 1000");
             assertStock(kay, pear, 7, 3, 0);
         });
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -35,6 +36,7 @@ class ChangeOfStyleTests {
     @Test
     void thePlainShopGoesOnAfterAKill() throws IOException {
         try (ShopProcess shop = new ShopProcess(folder)) {
+            String plain = plain();
             shop.startFrom(dogwood(), "--shop.hold=5s", "--kay.snapshot.interval=1h");
             Regulars regulars = new Regulars(shop);
             regulars.registerAndBuy();
@@ -43,13 +45,29 @@ class ChangeOfStyleTests {
                 trade.awaitVisits();
 
                 shop.kill();
-                shop.start("--shop.hold=5s");
+                shop.startFrom(plain, "--shop.hold=5s");
 
                 trade.awaitVisits();
                 trade.assertNothingLostDoubledOrContradicted();
             }
             assertThat(shop.get("/actuator/kay/timers").toString()).containsOnlyOnce("\"restock\"");
             assertThat(shop.get("/actuator/kay/parked").get("total").asLong()).isZero();
+            regulars.assertOrdersGoOn();
+            regulars.assertAddressesHold();
+        }
+    }
+
+    @Test
+    void theAddressesOfClaimantGoOverToUnique() throws IOException {
+        try (ShopProcess shop = new ShopProcess(folder)) {
+            shop.startFrom(dogwood());
+            Regulars regulars = new Regulars(shop);
+            regulars.registerAndBuy();
+
+            shop.stop();
+            shop.start("--kay.snapshot.discard-types=KayClaim,KayClaimSearch",
+                    "--kay.snapshot.discard-fields=Customer.kayClaims,Customer.kayClaimChanges,Customer.kayClaimRetry");
+
             regulars.assertOrdersGoOn();
             regulars.assertAddressesHold();
         }
@@ -67,7 +85,7 @@ class ChangeOfStyleTests {
                 shop.add(2);
                 try (Trade trade = new Trade(shop)) {
                     trade.awaitVisits();
-                    shop.update(System.getProperty("java.class.path"));
+                    shop.update(plain());
                     for (Deployment.Pod old : shop.pods()) {
                         shop.add(1);
                         trade.awaitVisits();
@@ -84,15 +102,30 @@ class ChangeOfStyleTests {
         if (System.getProperty("shop.dogwood") != null) {
             return System.getProperty("shop.dogwood");
         }
+        return compile("dogwood", name -> Path.of("src/test/dogwood", name));
+    }
+
+    /** The shop as plain classes that send the same messages. Today's shop calls instead. */
+    private String plain() throws IOException {
+        return compile("plain", ChangeOfStyleTests::withMessages);
+    }
+
+    static Path withMessages(String file) {
+        Path earlier = Path.of("src/test/messages", file);
+        return Files.exists(earlier) ? earlier : Path.of("src/main/java/com/example/shop", file);
+    }
+
+    private String compile(String name, Function<String, Path> source) throws IOException {
         String libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !Path.of(entry).toAbsolutePath().startsWith(Path.of("").toAbsolutePath()))
                 .collect(Collectors.joining(File.pathSeparator));
-        String classes = folder.resolve("dogwood").toString();
+        String classes = folder.resolve(name).toString();
         try (Stream<Path> sources = Files.list(Path.of("src/test/dogwood"))) {
             assertThat(ToolProvider.getSystemJavaCompiler()
                     .run(null, null, null,
                             Stream.concat(Stream.of("-parameters", "-proc:full", "-d", classes, "-cp", libraries),
-                                    sources.map(Path::toString)).toArray(String[]::new)))
+                                    sources.map(file -> source.apply(file.getFileName().toString()).toString()))
+                                    .toArray(String[]::new)))
                     .isZero();
         }
         return String.join(File.pathSeparator, classes, Path.of("src/main/resources").toAbsolutePath().toString(),

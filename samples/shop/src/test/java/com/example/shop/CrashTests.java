@@ -74,8 +74,12 @@ class CrashTests {
     @Test
     @EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.CrashTests.*")
     void withTheJournalKillsLoseNoMoneyAndNoStock() throws IOException {
+        // Nor has the journal transactions, so this is the shop whose actors only send messages.
         shop.replace(withoutEvents("Wallet"), withoutEvents("Payments"), withoutEvents("Mailer"),
-                withoutEvents("Bookkeeping"));
+                withoutEvents("Bookkeeping"),
+                withoutEvents("Cart"), withoutEvents("Product"), withoutEvents("Customer"),
+                withoutEvents("ShopController"),
+                withoutEvents("CustomerController"));
         killUnderLoad(Integer.getInteger("shop.kills", SOAK ? 20 : 2), false);
 
         assertBooksBalance();
@@ -89,7 +93,7 @@ class CrashTests {
 
     /** Events and tasks need commits. */
     private Path withoutEvents(String name) throws IOException {
-        String source = Files.readString(Path.of("src/main/java/com/example/shop", name + ".java"));
+        String source = Files.readString(ChangeOfStyleTests.withMessages(name + ".java"));
         return Files.writeString(folder.resolve(name + ".java"),
                 source.replaceAll("(@Publishes|@KayListener|@KayTask|world\\.publish)\\(.*", ""));
     }

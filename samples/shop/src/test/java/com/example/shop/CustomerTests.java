@@ -1,6 +1,5 @@
 package com.example.shop;
 
-import static com.example.shop.Customer.EMAIL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,35 +10,32 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.domain.ScrollPosition;
 import org.springframework.data.domain.Window;
 
-import io.kay.Id;
 import io.kay.index.Explanation;
 import io.kay.plain.Calls;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
-import io.kay.unique.Claims;
 
 /** Addresses and orders, with the application's actors and repository but without its listeners. */
 @KayTest(useDefaultFilters = false)
 class CustomerTests {
 
     @Autowired ActorTestKit kay;
-    @Autowired Claims claims;
+    @Autowired Customers directory;
     @Autowired Orders orders;
 
     @Test
     void anAddressHasOneOwnerUntilItIsChanged() {
-        Id<Customer> ann =
-                claims.trySpawn(Calls.birth(Customer.class, "ann", born -> born.register("Ann@example.com"))).join();
-        var rival = Calls.birth(Customer.class, "bob", born -> born.register("ann@EXAMPLE.com"));
+        var customers = kay.actors(Customer.class);
+        customers.of("ann").register("Ann@example.com");
 
-        assertThatThrownBy(() -> claims.trySpawn(rival).join()).hasMessageContaining("is taken");
-        assertThat(claims.find(EMAIL, "ann@example.com").join()).contains(ann);
+        assertThatThrownBy(() -> customers.of("bob").register("ann@EXAMPLE.com")).hasMessageContaining("is taken");
+        assertThat(directory.findByEmail("ann@example.com")).contains(new Customer.Profile("ann", "Ann@example.com"));
 
-        claims.claim(EMAIL, ann, "ann@example.org").join();
-        Id<Customer> bob = claims.trySpawn(rival).join();
+        customers.of("ann").move("ann@example.org");
+        customers.of("bob").register("ann@EXAMPLE.com");
 
-        assertThat(claims.find(EMAIL, "ann@example.com").join()).contains(bob);
-        assertThat(kay.actors(Customer.class).of(ann).read()).isEqualTo(new Customer.Profile("ann", "ann@example.org"));
+        assertThat(directory.findByEmail("ann@example.com")).contains(new Customer.Profile("bob", "ann@EXAMPLE.com"));
+        assertThat(directory.findByEmail("ann@example.org")).contains(new Customer.Profile("ann", "ann@example.org"));
     }
 
     @Test
@@ -67,9 +63,9 @@ class CustomerTests {
     private void buy(String customer, int cents) {
         String sku = "for-" + cents;
         kay.actors(Wallet.class).of(customer).deposit("deposit " + sku, cents);
-        kay.ask(Calls.birth(Cart.class, customer),
-                new Cart.Add(sku, kay.findOrSpawn(Calls.birth(Product.class, sku, born -> born.offer(cents, 1))), 1));
-        kay.ask(Calls.birth(Cart.class, customer), new Cart.Checkout("pay " + sku));
+        Cart cart = kay.actors(Cart.class).of(customer);
+        cart.add(sku, kay.findOrSpawn(Calls.birth(Product.class, sku, born -> born.offer(cents, 1))), 1);
+        cart.checkout("pay " + sku);
         kay.advance(Duration.ofSeconds(1));
     }
 }

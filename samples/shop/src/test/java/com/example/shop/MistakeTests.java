@@ -27,7 +27,7 @@ class MistakeTests {
         try (ShopProcess shop = new ShopProcess(folder)) {
             shop.replace(Files.writeString(folder.resolve("Wallet.java"), Files.readString(WALLET)
                     .replace("+= cents;\n        return", "+= cents;" + MISTAKE + "return")
-                    .replace("total, balance));", "total, balance));" + MISTAKE)));
+                    .replace("return new Receipt", MISTAKE + "return new Receipt")));
             shop.start();
             shop.post("/products", "1", "{\"sku\": \"pear\", \"cents\": 50, \"stock\": 10}");
 
@@ -37,21 +37,20 @@ class MistakeTests {
             assertThat(deposit.body().toString()).contains("\"mayTakeEffect\":false").doesNotContain("by zero");
             assertThat(shop.post("/wallets/ann/deposits", "3", "{\"cents\": 63}").body().asLong()).isEqualTo(63);
 
-            // The cart's message to the wallet is parked. Neither the sale nor the receipt has left.
+            // The wallet fails within a checkout, and the cart keeps its lines. Neither the sale nor the receipt has left.
             shop.post("/carts/ann/items?sku=pear&count=1", "4", "");
             Outcome checkout = shop.post("/carts/ann/checkout", "5", "");
             assertThat(checkout.status()).isEqualTo(500);
-            assertThat(checkout.body().toString()).contains("\"mayTakeEffect\":true").doesNotContain("by zero");
+            assertThat(checkout.body().toString()).contains("\"mayTakeEffect\":false").doesNotContain("by zero");
             assertThat(shop.get("/wallets/ann").asLong()).isEqualTo(63);
             assertThat(shop.get("/products/pear").get("sold").asLong()).isZero();
-            EVENTUALLY.until(() -> shop.get(PARKED).toString().contains("Wallet$Pay"));
+            assertThat(shop.get("/carts/ann").get("lines")).hasSize(1);
             assertThat(shop.get("/actuator/health").get("status").asString()).isEqualTo("UP");
-            assertThat(shop.log()).contains("ArithmeticException: / by zero", "kay retries it", PARKED);
+            assertThat(shop.log()).contains("ArithmeticException: / by zero", "The call is undone");
 
             shop.kill();
             shop.replace(WALLET);
-            shop.start("--management.endpoint.kay.access=unrestricted");
-            assertThat(shop.post(PARKED, "6", "{\"action\": \"retry\"}").status()).isEqualTo(200);
+            shop.start();
 
             EVENTUALLY.untilAsserted(() -> assertThat(shop.post("/carts/ann/checkout", "5", "").body().toString())
                     .contains("\"paid\":50", "\"balance\":13"));

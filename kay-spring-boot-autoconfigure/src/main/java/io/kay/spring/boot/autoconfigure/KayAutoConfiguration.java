@@ -26,6 +26,7 @@ import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
 import io.kay.parking.ParkedMessages;
 import io.kay.remote.DomainStore;
+import io.kay.transaction.Transactions;
 
 /**
  * Auto-configuration for an {@link ActorSystem} with the actor types found in the application's packages. It backs off
@@ -91,6 +92,13 @@ public final class KayAutoConfiguration {
     @ConditionalOnMissingBean
     ParkedMessages kayParkedMessages(Engine engine) {
         return engine.parked();
+    }
+
+    @Bean
+    @ConditionalOnBean(Engine.class)
+    @ConditionalOnMissingBean
+    Transactions kayTransactions(Engine engine) {
+        return engine.transactions();
     }
 
     @Bean

@@ -18,6 +18,7 @@ import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Cause;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Kind;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.ParkedEntry;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Verdict;
+import io.kay.turn.transaction.LockView;
 
 /** Puts the findings of one {@link Diagnosis} into words, and draws the conclusion. */
 final class Causes {
@@ -82,7 +83,10 @@ final class Causes {
             add(new Cause(Kind.PAUSED, "it is paused while its domain stops or a panic is being resolved", null));
         }
         Instant since = view.waiting().entries().isEmpty() ? null : view.waiting().entries().getFirst().since();
-        if (view.unborn()) {
+        LockView lock = view.lock();
+        if (lock != null) {
+            locked(lock);
+        } else if (view.unborn()) {
             add(new Cause(Kind.BIRTH, "its birth has not been handled yet", since));
         } else if (!view.paused() && since != null && since.isBefore(now.minus(BACKLOG))) {
             add(new Cause(Kind.BACKLOG, "its partition is behind by up to " + words(Duration.between(since, now)),
@@ -90,6 +94,19 @@ final class Causes {
         } else if (!view.paused() && view.waiting().unknown() != null) {
             add(new Cause(Kind.BACKLOG, "its partition has more messages than can be searched", null));
         }
+    }
+
+    private void locked(LockView lock) {
+        int others = lock.holders().size() - 1;
+        add(new Cause(Kind.LOCKED, "a transaction that began at a " + lock.holders().getFirst() + " locked it "
+                + (lock.exclusive() ? "" : "for reading ") + ago(lock.since())
+                + (others == 0 ? "" : ", and " + others + " more read it too")
+                + (lock.prepared() ? ", and only that domain can decide it" : "")
+                + (lock.contended()
+                        ? ". It is busy: other domains lock it for two commits at a time, and " + lock.waiters()
+                                + " wait. Place it with its callers, or send to it"
+                        : ""),
+                lock.since()));
     }
 
     void parked(Listing<ParkedEntry> parked) {

@@ -37,7 +37,7 @@ record DiagnosisDescriptor(Verdict verdict, String summary, String type, @Nullab
     }
 
     enum Kind {
-        PANIC, HELD, TYPE_PAUSED, SYSTEM_PAUSED, PAUSED, SLOW_HANDLER, BIRTH, PARKED, BACKLOG, MODULE;
+        PANIC, HELD, TYPE_PAUSED, SYSTEM_PAUSED, PAUSED, SLOW_HANDLER, LOCKED, BIRTH, PARKED, BACKLOG, MODULE;
 
         boolean stops() {
             return compareTo(SLOW_HANDLER) <= 0;

@@ -33,6 +33,7 @@ import io.kay.spring.boot.metrics.KayBrowserMetrics;
 import io.kay.spring.boot.metrics.KayClusterMetrics;
 import io.kay.spring.boot.metrics.KayMetrics;
 import io.kay.spring.boot.metrics.KayParkingMetrics;
+import io.kay.spring.boot.metrics.KayTransactionMetrics;
 
 /** Auto-configuration for the meters of the actor system, if there is a {@link MeterRegistry} bean. */
 @AutoConfiguration(
@@ -69,6 +70,13 @@ public final class KayMetricsAutoConfiguration {
     KayParkingMetrics kayParkingMetrics(Engine engine, ObjectProvider<DomainsOfMachine> domains) {
         DomainsOfMachine alone = () -> List.of(engine);
         return new KayParkingMetrics(engine, domains.getIfAvailable(() -> alone)::systems);
+    }
+
+    @Bean
+    @ConditionalOnBean(Engine.class)
+    KayTransactionMetrics kayTransactionMetrics(Engine engine, ObjectProvider<DomainsOfMachine> domains) {
+        DomainsOfMachine alone = () -> List.of(engine);
+        return new KayTransactionMetrics(domains.getIfAvailable(() -> alone)::systems);
     }
 
     /** Keeps the classes of the cluster, which may be missing, out of the signature above. */

@@ -1,4 +1,4 @@
-package io.kay.storage.image;
+package io.kay.state;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -8,11 +8,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.state.StateBefore;
-import io.kay.state.StateLayout;
-
-/** The bytes of the state that an instance had before its handler threw, relative to its stored state. */
-final class RollbackFormat {
+/** The bytes of the state that an instance had before its handler threw, or gets by a transaction, relative to its stored state. */
+public final class RollbackFormat {
 
     /** Written instead of the old length of a growing value if the handler that threw did not change it. */
     private static final int UNCHANGED = -1;
@@ -21,7 +18,7 @@ final class RollbackFormat {
 
     private RollbackFormat() {}
 
-    static void write(DataOutputStream out, StateBefore.@Nullable Image before) throws IOException {
+    public static void write(DataOutputStream out, StateBefore.@Nullable Image before) throws IOException {
         out.writeInt(before == null ? -1 : before.row().length);
         if (before != null) {
             out.write(before.row());
@@ -33,7 +30,7 @@ final class RollbackFormat {
         }
     }
 
-    static StateBefore.@Nullable Image read(DataInputStream in, StateLayout layout) throws IOException {
+    public static StateBefore.@Nullable Image read(DataInputStream in, StateLayout layout) throws IOException {
         int bytes = in.readInt();
         if (bytes < 0) {
             return null;
@@ -73,7 +70,7 @@ final class RollbackFormat {
     }
 
     /** Unlike {@code readNBytes}, this needs their memory only once. */
-    static byte[] bytes(DataInputStream in, int length) throws IOException {
+    public static byte[] bytes(DataInputStream in, int length) throws IOException {
         byte[] bytes = new byte[length];
         in.readFully(bytes);
         return bytes;

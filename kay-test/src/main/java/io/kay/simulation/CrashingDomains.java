@@ -2,6 +2,7 @@ package io.kay.simulation;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.AutoCloseable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.link.DomainIdentity;
 import io.kay.storage.file.Disk;
+import io.kay.turn.run.Partitions;
 
 /** Simulated domains with commits that crash, stop and resume on any machine. It needs this package for their disks. */
 public final class CrashingDomains implements AutoCloseable {
@@ -38,6 +40,20 @@ public final class CrashingDomains implements AutoCloseable {
 
         public Engine engine() {
             return Objects.requireNonNull(engine);
+        }
+
+        public Partitions partitions() {
+            return Objects.requireNonNull(execution).partitions();
+        }
+
+        /** Its handlers go on, but nothing becomes durable before its next crash. */
+        public void stallCommits() {
+            Objects.requireNonNull(execution).stallCommits();
+        }
+
+        /** Makes one commit, also while they are stalled. */
+        public void commitOnce() {
+            Objects.requireNonNull(execution).commitOnce();
         }
 
         public boolean isUp() {

@@ -1,4 +1,4 @@
-package io.kay.unique;
+package io.kay.extension;
 
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  * The rules by which two texts are one value. They are close to the profiles OpaqueString and UsernameCaseMapped of RFC
  * 8265. Stored keys are digests of their results, so they must never change.
  */
-enum Spelling {
+public enum Spelling {
 
     EXACT,
     IGNORING_CASE;
 
     /** An e-mail address has at most 254. */
-    static final int MAX_LENGTH = 256;
+    public static final int MAX_LENGTH = 256;
 
     private static final char FINAL_SIGMA = 'ς';
     private static final char SIGMA = 'σ';
 
     /** The one form of all spellings of a text. Applying it again changes nothing. */
-    String canonical(String text) {
+    public String canonical(String text) {
         if (this == EXACT) {
             return trim(Normalizer.normalize(text, Form.NFC));
         }
@@ -33,7 +33,7 @@ enum Spelling {
     }
 
     /** Why a text cannot be a value, as the rest of a sentence about it. */
-    Optional<String> flaw(@Nullable String text) {
+    public Optional<String> flaw(@Nullable String text) {
         String value = text == null ? "" : trim(text);
         if (value.isEmpty()) {
             return Optional.of("is blank; enter one");
@@ -49,7 +49,7 @@ enum Spelling {
     }
 
     /** Unlike {@link String#strip}, this also removes the no-break spaces that come with pasted text. */
-    static String trim(String text) {
+    public static String trim(String text) {
         int from = 0;
         int to = text.length();
         while (from < to && isSpace(text.charAt(from))) {

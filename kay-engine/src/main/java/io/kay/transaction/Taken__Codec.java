@@ -1,0 +1,43 @@
+package io.kay.transaction;
+
+import java.lang.SuppressWarnings;
+
+import io.kay.api.Internal;
+import io.kay.message.Block;
+import io.kay.message.BlockCheck;
+import io.kay.message.MessageCodec;
+
+/** What the processor would write for {@link Taken}; none runs on this module. */
+@Internal
+@SuppressWarnings({"checkstyle:TypeName", "java:S101", "doclint:missing"})
+public final class Taken__Codec extends MessageCodec<Taken> {
+
+    public static final Taken__Codec INSTANCE = new Taken__Codec();
+
+    private Taken__Codec() {
+        super(Taken.class, MessageCodec.Kind.MESSAGE, false, VARIABLE, "(name text)");
+    }
+
+    @Override
+    public int bound(Taken message) {
+        return Block.stringBound(message.name());
+    }
+
+    @Override
+    public int write(Taken message, Block block, int offset) {
+        block.seek(offset);
+        block.putString(message.name());
+        return block.cursor();
+    }
+
+    @Override
+    public Taken read(Block block, int offset) {
+        block.seek(offset);
+        return new Taken(block.nextString());
+    }
+
+    @Override
+    public int check(Block block, int from, int to) {
+        return BlockCheck.text(block, from, to, "Taken.name");
+    }
+}

@@ -1,0 +1,100 @@
+package io.kay.turn.transaction;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+import org.jspecify.annotations.Nullable;
+
+/** What one attempt has locked and changed on one partition. Owner only. */
+final class Branch {
+
+    enum State {
+        /** It may still be dropped by anybody. */
+        ACTIVE,
+        /** It is stored, and only its coordinator may end it. */
+        PREPARED,
+        /** It only has to be installed. */
+        COMMITTED,
+        ENDED
+    }
+
+    /** The effects of one call that has succeeded. */
+    record Version(int call, Lock lock, WriteSet writes) {}
+
+    /** A call that has not returned. */
+    interface OpenCall {
+
+        int number();
+
+        void resume(Note.Return back);
+
+        void cancel();
+    }
+
+    final Attempt attempt;
+
+    final List<Lock> locks = new ArrayList<>(1);
+    final List<Version> versions = new ArrayList<>(1);
+    /** The innermost is the last. */
+    final List<OpenCall> open = new ArrayList<>(1);
+    /** The ids that it has taken for births by calls. */
+    final List<Long> ids = new ArrayList<>(0);
+    State state = State.ACTIVE;
+    /** The sum of the versions that count, once it is no longer active. */
+    WriteSet writes = new WriteSet();
+    StoredEntries.@Nullable Entry entry;
+    long reservedBytes;
+    int inquiries;
+    /** When it is to remind its coordinator. */
+    long due;
+
+    Branch(Attempt attempt, long due) {
+        this.attempt = attempt;
+
+        this.due = due;
+    }
+
+    /** The last change of the recipient of a call that counts; null if there is none. */
+    WriteSet.@Nullable Change lastChange(Lock lock, Invocation call, BitSet undone) {
+        for (int i = versions.size() - 1; i >= 0; i--) {
+            Version version = versions.get(i);
+            WriteSet.Change change = version.writes.changes.peek();
+            if (version.lock == lock && change != null && !undone.get(version.call)
+                    && (call.isByKey() ? Arrays.equals(change.key(), call.key()) : change.id() == call.to())) {
+                return change;
+            }
+        }
+        return null;
+    }
+
+    /** Moves the versions that count into {@link #writes}. Those that stay, and the ids that stay, are never used. */
+    void settle(BitSet undone) {
+        for (Version version : versions) {
+            if (!undone.get(version.call)) {
+                writes.addAll(version.writes);
+            }
+        }
+        versions.removeIf(version -> !undone.get(version.call));
+        if (!ids.isEmpty()) {
+            writes.changes.forEach(change -> ids.remove((Long) change.id()));
+        }
+    }
+
+    void write(DataOutputStream out) throws IOException {
+        out.writeByte(state == State.PREPARED ? StoredEntries.PREPARED : StoredEntries.COMMITTED);
+        attempt.write(out);
+        writes.write(out);
+    }
+
+    /** The ids of all births that have not been installed. */
+    void forEachUnusedId(LongConsumer action) {
+        ids.forEach(action::accept);
+        versions.forEach(version -> version.writes.forEachPromised(action));
+        writes.forEachUnborn(action);
+    }
+}

@@ -1,0 +1,294 @@
+package io.kay.turn.transaction;
+
+import java.lang.SuppressWarnings;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Fate;
+import io.kay.Id;
+import io.kay.KeyTakenException;
+import io.kay.NoSuchInstanceException;
+import io.kay.RefusedException;
+import io.kay.failure.HandlerFailedException;
+import io.kay.message.Block;
+import io.kay.message.MessageKind;
+import io.kay.message.MessageType;
+import io.kay.reply.Throttled;
+import io.kay.route.EncodedMessage;
+import io.kay.state.KeyFormat;
+import io.kay.state.StateBefore;
+import io.kay.store.InstanceStore;
+import io.kay.store.NoRoom;
+import io.kay.turn.Answers;
+import io.kay.turn.Ending;
+import io.kay.turn.Suspended;
+import io.kay.turn.TurnState;
+import io.kay.turn.failure.FailureRedaction;
+
+/** Runs the handlers that are called on one partition, and undoes each run. Owner only. */
+final class Callees {
+
+    private final Site site;
+    private final TurnState turn;
+    private final InstanceStore store;
+    private final TurnParts parts;
+    private final UniqueValues unique;
+    private @Nullable Run running;
+
+    /**
+     * The instance that a call meets.
+     *
+     * @param born whether it has no row, as the attempt creates it
+     * @param state what earlier calls of the attempt have made of it; null if there were none
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Target(long id, byte[] key, boolean born, StateBefore.@Nullable Image state) {
+
+        boolean needsBirth() {
+            return born && state == null;
+        }
+    }
+
+    /**
+     * How a run has ended.
+     *
+     * @param outcome null if it is suspended
+     * @param writes null if it has no effect
+     */
+    record Result(@Nullable Outcome outcome, @Nullable WriteSet writes) {}
+
+    Callees(Site site, TurnParts parts, UniqueValues unique) {
+        this.site = site;
+        this.turn = site.turn;
+        this.store = site.store;
+        this.parts = parts;
+        this.unique = unique;
+    }
+
+    /** The caller {@linkplain Frame#undoEffects takes the ids back} unless it keeps the write set. */
+    Result run(Invocation call, Target target, Frame frame, boolean readOnly) {
+        Run run = new Run(call, target, frame, readOnly);
+        running = run;
+        frame.rewind();
+        try {
+            return run.succeed();
+        } catch (Throwable thrown) { // any of them: the caller is told
+            turn.probe().after(1);
+            return run.fail(thrown);
+        } finally {
+            cutShort();
+        }
+    }
+
+    /** Undoes the run that is under way, also if its thread never returns. Returns whether there is one. */
+    boolean cutShort() {
+        Run run = running;
+        if (run != null) {
+            var _ = turn.undoEffects();
+            running = null;
+            run.rollBack();
+        }
+        return run != null;
+    }
+
+    /** The class of the message that a callee is handling; null if none runs. */
+    @Nullable
+    Class<?> runningMessage() {
+        EncodedMessage message = running == null ? null : running.call.message();
+        return message == null ? null : message.type().codec().type();
+    }
+
+    private final class Run {
+
+        private final Invocation call;
+        private final Target target;
+        private final Frame frame;
+        private final boolean readOnly;
+        private final CalleeWorld world;
+        private int row = InstanceStore.NONE;
+        /** The state to which the row must return; null if it has. */
+        private @Nullable StateBefore stored;
+        private boolean dies;
+        private boolean changed;
+
+        Run(Invocation call, Target target, Frame frame, boolean readOnly) {
+            this.call = call;
+            this.target = target;
+            this.frame = frame;
+            this.readOnly = readOnly;
+            this.world = new CalleeWorld(site, frame, parts);
+        }
+
+        Result succeed() {
+            enter();
+            Outcome outcome = handle();
+            frame.requireAllCalls();
+            requireNotSuspended();
+            turn.probe().after(1);
+            if (readOnly && (changed || !world.writes.isEmpty())) {
+                return new Result(Outcome.text(Outcome.Kind.ILLEGAL,
+                        turn.type().name() + " changes or sends something for "
+                                + Objects.requireNonNull(runningMessage()).getSimpleName()
+                                + ", but the transaction only reads; use run or get instead of read"),
+                        null);
+            }
+            if (changed || target.needsBirth()) {
+                world.writes.changes.add(new WriteSet.Change(target.id, target.key, target.born, dies, takeState()));
+            }
+            turn.runner().call().moveActionsTo(world.writes.actions);
+            return new Result(outcome, world.writes.isEmpty() && world.writes.actions.isEmpty() ? null : world.writes);
+        }
+
+        /** A tentative birth gets the last row, which no index of keys knows: its key may still belong to another row. */
+        private void enter() {
+            store.settle();
+            turn.time().expire();
+            turn.beginCall();
+            row = target.born ? store.spawn(target.id) : store.find(target.id);
+            store.touch(row);
+            if (call.audit() == null) {
+                turn.alarms().renew(row);
+            }
+            moveToRow();
+            stored = store.tails().keep(store.chunk(row), store.offset(row));
+            KeyFormat format = turn.type().keyFormat();
+            if (target.state != null) {
+                target.state.restore(store.chunk(row), store.offset(row), store.tails());
+            } else if (target.born && format != null) {
+                format.write(target.key, store.chunk(row), store.offset(row), store.tails());
+            }
+        }
+
+        private void moveToRow() {
+            turn.dispatcher().at(store.chunk(row), store.offset(row));
+        }
+
+        private Outcome handle() {
+            Invocation.Audit audit = call.audit();
+            if (audit != null) {
+                return Outcome.id(Outcome.Kind.ID, unique.audit(row, audit, frame) ? target.id : Id.none().bits());
+            }
+            if (target.needsBirth()) {
+                spawn(Objects.requireNonNull(call.birth()));
+            }
+            EncodedMessage question = call.question();
+            if (question == null) {
+                changed = true;
+                return Outcome.id(Outcome.Kind.ID, target.id);
+            }
+            MessageType asked = question.type();
+            moveToRow();
+            Object decoded = question.decode(site.routing.blocks());
+            if (turn.probe().isOn()) {
+                turn.probe().called(target.id);
+                turn.probe().before(MessageKind.QUESTION, asked.tag(), false);
+            }
+            Object answer = asked.codec().requestIdName() == null ? answer(asked, decoded)
+                    : parts.requests().call(row, asked, decoded, () -> answer(asked, decoded));
+            changed = dies || turn.hasChanged(row);
+            return Outcome.answer(site.routing.blocks(), asked, answer);
+        }
+
+        private void spawn(EncodedMessage birth) {
+            Block block = site.routing.blocks().acquire(birth.size());
+            try {
+                birth.copyTo(block, 0);
+                moveToRow();
+                turn.dispatcher().spawn(turn.type().handler(birth.type().tag()), block, 0, world);
+            } finally {
+                site.routing.blocks().release(block);
+            }
+            returned();
+        }
+
+        private Object answer(MessageType asked, Object question) {
+            int handler = turn.type().handler(asked.tag());
+            Object answer;
+            if (turn.type().definition().answersLater(handler)) {
+                dies = turn.dispatcher().answerLater(handler, question, CalleeWorld.HANDLE, world) == Fate.DIE;
+                answer = world.givenAnswer();
+            } else {
+                answer = Answers.present(turn.dispatcher().answer(handler, question, world), turn.type(), question);
+            }
+            returned();
+            return answer;
+        }
+
+        private void returned() {
+            requireNotSuspended();
+            if (store.tails().hasChangedCompanions()) {
+                throw world.cannot("a new External");
+            }
+            if (dies) {
+                turn.deaths.check(row);
+            }
+            unique.update(row, dies, () -> frame);
+        }
+
+        private void requireNotSuspended() {
+            if (frame.isSuspended()) {
+                throw Suspended.SIGNAL;
+            }
+        }
+
+        /** The new state is kept as a panic keeps an old one. So the rollback records the difference, however large the instance is. */
+        private StateBefore.Image takeState() {
+            StateBefore after = store.tails().keep(store.chunk(row), store.offset(row));
+            try {
+                restoreRow();
+                return after.image();
+            } finally {
+                store.tails().forget(after);
+            }
+        }
+
+        private void restoreRow() {
+            StateBefore before = stored;
+            if (before != null) {
+                store.tails().forget(before);
+                store.touchForRollback(row);
+                before.image().restore(store.chunk(row), store.offset(row), store.tails());
+                stored = null;
+            }
+        }
+
+        void rollBack() {
+            world.end();
+            restoreRow();
+            turn.dispatcher().leave();
+            if (target.born && row != InstanceStore.NONE) {
+                store.unspawn(row, false);
+            }
+        }
+
+        Result fail(Throwable thrown) {
+            boolean limited = thrown instanceof Throttled || NoRoom.is(thrown);
+            if (!limited) {
+                frame.requireAllCalls();
+            }
+            EncodedMessage message = call.message();
+            if (frame.isSuspended()) {
+                return new Result(null, null);
+            }
+            return new Result(limited || message == null ? Outcome.unavailable(thrown) : outcomeOf(thrown, message),
+                    null);
+        }
+
+        private Outcome outcomeOf(Throwable thrown, EncodedMessage message) {
+            if (!(thrown instanceof RefusedException)) {
+                FailureRedaction.apply(turn, thrown, target.id, message);
+            }
+            if (Ending.Thrown.of(thrown, message.type()).refuses() || isRefusedCall(thrown)) {
+                return Outcome.refused(Ending.refusal(thrown));
+            }
+            return Outcome.failed(thrown instanceof HandlerFailedException nested ? nested
+                    : parts.failures().callee(thrown, target.id, message.type()));
+        }
+    }
+
+    /** Whether a handler has passed on an exception about its callee, which its own caller would take for one about the handler's instance. */
+    static boolean isRefusedCall(Throwable thrown) {
+        return thrown instanceof NoSuchInstanceException || thrown instanceof KeyTakenException;
+    }
+}

@@ -1,0 +1,262 @@
+package io.kay.turn.transaction;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.guard.Invariants;
+
+/**
+ * Decides the transactions whose roots are on one partition. Participants in its domain need no vote, as they share its
+ * commits. It stores only decisions to commit, so an attempt that it does not know has been aborted. Owner only.
+ */
+final class Coordinator {
+
+    private final Site site;
+    private final Map<Attempt, Transaction> open = new LinkedHashMap<>();
+    private final Map<Attempt, Decision> decisions = new LinkedHashMap<>();
+    private long numbers;
+
+    /** Makes the calls of an attempt. None of these methods may run a handler at once. */
+    interface Root {
+
+        void returned(Outcome outcome, Progress progress);
+
+        /** All participants have agreed. */
+        void voted();
+
+        void aborted(Setback setback);
+    }
+
+    /** One attempt that is not decided. */
+    static final class Transaction {
+
+        final Attempt attempt;
+        private final Root root;
+        private final long deadline;
+        private final long patience;
+        private final List<Long> voters = new ArrayList<>(0);
+        private final List<Long> prepared = new ArrayList<>(0);
+        private Progress progress = Progress.NONE;
+        private @Nullable Invocation call;
+        private boolean voting;
+        private long waitingSince;
+
+        private Transaction(Attempt attempt, Root root, long deadline, long patience) {
+            this.attempt = attempt;
+            this.root = root;
+            this.deadline = deadline;
+            this.patience = patience;
+        }
+
+        boolean isVoting() {
+            return voting;
+        }
+    }
+
+    /** A decision to commit, until all prepared participants have stored it. */
+    private static final class Decision {
+
+        final List<Long> uninformed;
+        final StoredEntries.Entry entry;
+        long due;
+
+        Decision(Site site, Attempt attempt, List<Long> prepared, long due) {
+            this.uninformed = prepared;
+            this.due = due;
+            this.entry = site.stored.add(StoredEntries.Delays.NOTHING, out -> {
+                out.writeByte(StoredEntries.DECISION);
+                attempt.write(out);
+                for (long participant : prepared) {
+                    out.writeLong(participant);
+                }
+            });
+        }
+    }
+
+    Coordinator(Site site) {
+        this.site = site;
+    }
+
+    boolean isIdle() {
+        return open.isEmpty() && decisions.isEmpty();
+    }
+
+    Transaction begin(Root root, long age, boolean readOnly, long nanosLeft, long patience) {
+        Attempt attempt = new Attempt(site.address, site.services.firstAsk(), ++numbers, age, readOnly);
+        Transaction transaction = new Transaction(attempt, root, site.now() + nanosLeft, patience);
+        open.put(attempt, transaction);
+        return transaction;
+    }
+
+    void call(Transaction transaction, Invocation call) {
+        transaction.call = call;
+        transaction.waitingSince = site.now();
+        site.send(call.to(),
+                new Note.Call(transaction.attempt, site.address, Note.ROOT, transaction.progress.withCall(), call));
+    }
+
+    /** Returns whether a root has waited for it. */
+    boolean returned(Note.Return back) {
+        Transaction transaction = open.get(back.attempt());
+        if (transaction != null) {
+            transaction.call = null;
+            transaction.progress = back.progress();
+            transaction.root.returned(back.outcome(), back.progress());
+        }
+        return transaction != null;
+    }
+
+    /**
+     * Asks the participants in other domains for their votes. A root that keeps nothing needs them too: what it has read
+     * may not be committed yet, or its locks may have been lost.
+     *
+     * @return whether there are any, so that the root must wait
+     */
+    boolean askForVotes(Transaction transaction, boolean keepsChanges) {
+        transaction.voting = true;
+        transaction.waitingSince = site.now();
+        if (!keepsChanges) {
+            transaction.progress = transaction.progress.undoneFrom(Note.ROOT);
+        }
+        for (long participant : transaction.progress.sites()) {
+            if (!site.isHere(participant)) {
+                transaction.voters.add(participant);
+                site.send(participant, new Note.Prepare(transaction.attempt, transaction.progress.undone()));
+            }
+        }
+        return !transaction.voters.isEmpty();
+    }
+
+    void voted(Note.Vote vote) {
+        Transaction transaction = open.get(vote.attempt());
+        if (transaction == null) {
+            if (decisions.containsKey(vote.attempt())) {
+                tellDecision(vote.attempt(), vote.from());
+            } else if (vote.verdict() == Note.Verdict.PREPARED) {
+                site.sendAfterCommit(vote.from(), new Note.Abort(vote.attempt()));
+            }
+        } else if (vote.verdict() == Note.Verdict.LOST_LOCKS) {
+            giveUp(transaction, Setback.LOST_LOCKS);
+        } else if (transaction.voters.remove((Long) vote.from())) {
+            if (vote.verdict() == Note.Verdict.PREPARED) {
+                transaction.prepared.add(vote.from());
+            }
+            if (transaction.voters.isEmpty()) {
+                transaction.root.voted();
+            }
+        }
+    }
+
+    /** No cut may fall between the change of the root and this. */
+    void commit(Transaction transaction) {
+        assert transaction.voting && transaction.voters.isEmpty() : Invariants.broken("a commit has all votes");
+        Attempt attempt = transaction.attempt;
+        close(transaction);
+
+        for (long participant : transaction.progress.sites()) {
+            if (site.isHere(participant)) {
+                site.send(participant, new Note.Commit(attempt, transaction.progress.undone()));
+            }
+        }
+        if (!transaction.prepared.isEmpty()) {
+            remember(attempt, transaction.prepared, site.now() + Site.REPEAT_NANOS);
+            transaction.prepared.forEach(participant -> tellDecision(attempt, participant));
+        }
+    }
+
+    /** Takes over a decision of an earlier process. */
+    void restore(DataInputStream in) throws IOException {
+        Attempt attempt = Attempt.read(in);
+        List<Long> prepared = new ArrayList<>();
+        while (in.available() > 0) {
+            prepared.add(in.readLong());
+        }
+        remember(attempt, prepared, site.services.time().nanoTime());
+    }
+
+    private void remember(Attempt attempt, List<Long> prepared, long due) {
+        decisions.put(attempt, new Decision(site, attempt, prepared, due));
+    }
+
+    private void tellDecision(Attempt attempt, long participant) {
+        site.sendAfterCommit(participant, new Note.Commit(attempt, Progress.NONE.undone()));
+    }
+
+    void done(Note.Done done) {
+        Decision decision = decisions.get(done.attempt());
+        if (decision != null && decision.uninformed.remove((Long) done.from()) && decision.uninformed.isEmpty()) {
+            decisions.remove(done.attempt());
+            site.stored.remove(decision.entry);
+        }
+    }
+
+    /** Only this process could have committed the attempt, so the participants may hear it at once. */
+    void abort(Transaction transaction) {
+        close(transaction);
+        Note.Abort abort = new Note.Abort(transaction.attempt);
+        transaction.progress.sites().forEach(participant -> site.send(participant, abort));
+        if (transaction.call != null) {
+            site.send(transaction.call.to(), abort);
+        }
+    }
+
+    /** What the root answers depends on other partitions, so it needs the open commit even if it has changed nothing. */
+    private void close(Transaction transaction) {
+        open.remove(transaction.attempt);
+        site.turn.watermark().raise();
+    }
+
+    void giveUp(Transaction transaction, Setback setback) {
+        abort(transaction);
+        site.domain.restarted.increment();
+        transaction.root.aborted(setback);
+    }
+
+    void inquired(Attempt attempt, long from) {
+        if (!open.containsKey(attempt)) {
+            site.send(from, new Note.Release(attempt));
+        }
+    }
+
+    /** A transaction that is voting waits for no lock, so it need not give way. */
+    void restart(Note.Restart restart) {
+        Transaction transaction = open.get(restart.attempt());
+        if (transaction != null && !transaction.voting) {
+            giveUp(transaction, restart.setback());
+        }
+        inquired(restart.attempt(), restart.from());
+    }
+
+    /** Ends what takes too long, and repeats what may have been lost. */
+    void sweep() {
+        long now = site.now();
+        for (Transaction transaction : List.copyOf(open.values())) {
+            boolean waits = transaction.call != null || !transaction.voters.isEmpty();
+            if (now - transaction.deadline >= 0) {
+                giveUp(transaction, new Setback(Setback.Kind.TIMEOUT, awaitedBy(transaction)));
+            } else if (waits && site.domain.options.inCluster()
+                    && now - transaction.waitingSince >= transaction.patience) {
+                giveUp(transaction, new Setback(Setback.Kind.STALLED, awaitedBy(transaction)));
+            }
+        }
+        decisions.forEach((attempt, decision) -> {
+            if (now - decision.due >= 0) {
+                decision.due = now + Site.REPEAT_NANOS;
+                decision.uninformed.forEach(participant -> tellDecision(attempt, participant));
+            }
+        });
+    }
+
+    private String awaitedBy(Transaction transaction) {
+        return transaction.call != null ? "a call of " + site.describe(transaction.call.to())
+                : transaction.voters.isEmpty() ? "its own code"
+                        : "a commit of domain " + Id.domain(transaction.voters.getFirst());
+    }
+}

@@ -1,0 +1,99 @@
+package io.kay.turn.transaction;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.extension.EventSink;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.lifecycle.TimeSource;
+import io.kay.link.DomainCalls;
+import io.kay.route.Routing;
+import io.kay.store.ChunkStorage;
+import io.kay.store.NoRoom;
+import io.kay.store.Watermark;
+
+/** What the transactions of all partitions of one domain share. Any thread. */
+public final class DomainTransactions {
+
+    private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory() / 16;
+
+    final Routing routing;
+    final DomainCalls calls;
+    final NoteRouter router;
+    final UniqueRules rules;
+    final LifeCycle lifeCycle;
+    final Options options;
+    /** The ids that callees have spawned, until their births are published or dropped. */
+    final Map<Long, Attempt> promised = new ConcurrentHashMap<>();
+
+    final LongAdder restarted = new LongAdder();
+    final LongAdder locked = new LongAdder();
+    private final boolean simulated;
+    private final AtomicLong reserved = new AtomicLong();
+
+    /**
+     * The settings that concern transactions.
+     *
+     * @param events null if the system has none
+     */
+    public record Options(Duration timeout, boolean commits, boolean inCluster, @Nullable EventSink events) {}
+
+    public DomainTransactions(Routing routing, DomainCalls calls, LifeCycle lifeCycle, TimeSource time,
+            Options options) {
+        this.routing = routing;
+        this.calls = calls;
+        this.lifeCycle = lifeCycle;
+        this.options = options;
+        this.simulated = time.isVirtual();
+        this.router = new NoteRouter(routing.registry(), time, calls);
+        this.rules = new UniqueRules(routing.registry(), calls, options.inCluster);
+    }
+
+    /** Refuses a set-up in which a crash could leave half of a transaction. Simulated machines without commits never crash. */
+    void requireSupported() {
+        if (options.inCluster && !options.commits && !simulated && routing.registry().holdsInstances()) {
+            throw needsCommits();
+        }
+    }
+
+    public static IllegalStateException needsCommits() {
+        return new IllegalStateException(
+                "Transactions and @Unique need commits in a cluster, or a crash could leave half of a change."
+                        + " Set kay.commits.enabled=true (builder: commits)");
+    }
+
+    /** Counts tentative changes as memory, so that the reserve has room for them when they are installed. */
+    void reserve(long bytes, ChunkStorage storage, Watermark mark) {
+        long others = bytes == 0 ? 0 : reserved.getAndAdd(bytes);
+        if (bytes > 0 && (storage.exceeds(mark, others + bytes) || others > MAX_HEAP_BYTES)) {
+            unreserve(bytes);
+            throw NoRoom.error(bytes,
+                    "the memory is too full for the changes of another transaction (kay.memory-limit). Try again later, let instances end, or raise the limit");
+        }
+    }
+
+    void unreserve(long bytes) {
+        if (bytes > 0) {
+            reserved.addAndGet(-bytes);
+        }
+    }
+
+    public UniqueRules rules() {
+        return rules;
+    }
+
+    /** How many attempts with a root in this domain have ended without an outcome, mostly to give way to an older transaction. */
+    public long restarted() {
+        return restarted.sum();
+    }
+
+    /** How many instances and keys were locked or waited for at the end of the last turns. */
+    public long locked() {
+        return locked.sum();
+    }
+}

@@ -1,0 +1,171 @@
+package io.kay.turn.transaction;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.route.EncodedMessage;
+import io.kay.route.RegisteredType;
+import io.kay.turn.Suspended;
+
+/** What the runs of one handler in one attempt share: the outcomes of its calls, its time, its UUIDs and its ids. Owner only. */
+final class Frame {
+
+    private final Site site;
+    private final List<Step> steps = new ArrayList<>(2);
+    private final List<UUID> uuids = new ArrayList<>(0);
+    /** The ids that this run has spawned, and those that an undone run has left for it. */
+    private final List<Long> spawned = new ArrayList<>(0);
+    private final List<Long> spare = new ArrayList<>(0);
+    private int nextStep;
+    private int nextUuid;
+    private @Nullable Instant now;
+    private @Nullable Step pending;
+    private @Nullable Setback setback;
+    Progress progress;
+
+    private static final class Step {
+
+        final Object to;
+        final @Nullable Object question;
+        final Invocation invocation;
+        @Nullable Outcome outcome;
+        /** The decoded answer, if it is immutable. */
+        @Nullable Object answer;
+
+        Step(Object to, @Nullable Object question, Invocation invocation) {
+            this.to = to;
+            this.question = question;
+            this.invocation = invocation;
+        }
+    }
+
+    Frame(Site site, Progress progress) {
+        this.site = site;
+        this.progress = progress;
+    }
+
+    /** Another run begins. */
+    void rewind() {
+        nextStep = 0;
+        nextUuid = 0;
+        pending = null;
+        setback = null;
+    }
+
+    /** Gives the outcome that an earlier run has waited for, or suspends this run. */
+    @Nullable
+    Object call(Object to, @Nullable Object question) {
+        if (isSuspended()) {
+            throw Suspended.SIGNAL;
+        }
+        if (nextStep == steps.size()) {
+            if (progress.isFull()) {
+                throw new IllegalStateException(Progress.TOO_MANY);
+            }
+            pending = new Step(to, question, encode(to, question));
+            throw Suspended.SIGNAL;
+        }
+        Step step = steps.get(nextStep);
+        if (!isSame(step, to, question)) {
+            diverge();
+            throw Suspended.SIGNAL;
+        }
+        nextStep++;
+        if (step.answer != null) {
+            return step.answer;
+        }
+        Object answer = Objects.requireNonNull(step.outcome).get(site.routing, step.invocation);
+        EncodedMessage asked = step.invocation.question();
+        step.answer = asked != null && asked.type().question().isAnswerMutable() ? null : answer;
+        return answer;
+    }
+
+    private Invocation encode(Object to, @Nullable Object question) {
+        return Invocation.of(site.routing, Id.domain(site.address), to, question);
+    }
+
+    private boolean isSame(Step step, Object to, @Nullable Object question) {
+        return (!step.invocation.isOfMutable() && step.to.equals(to) && Objects.equals(step.question, question))
+                || step.invocation.isSameAs(encode(to, question));
+    }
+
+    void diverge() {
+        giveUp(new Setback(Setback.Kind.DIVERGED, "A handler of " + site.turn.type().name()));
+    }
+
+    void giveUp(Setback reason) {
+        setback = reason;
+    }
+
+    /** Whether this run does not count, even if its handler has caught the signal. */
+    boolean isSuspended() {
+        return pending != null || setback != null;
+    }
+
+    /** The handler has ended, which it may not before it has repeated all calls. */
+    void requireAllCalls() {
+        if (!isSuspended() && nextStep < steps.size()) {
+            diverge();
+        }
+    }
+
+    @Nullable
+    Setback setback() {
+        return setback;
+    }
+
+    /** The call that the last run waits for. */
+    @Nullable
+    Invocation pending() {
+        return pending == null ? null : pending.invocation;
+    }
+
+    void answered(Outcome outcome, Progress later) {
+        Step step = Objects.requireNonNull(pending);
+        step.outcome = outcome;
+        steps.add(step);
+        pending = null;
+        progress = later;
+    }
+
+    Instant now() {
+        if (now == null) {
+            now = Instant.ofEpochSecond(0, site.turn.now());
+        }
+        return now;
+    }
+
+    UUID uuid(Supplier<UUID> fresh) {
+        if (nextUuid == uuids.size()) {
+            uuids.add(fresh.get());
+        }
+        return uuids.get(nextUuid++);
+    }
+
+    /** The id for a birth without a key. */
+    long spawn(RegisteredType<?> born) {
+        boolean repeats = !spare.isEmpty() && Id.type(spare.getFirst()) == born.number();
+        spawned.add(repeats ? spare.removeFirst() : site.turn.runner().outbox().ids().of(born, false).next());
+        return spawned.getLast();
+    }
+
+    /** Withdraws the effects of this run, but keeps its ids for the next. */
+    void undoEffects() {
+        site.turn.runner().call().undoKeeping(spawned);
+        spare.addAll(0, spawned);
+        spawned.clear();
+    }
+
+    /** No run follows. */
+    void close() {
+        spare.forEach(id -> WriteSet.retire(site, id));
+        spare.clear();
+    }
+}

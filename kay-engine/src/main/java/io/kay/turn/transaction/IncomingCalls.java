@@ -1,0 +1,357 @@
+package io.kay.turn.transaction;
+
+import java.lang.annotation.Target;
+import java.lang.foreign.MemorySegment;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.message.MessageType;
+import io.kay.route.KeyHomes;
+import io.kay.route.RegisteredType;
+import io.kay.state.KeyFormat;
+import io.kay.store.InstanceStore;
+import io.kay.store.Watermark;
+import io.kay.turn.BirthWaitlist;
+
+/** Takes each call to one partition from its arrival, through its lock and its runs, to its return. Owner only. */
+final class IncomingCalls {
+
+    private final Site site;
+    private final InstanceStore store;
+    private final RegisteredType<?> type;
+    private final Locks locks;
+    private final Callees callees;
+    private final BirthWaitlist waitlist;
+    private int awaitingBirths;
+
+    IncomingCalls(Site site, Locks locks, Callees callees, BirthWaitlist waitlist) {
+        this.site = site;
+        this.store = site.store;
+        this.type = site.turn.type();
+        this.locks = locks;
+        this.callees = callees;
+        this.waitlist = waitlist;
+    }
+
+    /** Whether a call waits until the inbox has been read. */
+    boolean needsInbox() {
+        return awaitingBirths > 0;
+    }
+
+    void arrive(Note.Call note, Branch branch) {
+        Incoming call = new Incoming(note, branch);
+        branch.open.add(call);
+        site.ready.add(call::begin);
+    }
+
+    private final class Incoming implements Branch.OpenCall, Lock.Waiter {
+
+        private final Note.Call note;
+        private final Attempt attempt;
+        private final Invocation invocation;
+        private final Branch branch;
+        private final Frame frame;
+        private @Nullable Lock lock;
+        private Callees.@Nullable Target target;
+        private boolean queued;
+        private boolean needsExclusive;
+        private boolean inboxRead;
+        private boolean ended;
+
+        Incoming(Note.Call note, Branch branch) {
+            this.note = note;
+            this.attempt = note.attempt();
+            this.invocation = note.invocation();
+            this.branch = branch;
+            this.frame = new Frame(site, note.progress());
+            if (invocation.birth() != null && !invocation.isByKey()) {
+                branch.ids.add(invocation.to());
+            }
+        }
+
+        @Override
+        public int number() {
+            return note.progress().calls();
+        }
+
+        @Override
+        public long age() {
+            return attempt.age();
+        }
+
+        @Override
+        public boolean belongsTo(Attempt holder) {
+            return attempt.equals(holder);
+        }
+
+        private Lock lock() {
+            return Objects.requireNonNull(lock);
+        }
+
+        void begin() {
+            if (ended) {
+                return;
+            }
+            Lock wanted = locks.open(invocation.isByKey() ? invocation.keyHash() : locks.nameOfId(invocation.to()));
+            lock = wanted;
+            boolean holds = wanted.holders.contains(attempt);
+            if (holds && wanted.calling) {
+                finish(cycle());
+            } else if (holds || !awaitsBirth()) {
+                if (!((holds || wanted.next() == null) && tryRun())) {
+                    queued = true;
+                    wanted.calls.add(this);
+                }
+            }
+            locks.wake(wanted);
+        }
+
+        /** A handler gives up its unique values only when it ends, so the instance still has the one of an audit. */
+        private Outcome cycle() {
+            return invocation.audit() != null ? Outcome.id(Outcome.Kind.ID, invocation.to())
+                    : Outcome.text(Outcome.Kind.ILLEGAL, "A call has come back to the " + type.name()
+                            + " that is waiting for it. Pass what the callee needs as an argument, call the instance's own method directly, or send");
+        }
+
+        /** Unlike a message, a call does not come through the inbox, in which the birth of its recipient may still lie. */
+        private boolean awaitsBirth() {
+            if (invocation.isByKey() || invocation.birth() != null || !store.unborn(invocation.to())) {
+                return false;
+            }
+            Attempt parent = site.domain.promised.get(invocation.to());
+            if (!lock().jobs.isEmpty() || (parent != null && !parent.equals(attempt))) {
+                restart(Setback.busy("the birth of " + type.name() + " " + new Id<>(invocation.to())));
+                return true;
+            }
+            if (inboxRead) {
+                return false;
+            }
+            waitlist.afterInbox(() -> {
+                awaitingBirths--;
+                inboxRead = true;
+                site.ready.add(this::begin);
+            });
+            awaitingBirths++;
+            return true;
+        }
+
+        /** Only a run shows whether a handler reads or writes. So one may be in vain while others read. */
+        @Override
+        public boolean tryRun() {
+            boolean shared = lock().isHeldByOthers(attempt);
+            if (shared && (lock().exclusive || needsExclusive)) {
+                return false;
+            }
+            Callees.Result result = start();
+            needsExclusive = result != null && (result.outcome() == null || result.writes() != null);
+            if (shared && needsExclusive) {
+                frame.undoEffects();
+                frame.rewind();
+                return false;
+            }
+            leaveQueue();
+            take(needsExclusive);
+            if (result != null) {
+                proceed(result);
+            }
+            return true;
+        }
+
+        private void take(boolean exclusive) {
+            if (locks.take(lock(), attempt, exclusive, site.now())) {
+                branch.locks.add(lock());
+            }
+            if (target != null && target.born()) {
+                locks.alias(lock(), target.id());
+            }
+        }
+
+        private void leaveQueue() {
+            if (queued) {
+                queued = false;
+                lock().calls.remove(this);
+            }
+        }
+
+        /** The first run; null if the call has been passed on. */
+        private Callees.@Nullable Result start() {
+            target = find();
+            if (target == null && passOn()) {
+                return null;
+            }
+            if (target != null && invocation.birth() != null && invocation.question() == null) {
+                return new Callees.Result(Outcome.id(Outcome.Kind.KEY_TAKEN, target.id()), null);
+            }
+            if (target == null && invocation.birth() != null) {
+                target = new Callees.Target(invocation.isByKey() ? newId() : invocation.to(),
+                        invocation.isByKey() ? invocation.key() : Bytes.NONE, true, null);
+            }
+            return run();
+        }
+
+        private long newId() {
+            branch.ids.add(site.turn.runner().outbox().ids().of(type, invocation.keyHash(), false).next());
+            return branch.ids.getLast();
+        }
+
+        /** The recipient as this attempt sees it; null if it is not alive. */
+        private Callees.@Nullable Target find() {
+            WriteSet.Change earlier = branch.lastChange(lock(), invocation, frame.progress.undone());
+            if (earlier != null) {
+                return earlier.dies() ? null
+                        : new Callees.Target(earlier.id(), earlier.key(), earlier.born(), earlier.state());
+            }
+            if (invocation.isByKey()) {
+                byte[] key = invocation.key();
+                int row = Objects.requireNonNull(store.keys())
+                        .find(MemorySegment.ofArray(key), 0, key.length, invocation.keyHash());
+                return row == InstanceStore.NONE ? null : new Callees.Target(store.id(row), key, false, null);
+            }
+            int row = store.find(invocation.to());
+            KeyFormat format = type.keyFormat();
+            return row == InstanceStore.NONE ? null
+                    : new Callees.Target(invocation.to(), format == null ? Bytes.NONE
+                            : format.read(store.chunk(row), store.offset(row), store.tails()), false, null);
+        }
+
+        /** Passes the call on to the domain that has taken its key over, if there is one. */
+        private boolean passOn() {
+            byte[] suffix = invocation.suffix();
+            int next = invocation.isByKey() ? site.routing.registry()
+                    .homes()
+                    .next(type.shardHash(MemorySegment.ofArray(suffix), suffix.length), site.turn.mailbox().lane())
+                    : KeyHomes.NONE;
+            if (next != KeyHomes.NONE) {
+                long to = type.keyedIn(next, invocation.keyHash());
+                close();
+                site.send(to, note.with(frame.progress, invocation.at(to)));
+            }
+            return next != KeyHomes.NONE;
+        }
+
+        private Callees.Result run() {
+            Callees.Target found = target;
+            if (found == null || (!found.born() && store.find(found.id()) == InstanceStore.NONE)) {
+                return new Callees.Result(Outcome.text(Outcome.Kind.NO_INSTANCE, whyMissing()), null);
+            }
+            if (type.isPaused() && !site.domain.lifeCycle.accepting()) {
+                frame.giveUp(Setback.busy(site.describe(site.address) + ", which is stopping"));
+                return new Callees.Result(null, null);
+            }
+            Outcome obstacle = invocation.audit() == null ? obstacle(found) : null;
+            return obstacle == null ? callees.run(invocation, found, frame, attempt.readOnly())
+                    : new Callees.Result(obstacle, null);
+        }
+
+        private String whyMissing() {
+            return invocation.isByKey() ? "No " + type.name() + " has the key that was called"
+                    : type.name() + " " + new Id<>(invocation.to()) + (store.unborn(invocation.to())
+                            ? " is not born. What a transaction spawns is born after its end; to call it, create it by world.call(birth)"
+                            : " is dead and cannot be called");
+        }
+
+        private @Nullable Outcome obstacle(Callees.Target found) {
+            MessageType message = Objects.requireNonNull(invocation.message()).type();
+            if (!type.undoes()) {
+                return Outcome.text(Outcome.Kind.ILLEGAL, CallingTypes.needsUndo(type, "is called in a transaction"));
+            }
+            if (!type.understands(message)) {
+                return Outcome.text(Outcome.Kind.ILLEGAL, type.name() + " has no handler for " + message.codec().name()
+                        + "; call an instance of another type");
+            }
+            return type.isPaused() || site.turn.paused().reason(found.id()) != null
+                    ? Outcome.text(Outcome.Kind.UNAVAILABLE,
+                            "The " + type.name()
+                                    + " that was called is paused by a panic; try again when that is resolved")
+                    : null;
+        }
+
+        private void proceed(Callees.Result result) {
+            WriteSet writes = result.writes();
+            Outcome outcome = result.outcome();
+            if (writes != null) {
+                try {
+                    keep(writes);
+                } catch (OutOfMemoryError noRoom) {
+                    writes = null;
+                    outcome = Outcome.unavailable(noRoom);
+                }
+            }
+            if (writes == null) {
+                frame.undoEffects();
+            }
+            lock().calling = outcome == null;
+            Setback setback = frame.setback();
+            if (outcome != null) {
+                site.turn.counters().handled++;
+                finish(outcome);
+            } else if (setback != null) {
+                restart(setback);
+            } else {
+                Invocation next = Objects.requireNonNull(frame.pending());
+                site.send(next.to(), new Note.Call(attempt, site.address, number(), frame.progress.withCall(), next));
+            }
+        }
+
+        private void keep(WriteSet writes) {
+            long bytes = writes.bytes();
+            WriteSet.Change change = writes.changes.peek();
+            site.domain.reserve(bytes, site.services.storage(),
+                    change != null && change.dies() ? Watermark.OWN_WORK : Watermark.DEATHS);
+            branch.reservedBytes += bytes;
+            branch.versions.add(new Branch.Version(number(), lock(), writes));
+            writes.forEachPromised(id -> site.domain.promised.put(id, attempt));
+        }
+
+        private void restart(Setback setback) {
+            site.send(attempt.root(), new Note.Restart(attempt, site.address, setback));
+        }
+
+        @Override
+        public void resume(Note.Return back) {
+            frame.answered(back.outcome(), back.progress());
+            site.ready.add(() -> {
+                if (!ended) {
+                    proceed(run());
+                }
+            });
+        }
+
+        private void finish(Outcome outcome) {
+            close();
+            site.send(note.from(),
+                    note.end(outcome, outcome.isSuccess() ? frame.progress : frame.progress.undoneFrom(number())));
+        }
+
+        private void close() {
+            ended = true;
+            branch.open.remove(this);
+            frame.close();
+        }
+
+        /** The call never returns now, so the attempt cannot commit. Its coordinator does not know all who must learn that. */
+        @Override
+        public void cancel() {
+            if (queued) {
+                leaveQueue();
+                locks.wake(lock());
+            }
+            close();
+            releaseOthers();
+        }
+
+        private void releaseOthers() {
+            Invocation next = frame.pending();
+            if (next != null) {
+                site.send(next.to(), new Note.Release(attempt));
+            }
+            for (long other : frame.progress.sites()) {
+                if (other != site.address) {
+                    site.send(other, new Note.Release(attempt));
+                }
+            }
+        }
+    }
+}

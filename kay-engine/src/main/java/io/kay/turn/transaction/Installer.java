@@ -1,0 +1,147 @@
+package io.kay.turn.transaction;
+
+import java.util.Iterator;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import io.kay.Id;
+import io.kay.RefusedException;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.route.BirthPair;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
+import io.kay.route.Outbox;
+import io.kay.route.Registry;
+import io.kay.state.KeyFormat;
+import io.kay.state.RowView;
+import io.kay.state.StateBefore;
+import io.kay.store.InstanceStore;
+import io.kay.store.KeyedRows;
+import io.kay.timer.HandlerTimers;
+import io.kay.timer.TimerCommand;
+import io.kay.turn.BirthWaitlist;
+
+/** Makes a write set real. It runs no user code, so nothing can contradict a decision. Owner only. */
+final class Installer {
+
+    private final Site site;
+    private final InstanceStore store;
+    private final BirthWaitlist waitlist;
+    private final Supplier<HandlerTimers> timers;
+
+    Installer(Site site, BirthWaitlist waitlist, Supplier<HandlerTimers> timers) {
+        this.site = site;
+        this.store = site.store;
+        this.waitlist = waitlist;
+        this.timers = timers;
+    }
+
+    /** Each step is whole or has no effect. So if memory runs out, the write set keeps exactly what is left to do. */
+    void install(WriteSet writes) {
+        site.turn.watermark().raise();
+        for (; !writes.changes.isEmpty(); writes.changes.remove()) {
+            store.settle();
+            store.tails().enter();
+            try {
+                install(writes.changes.element());
+            } finally {
+                store.tails().leave();
+            }
+        }
+        for (; !writes.letters.isEmpty(); writes.letters.remove()) {
+            Iterator<byte[]> letters = writes.letters.iterator();
+            send(letters.next(), letters.hasNext() ? letters.next().length : 0);
+        }
+        while (!writes.actions.isEmpty()) {
+            writes.actions.removeFirst().run();
+        }
+    }
+
+    private void install(WriteSet.Change change) {
+        int row = change.born() ? create(change) : store.find(change.id());
+        if (row == InstanceStore.NONE) {
+            return; // an operator has killed it to resolve a panic
+        }
+        if (!change.born()) {
+            RowView before = site.turn.watches().contains(change.id()) ? site.turn.view(row) : null;
+            update(row, change.state());
+            if (before != null) {
+                site.turn.watches().changed(row, "a call in a transaction", change.dies(), before);
+            }
+        }
+        if (change.dies()) {
+            store.remove(row);
+        } else {
+            store.alarms().include(row);
+        }
+    }
+
+    private int create(WriteSet.Change change) {
+        int row = store.spawn(change.id());
+        KeyedRows keys = store.keys();
+        try {
+            restore(row, change.state());
+            if (keys != null) {
+                keys.put(row, change.key(), KeyFormat.hash(change.key()));
+            }
+        } catch (OutOfMemoryError | RefusedException e) {
+            store.unspawn(row, false);
+            throw e;
+        }
+        site.turn.alarms().renew(row);
+        waitlist.born(change.id());
+        return row;
+    }
+
+    private void update(int row, StateBefore.Image state) {
+        store.touchForRollback(row);
+        if (state.tailBytes() == 0) {
+            restore(row, state);
+        } else {
+            StateBefore before = store.tails().keep(store.chunk(row), store.offset(row));
+            try {
+                restore(row, state);
+                store.tails().forget(before);
+            } catch (OutOfMemoryError e) {
+                store.tails().forget(before);
+                restore(row, before.image());
+                throw e;
+            }
+        }
+        site.turn.alarms().renew(row);
+    }
+
+    private void restore(int row, StateBefore.Image state) {
+        state.restore(store.chunk(row), store.offset(row), store.tails());
+    }
+
+    /** The next letter may be the follower of a birth, and then belongs into the same block. */
+    private void send(byte[] letter, int nextBytes) {
+        Block block = EncodedMessage.open(letter);
+        byte kind = Envelope.kind(block, 0);
+        if (TimerCommand.is(kind)) {
+            timers.get().apply(block);
+            return;
+        }
+        Registry registry = site.routing.registry();
+        Outbox outbox = site.turn.runner().outbox();
+        long to = Envelope.recipient(block, 0);
+        EncodedMessage message = EncodedMessage.at(registry.messages().of(Envelope.tag(block, 0)), block, 0);
+        if (kind == Envelope.MESSAGE) {
+            outbox.send(BirthPair.isFollower(kind, to) ? BirthPair.in(Id.domain(home(to, message)), to) : to, message);
+        } else if (KeySuffix.isNamedBy(to)) {
+            outbox.reservePair(registry.lane(home(to, message), message.type()), letter.length + nextBytes);
+            outbox.spawn(message, Envelope.SPAWN, Outbox.UNUSED);
+        } else {
+            outbox.put(kind, registry.lane(to, message.type()), to, message, Outbox.UNUSED, Outbox.UNUSED);
+            site.turn.runner().publishSent();
+            site.domain.promised.remove(to);
+        }
+    }
+
+    /** The cluster may have grown since the letter was written. */
+    private long home(long to, EncodedMessage keyed) {
+        return Objects.requireNonNull(site.routing.registry().typeAnywhere(to)).keyed(keyed.payload());
+    }
+}

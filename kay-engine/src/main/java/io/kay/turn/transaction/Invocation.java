@@ -1,0 +1,114 @@
+package io.kay.turn.transaction;
+
+import java.lang.IllegalArgumentException;
+import java.lang.SuppressWarnings;
+import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.KeyAddress;
+import io.kay.NoSuchInstanceException;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
+import io.kay.route.KeyedRecipient;
+import io.kay.route.OtherDomains;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.route.Routing;
+
+/**
+ * What a call asks of whom: a question, a birth, both, or an audit.
+ *
+ * @param to the recipient as in an envelope; for a birth without a key, all instances of its type until it has an id
+ * @param suffix the {@link KeySuffix}; empty if an id names the recipient
+ */
+@SuppressWarnings("ArrayRecordComponent") // compared by isSameAs
+record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
+        @Nullable Audit audit) {
+
+    /** Asks whether an instance has the unique value with a digest. No handler runs, and the instance does not count as used. */
+    record Audit(String rule, UUID digest) {
+
+        /** Has the instance claim all its values instead. */
+        static final Audit CLAIM_ALL = new Audit("", new UUID(0, 0));
+    }
+
+    /** Encodes the arguments of {@link io.kay.plain.Caller#invoke}. A birth without a key takes place in the given domain. */
+    static Invocation of(Routing routing, int domain, Object to, @Nullable Object question) {
+        Registry registry = routing.registry();
+        if (to instanceof Id<?> id) {
+            requireInstance(registry, id);
+            return question instanceof Audit audit ? new Invocation(id.bits(), Bytes.NONE, null, null, audit)
+                    : new Invocation(id.bits(), Bytes.NONE, null, encode(routing, question), null);
+        }
+        if (to instanceof KeyAddress<?> address) {
+            KeyedRecipient key = registry.recipient(address);
+            return new Invocation(key.to(), key.suffix(), null, encode(routing, question), null);
+        }
+        RegisteredType<?> born = registry.spawned(registry.messages().of(to));
+        if (born.keyFormat() == null) {
+            return new Invocation(Id.bits(domain, born.number(), Id.ALL_SLOTS, 0), Bytes.NONE, encode(routing, to),
+                    null, null);
+        }
+        KeyedRecipient key = born.keyOf(to);
+        return new Invocation(key.to(), key.suffix(), encode(routing, to), encode(routing, question), null);
+    }
+
+    private static void requireInstance(Registry registry, Id<?> id) {
+        int domain = Id.domain(id.bits());
+        if (id.isAll() || (domain != registry.domain() && OtherDomains.isGuest(domain))) {
+            throw new IllegalArgumentException(
+                    "A call goes to one instance on a server, which " + id + " is not; use send or collect");
+        }
+        if (Id.version(id.bits()) == 0 || !registry.isReachable(id.bits())
+                || registry.typeAnywhere(id.bits()) == null) {
+            throw new NoSuchInstanceException("No instance has the id " + id + ", so it cannot be called");
+        }
+    }
+
+    private static @Nullable EncodedMessage encode(Routing routing, @Nullable Object message) {
+        return message == null ? null
+                : EncodedMessage.kept(routing.blocks(), routing.registry().messages().of(message), message);
+    }
+
+    Invocation at(long recipient) {
+        return new Invocation(recipient, suffix, birth, question, audit);
+    }
+
+    boolean isByKey() {
+        return suffix.length > 0;
+    }
+
+    long keyHash() {
+        return KeySuffix.hash(MemorySegment.ofArray(suffix), suffix.length);
+    }
+
+    byte[] key() {
+        return Arrays.copyOf(suffix, KeySuffix.length(MemorySegment.ofArray(suffix), suffix.length));
+    }
+
+    /** The question, or without one the birth; null for an audit. */
+    @Nullable
+    EncodedMessage message() {
+        return question == null ? birth : question;
+    }
+
+    /** Whether the objects that it was made of may have changed since. */
+    boolean isOfMutable() {
+        return (birth != null && birth.type().isMutable()) || (question != null && question.type().isMutable());
+    }
+
+    boolean isSameAs(Invocation other) {
+        return to == other.to && Arrays.equals(suffix, other.suffix) && areSame(birth, other.birth)
+                && areSame(question, other.question) && Objects.equals(audit, other.audit);
+    }
+
+    private static boolean areSame(@Nullable EncodedMessage one, @Nullable EncodedMessage other) {
+        return one == null || other == null ? one == null && other == null
+                : one.type().tag() == other.type().tag() && Arrays.equals(one.payload(), other.payload());
+    }
+}

@@ -1,0 +1,19 @@
+package io.kay.turn.transaction;
+
+/** Work of one instance that waits for its lock, or is the root of a transaction. Owner only. */
+public interface Job {
+
+    /** Runs the handler in the usual way, which ends by {@link PartitionTransactions#suspend} if it must run again. */
+    void run();
+
+    /** It will not run again. */
+    void end();
+
+    /** Whether somebody waits for it. Such work is limited by its askers, while a broadcast may begin millions of transactions. */
+    default boolean isAsked() {
+        return false;
+    }
+
+    /** The system has stopped first. */
+    default void abandon(Throwable reason) {}
+}

@@ -1,0 +1,68 @@
+package io.kay.turn.transaction;
+
+import org.jspecify.annotations.Nullable;
+
+/** What the thread of a lambda and the partition that coordinates its transaction tell each other. */
+final class LambdaProtocol {
+
+    static final String SERVICE = "transaction-lambdas/1";
+    static final long NO_AGE = 0;
+
+    private LambdaProtocol() {}
+
+    /**
+     * A call, or the end of the lambda.
+     *
+     * @param attempt for the first call, one with the number 0 that says where and with which age to begin
+     * @param call null at the end
+     * @param keeps whether the lambda has returned, and its changes are to count
+     */
+    record Request(Attempt attempt, long nanosLeft, long patience, @Nullable Invocation call, boolean keeps) {
+
+        boolean begins() {
+            return attempt.number() == 0;
+        }
+
+        byte[] bytes(NoteCodec codec) {
+            return Bytes.of(out -> {
+                attempt.write(out);
+                out.writeLong(nanosLeft);
+                out.writeLong(patience);
+                out.writeBoolean(call != null);
+                if (call != null) {
+                    codec.write(call, out);
+                }
+                out.writeBoolean(keeps);
+            });
+        }
+
+        static Request of(byte[] bytes, NoteCodec codec) {
+            return Bytes.parse(bytes, in -> new Request(Attempt.read(in), in.readLong(), in.readLong(),
+                    in.readBoolean() ? codec.readInvocation(in) : null, in.readBoolean()));
+        }
+    }
+
+    /** Has an outcome after a call, a setback if the attempt has been aborted, and neither after its commit. */
+    record Response(Attempt attempt, @Nullable Outcome outcome, @Nullable Setback setback) {
+
+        byte[] bytes() {
+            return Bytes.of(out -> {
+                attempt.write(out);
+                out.writeBoolean(outcome != null);
+                if (outcome != null) {
+                    NoteCodec.write(outcome, out);
+                }
+                out.writeBoolean(setback != null);
+                if (setback != null) {
+                    NoteCodec.write(setback, out);
+                }
+            });
+        }
+
+        static Response of(byte[] bytes) {
+            return Bytes.parse(bytes,
+                    in -> new Response(Attempt.read(in), in.readBoolean() ? NoteCodec.readOutcome(in) : null,
+                            in.readBoolean() ? NoteCodec.readSetback(in) : null));
+        }
+    }
+}

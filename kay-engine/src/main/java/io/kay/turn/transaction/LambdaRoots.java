@@ -1,0 +1,96 @@
+package io.kay.turn.transaction;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.kay.Id;
+import io.kay.turn.transaction.LambdaProtocol.Request;
+import io.kay.turn.transaction.LambdaProtocol.Response;
+
+/** The roots of one partition that stand for lambdas on other threads. They have no instance, and so no lock. Owner only. */
+final class LambdaRoots {
+
+    private static final Setback ENDED =
+            new Setback(Setback.Kind.CONFLICT, "its own code, or older transactions on the same instances");
+
+    private final Site site;
+    private final Coordinator coordinator;
+    private final Map<Attempt, Root> open = new HashMap<>();
+
+    LambdaRoots(Site site, Coordinator coordinator) {
+        this.site = site;
+        this.coordinator = coordinator;
+    }
+
+    void serve(Request request, CompletableFuture<Response> response) {
+        Root root = request.begins() ? new Root(request) : open.get(request.attempt());
+        if (root == null) {
+            response.complete(new Response(request.attempt(), null, ENDED));
+        } else {
+            open.put(root.transaction.attempt, root);
+            root.serve(request, response);
+        }
+    }
+
+    /** The system has stopped, so no attempt that is open will be committed. */
+    void abandon() {
+        List.copyOf(open.values())
+                .forEach(root -> root.aborted(Setback.busy(site.describe(site.address) + ", which has stopped")));
+    }
+
+    private final class Root implements Coordinator.Root {
+
+        private final Coordinator.Transaction transaction;
+        private CompletableFuture<Response> response = new CompletableFuture<>();
+        private Progress progress = Progress.NONE;
+
+        Root(Request first) {
+            long age = first.attempt().age() == LambdaProtocol.NO_AGE ? site.domain.router.nextAge()
+                    : first.attempt().age();
+            transaction = coordinator.begin(this, age, first.attempt().readOnly(), first.nanosLeft(), first.patience());
+        }
+
+        void serve(Request request, CompletableFuture<Response> next) {
+            response = next;
+            Invocation call = request.call();
+            if (call == null) {
+                if (!coordinator.askForVotes(transaction, request.keeps())) {
+                    voted();
+                }
+            } else if (call.message() == null) {
+                returned(Outcome.text(Outcome.Kind.UNAVAILABLE, NoteRouter.otherVersion(Id.domain(site.address))),
+                        progress);
+            } else if (progress.isFull()) {
+                returned(Outcome.text(Outcome.Kind.ILLEGAL, Progress.TOO_MANY), progress);
+            } else {
+                coordinator.call(transaction, call);
+            }
+        }
+
+        @Override
+        public void returned(Outcome outcome, Progress later) {
+            progress = later;
+            response.complete(new Response(transaction.attempt, outcome, null));
+        }
+
+        @Override
+        public void voted() {
+            if (site.turn.isPaused() && !site.domain.lifeCycle.accepting()) { // the last snapshot may have been cut
+                coordinator.giveUp(transaction, Setback.busy(site.describe(site.address) + ", which is stopping"));
+                return;
+            }
+            open.remove(transaction.attempt);
+            coordinator.commit(transaction);
+            CompletableFuture<Response> last = response;
+            site.afterCommit(() -> last.complete(new Response(transaction.attempt, null, null)));
+        }
+
+        @Override
+        public void aborted(Setback setback) {
+            open.remove(transaction.attempt);
+            response.complete(new Response(transaction.attempt, null, setback));
+        }
+    }
+}

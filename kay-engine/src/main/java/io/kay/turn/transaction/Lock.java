@@ -1,0 +1,69 @@
+package io.kay.turn.transaction;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+
+import org.jspecify.annotations.Nullable;
+
+/** The lock of one instance or missing key, and who waits for it. It exists only while it is held or waited for. Owner only. */
+final class Lock {
+
+    final long name;
+    /** Several only if none has changed the instance or called from it. */
+    final List<Attempt> holders = new ArrayList<>(1);
+    /** The holders that were told to give way. */
+    final List<Attempt> wounded = new ArrayList<>(0);
+    /** The ids of tentative births with its key. */
+    final List<Long> aliases = new ArrayList<>(0);
+    final PriorityQueue<Waiter> calls = new PriorityQueue<>(1, Waiter.BY_AGE);
+    /** Messages and alarms, in the order of their arrival. The root of a transaction stays the first until it has ended. */
+    final ArrayDeque<Waiter> jobs = new ArrayDeque<>(1);
+    boolean exclusive;
+    /** Whether a handler of the instance waits for a call. */
+    boolean calling;
+    /** Whether the first job does not want the lock at present, so that calls pass it. */
+    boolean jobsRest;
+    boolean scheduled;
+    /** When the present holders began to hold it. */
+    long since;
+    /** Whether many have waited while a transaction of another domain held it. */
+    boolean contended;
+
+    interface Waiter {
+
+        Comparator<Waiter> BY_AGE = Comparator.comparingLong(Waiter::age);
+
+        long age();
+
+        /** Runs and leaves the queue, or returns false if the holders do not allow it. */
+        boolean tryRun();
+
+        /** Whether an attempt is its own. */
+        default boolean belongsTo(Attempt attempt) {
+            return false;
+        }
+    }
+
+    Lock(long name) {
+        this.name = name;
+    }
+
+    boolean isHeldByOthers(Attempt attempt) {
+        return holders.size() > 1 || (holders.size() == 1 && !holders.getFirst().equals(attempt));
+    }
+
+    /** The oldest who wants the lock. */
+    @Nullable
+    Waiter next() {
+        Waiter call = calls.peek();
+        Waiter job = jobsRest ? null : jobs.peek();
+        return job == null || (call != null && call.age() < job.age()) ? call : job;
+    }
+
+    int waiters() {
+        return calls.size() + jobs.size();
+    }
+}

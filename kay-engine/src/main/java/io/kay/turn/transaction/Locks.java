@@ -1,0 +1,135 @@
+package io.kay.turn.transaction;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.guard.Invariants;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.route.KeySuffix;
+import io.kay.store.InstanceStore;
+import io.kay.store.KeyedRows;
+import io.kay.turn.NamedRecipients;
+
+/**
+ * The locks of one partition. The oldest waiter goes first, and tells younger holders to give way. So nobody waits in a
+ * circle, and each transaction becomes the oldest in the end.
+ *
+ * <p>A lock is named by the hash of a key, so that it outlasts deaths and births; without a key, by an id. Owner only.
+ */
+final class Locks {
+
+    private final Site site;
+    private final @Nullable KeyedRows keys;
+    private final NamedRecipients named;
+    private final Map<Long, Lock> byName = new HashMap<>();
+    private final Map<Long, Long> namesOfUnborn = new HashMap<>();
+
+    Locks(Site site) {
+        this.site = site;
+        this.keys = site.store.keys();
+        this.named = new NamedRecipients(site.store);
+    }
+
+    boolean isEmpty() {
+        return byName.isEmpty();
+    }
+
+    Collection<Lock> all() {
+        return byName.values();
+    }
+
+    long nameOfRow(int row) {
+        return keys == null ? site.store.id(row) : keys.keyHash(row);
+    }
+
+    long nameOfId(long id) {
+        int row = keys == null ? InstanceStore.NONE : site.store.find(id);
+        return row == InstanceStore.NONE ? namesOfUnborn.getOrDefault(id, id) : nameOfRow(row);
+    }
+
+    long nameOfRecipient(Block block, int offset) {
+        boolean byKey =
+                keys != null && (Envelope.isSpawn(Envelope.kind(block, offset)) || named.isByKey(block, offset));
+        return byKey ? KeySuffix.hash(block.bytes(), offset + Envelope.length(block, offset))
+                : nameOfId(Envelope.recipient(block, offset));
+    }
+
+    @Nullable
+    Lock find(long name) {
+        return byName.get(name);
+    }
+
+    @Nullable
+    Lock ofRow(int row) {
+        return byName.isEmpty() ? null : find(nameOfRow(row));
+    }
+
+    /** The caller must take it, wait for it, or {@link #wake} it. */
+    Lock open(long name) {
+        return byName.computeIfAbsent(name, Lock::new);
+    }
+
+    /** Lets the id of a tentative birth lead to the lock of its key, while that is held. */
+    void alias(Lock lock, long id) {
+        if (keys != null && namesOfUnborn.put(id, lock.name) == null) {
+            lock.aliases.add(id);
+        }
+    }
+
+    /** Returns whether the attempt has not held the lock before. */
+    boolean take(Lock lock, Attempt attempt, boolean exclusive, long now) {
+        assert !(exclusive || lock.exclusive) || !lock.isHeldByOthers(attempt)
+                : Invariants.broken("only readers share a lock");
+        if (lock.holders.isEmpty()) {
+            lock.since = now;
+        }
+        lock.exclusive |= exclusive;
+        return !lock.holders.contains(attempt) && lock.holders.add(attempt);
+    }
+
+    void release(Lock lock, Attempt attempt) {
+        lock.holders.remove(attempt);
+        lock.wounded.remove(attempt);
+        if (lock.holders.isEmpty()) {
+            lock.exclusive = false;
+            lock.calling = false;
+            lock.aliases.forEach(namesOfUnborn::remove);
+            lock.aliases.clear();
+        }
+        wake(lock);
+    }
+
+    /** The holders or waiters of a lock have changed. */
+    void wake(Lock lock) {
+        if (lock.holders.isEmpty() && lock.waiters() == 0) {
+            byName.remove(lock.name, lock);
+        } else if (!lock.scheduled && lock.next() != null) {
+            lock.scheduled = true;
+            site.ready.add(() -> grant(lock));
+        }
+    }
+
+    private void grant(Lock lock) {
+        lock.scheduled = false;
+        Lock.Waiter next = lock.next();
+        if (next == null || next.tryRun()) {
+            wake(lock);
+        } else {
+            woundYounger(lock, next);
+        }
+    }
+
+    /** A holder of the same age is an earlier attempt that has not heard of its end. */
+    private void woundYounger(Lock lock, Lock.Waiter waiter) {
+        for (Attempt holder : lock.holders) {
+            if (holder.age() >= waiter.age() && !waiter.belongsTo(holder) && !lock.wounded.contains(holder)) {
+                lock.wounded.add(holder);
+                site.send(holder.root(), new Note.Restart(holder, site.address, Setback.WOUNDED));
+            }
+        }
+    }
+}

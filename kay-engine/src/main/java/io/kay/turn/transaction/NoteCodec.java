@@ -1,0 +1,195 @@
+package io.kay.turn.transaction;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.lang.SuppressWarnings;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.message.MessageCodec;
+import io.kay.message.MessageType;
+import io.kay.message.QuestionCodec;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeySchema;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.state.KeyFormat;
+import io.kay.turn.transaction.Note.Call;
+import io.kay.turn.transaction.Note.Commit;
+
+/** The bytes of notes between domains, which may run different builds. Any thread. */
+final class NoteCodec {
+
+    private static final long NO_MESSAGE = 0;
+
+    private final Registry registry;
+    private final Map<RegisteredType<?>, Fingerprints> fingerprints = new ConcurrentHashMap<>();
+
+    /** Builds understand each other's calls if the name, the schemas and the key of the recipient are the same. */
+    private record Fingerprints(long[] byTag, Map<Long, MessageType> known) {}
+
+    NoteCodec(Registry registry) {
+        this.registry = registry;
+    }
+
+    void write(Note note, DataOutputStream out) throws IOException {
+        note.attempt().write(out);
+        switch (note) {
+            case Call call -> {
+                head(out, 'C', call.from());
+                out.writeInt(call.caller());
+                call.progress().write(out);
+                write(call.invocation(), out);
+            }
+            case Note.Return back -> {
+                head(out, 'R', back.caller());
+                back.progress().write(out);
+                write(back.outcome(), out);
+            }
+            case Note.Prepare prepare -> {
+                head(out, 'P', 0);
+                Bytes.write(out, prepare.undone().toByteArray());
+            }
+            case Note.Vote vote -> {
+                head(out, 'V', vote.from());
+                write(vote.verdict(), out);
+            }
+            case Note.Restart restart -> {
+                head(out, 'S', restart.from());
+                write(restart.setback(), out);
+            }
+            case Commit _ -> head(out, 'M', 0);
+            case Note.Done done -> head(out, 'D', done.from());
+            case Note.Abort _ -> head(out, 'A', 0);
+            case Note.Release _ -> head(out, 'L', 0);
+            case Note.Inquiry inquiry -> head(out, 'I', inquiry.from());
+        }
+    }
+
+    private static void head(DataOutputStream out, char kind, long number) throws IOException {
+        out.writeByte(kind);
+        out.writeLong(number);
+    }
+
+    Note read(DataInputStream in) throws IOException {
+        Attempt attempt = Attempt.read(in);
+        byte kind = in.readByte();
+        long number = in.readLong();
+        return switch (kind) {
+            case 'C' -> new Call(attempt, number, in.readInt(), Progress.read(in), readInvocation(in));
+            case 'R' -> new Note.Return(attempt, (int) number, Progress.read(in), readOutcome(in));
+            case 'P' -> new Note.Prepare(attempt, BitSet.valueOf(Bytes.read(in)));
+            case 'V' -> new Note.Vote(attempt, number, read(Note.Verdict.values(), in));
+            case 'S' -> new Note.Restart(attempt, number, readSetback(in));
+            case 'M' -> new Commit(attempt, Progress.NONE.undone());
+            case 'D' -> new Note.Done(attempt, number);
+            case 'A' -> new Note.Abort(attempt);
+            case 'L' -> new Note.Release(attempt);
+            case 'I' -> new Note.Inquiry(attempt, number);
+            default -> throw new IOException("A note has the unknown kind " + kind);
+        };
+    }
+
+    @SuppressWarnings("EnumOrdinal") // these enums promise their order
+    private static void write(Enum<?> constant, DataOutputStream out) throws IOException {
+        out.writeByte(constant.ordinal());
+    }
+
+    private static <E> E read(E[] constants, DataInputStream in) throws IOException {
+        return constants[in.readUnsignedByte()];
+    }
+
+    static void write(Outcome outcome, DataOutputStream out) throws IOException {
+        write(outcome.kind(), out);
+        Bytes.write(out, outcome.bytes());
+    }
+
+    static Outcome readOutcome(DataInputStream in) throws IOException {
+        return new Outcome(read(Outcome.Kind.values(), in), Bytes.read(in), null);
+    }
+
+    static void write(Setback setback, DataOutputStream out) throws IOException {
+        write(setback.kind(), out);
+        out.writeUTF(setback.reason());
+    }
+
+    static Setback readSetback(DataInputStream in) throws IOException {
+        return new Setback(read(Setback.Kind.values(), in), in.readUTF());
+    }
+
+    void write(Invocation call, DataOutputStream out) throws IOException {
+        long[] byTag = fingerprints(Objects.requireNonNull(registry.typeAnywhere(call.to()))).byTag;
+        out.writeLong(call.to());
+        Bytes.write(out, call.suffix());
+        for (EncodedMessage message : Arrays.asList(call.birth(), call.question())) {
+            out.writeLong(message == null ? NO_MESSAGE : byTag[message.type().tag()]);
+            Bytes.write(out, message == null ? Bytes.NONE : message.payload());
+        }
+        Invocation.Audit audit = call.audit();
+        out.writeBoolean(audit != null);
+        if (audit != null) {
+            out.writeUTF(audit.rule());
+            out.writeLong(audit.digest().getMostSignificantBits());
+            out.writeLong(audit.digest().getLeastSignificantBits());
+        }
+    }
+
+    /** An invocation that this build does not understand has neither a message nor an audit. */
+    Invocation readInvocation(DataInputStream in) throws IOException {
+        long to = in.readLong();
+        RegisteredType<?> type = registry.typeAnywhere(to);
+        Map<Long, MessageType> known = type == null ? Map.of() : fingerprints(type).known;
+        byte[] suffix = Bytes.read(in);
+        long ofBirth = in.readLong();
+        EncodedMessage birth = checked(known.get(ofBirth), Bytes.read(in));
+        long ofQuestion = in.readLong();
+        EncodedMessage question = checked(known.get(ofQuestion), Bytes.read(in));
+        Invocation.Audit audit =
+                in.readBoolean() ? new Invocation.Audit(in.readUTF(), new UUID(in.readLong(), in.readLong())) : null;
+        if (type == null || (birth == null && ofBirth != NO_MESSAGE)
+                || (question == null && ofQuestion != NO_MESSAGE)) {
+            return new Invocation(to, Bytes.NONE, null, null, null);
+        }
+        if (suffix.length > 0) {
+            var _ = type.checkKey(MemorySegment.ofArray(suffix), 0, suffix.length);
+        }
+        return new Invocation(to, suffix, birth, question, audit);
+    }
+
+    private static @Nullable EncodedMessage checked(@Nullable MessageType type, byte[] payload) {
+        return type != null && type.codec().check(EncodedMessage.open(payload), 0, payload.length) == payload.length
+                ? EncodedMessage.checked(type, payload)
+                : null;
+    }
+
+    private Fingerprints fingerprints(RegisteredType<?> recipient) {
+        return fingerprints.computeIfAbsent(recipient, type -> {
+            Fingerprints found = new Fingerprints(new long[registry.messages().size()], new HashMap<>());
+            KeySchema key = KeySchema.of(type.definition());
+            String ofKey = key.parts().stream().map(KeySchema.Part::encoding).toList() + " " + key.shard();
+            for (MessageCodec<?> codec : type.definition().handled()) {
+                MessageType message = registry.messages().ofClass(codec.type());
+                String schemas = codec.schema()
+                        + (codec instanceof QuestionCodec<?, ?> asked ? asked.answerSchema() : codec.kind()) + ofKey;
+                found.byTag[message.tag()] = hash(codec.name() + schemas);
+                codec.formerNames().forEach(former -> found.known.putIfAbsent(hash(former + schemas), message));
+                found.known.put(found.byTag[message.tag()], message);
+            }
+            return found;
+        });
+    }
+
+    private static long hash(String text) {
+        return KeyFormat.hash(text.getBytes(StandardCharsets.UTF_8)) | 1;
+    }
+}

@@ -1,0 +1,121 @@
+package io.kay.turn.transaction;
+
+import java.lang.SuppressWarnings;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.KeyTakenException;
+import io.kay.NoSuchInstanceException;
+import io.kay.RefusedException;
+import io.kay.failure.HandlerFailedException;
+import io.kay.inbox.BlockPool;
+import io.kay.message.Block;
+import io.kay.message.MessageType;
+import io.kay.reply.FailureSummary;
+import io.kay.reply.InstanceOutcome;
+import io.kay.reply.Throttled;
+import io.kay.route.Routing;
+import io.kay.state.RowAccess;
+
+/**
+ * How a call has ended. It is bytes within a domain too, so that callers see the same wherever their callee lives.
+ *
+ * @param original the failure with its cause, as long as the outcome has not left its domain
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
+
+    /** Their order is part of the protocol. */
+    enum Kind {
+        ANSWER, ID, REFUSED, NO_INSTANCE, KEY_TAKEN, FAILED,
+        /** The call may succeed later. */
+        UNAVAILABLE,
+        /** The call breaks a rule of transactions. */
+        ILLEGAL
+    }
+
+    static Outcome answer(BlockPool blocks, MessageType asked, Object answer) {
+        Block block = blocks.acquire(asked.answerBound(answer));
+        try {
+            byte[] bytes = new byte[asked.question().writeAnswer(answer, block, 0)];
+            block.copyTo(0, bytes, 0, bytes.length);
+            return new Outcome(Kind.ANSWER, bytes, null);
+        } finally {
+            blocks.release(block);
+        }
+    }
+
+    static Outcome id(Kind kind, long id) {
+        return new Outcome(kind, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), null);
+    }
+
+    static Outcome text(Kind kind, @Nullable String text) {
+        return new Outcome(kind, String.valueOf(text).getBytes(StandardCharsets.UTF_8), null);
+    }
+
+    static Outcome refused(RefusedException refusal) {
+        return new Outcome(Kind.REFUSED, InstanceOutcome.describe(refusal), null);
+    }
+
+    static Outcome failed(HandlerFailedException failure) {
+        return new Outcome(Kind.FAILED, FailureSummary.of(failure), failure);
+    }
+
+    static Outcome unavailable(Throwable reason) {
+        return new Outcome(Kind.UNAVAILABLE, text(Kind.UNAVAILABLE, reason.getMessage()).bytes, reason);
+    }
+
+    boolean isSuccess() {
+        return kind == Kind.ANSWER || kind == Kind.ID;
+    }
+
+    String text() {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Returns or throws what the caller gets. */
+    @Nullable
+    Object get(Routing routing, Invocation call) {
+        if (original instanceof Error noRoom) {
+            throw noRoom;
+        }
+        return switch (kind) {
+            case ANSWER -> readAnswer(routing.blocks(), typeOf(call));
+            case ID -> readId();
+            case REFUSED -> throw InstanceOutcome.refusal(bytes, typeOf(call).codec().type());
+            case NO_INSTANCE -> throw new NoSuchInstanceException(text());
+            case KEY_TAKEN ->
+                throw new KeyTakenException(String.valueOf(routing.registry().typeAnywhere(readId().bits())), readId());
+            case FAILED -> throw original instanceof HandlerFailedException known ? known
+                    : Objects.requireNonNull(FailureSummary.read(bytes));
+            case UNAVAILABLE -> throw new Throttled(text());
+            case ILLEGAL -> throw new IllegalStateException(text());
+        };
+    }
+
+    private static MessageType typeOf(Invocation call) {
+        return Objects.requireNonNull(call.message()).type();
+    }
+
+    private Id<?> readId() {
+        return new Id<>(ByteBuffer.wrap(bytes).getLong());
+    }
+
+    private @Nullable Object readAnswer(BlockPool blocks, MessageType asked) {
+        if (asked.question().answersNothing()) {
+            return null;
+        }
+        Block block = blocks.acquire(bytes.length);
+        try {
+            MemorySegment.copy(bytes, 0, block.bytes(), RowAccess.BYTE, 0, bytes.length);
+            return asked.question().readAnswer(block, 0);
+        } finally {
+            blocks.release(block);
+        }
+    }
+}

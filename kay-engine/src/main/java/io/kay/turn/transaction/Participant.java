@@ -1,0 +1,280 @@
+package io.kay.turn.transaction;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Id;
+import io.kay.guard.Durations;
+import io.kay.lifecycle.LogLimit;
+import io.kay.state.KeyFormat;
+import io.kay.transaction.Transactions;
+
+/** Takes the branches of one partition from their first call, through their vote, to their end. Owner only. */
+final class Participant {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Transactions.class);
+    private static final LogLimit.Rule WARNING = new LogLimit.Rule(1, Duration.ofMinutes(1), LOG::warn);
+    private static final int MANY_WAITERS = 8;
+
+    private final Site site;
+    private final Locks locks;
+    private final IncomingCalls calls;
+    private final Installer installer;
+    private final Map<Attempt, Branch> branches = new LinkedHashMap<>();
+    private final List<Branch> restored = new ArrayList<>();
+    private boolean installing;
+
+    Participant(Site site, Locks locks, IncomingCalls calls, Installer installer) {
+        this.site = site;
+        this.locks = locks;
+        this.calls = calls;
+        this.installer = installer;
+    }
+
+    boolean isIdle() {
+        return branches.isEmpty();
+    }
+
+    /** Whether changes of an earlier process have yet to be installed or dropped. */
+    boolean hasRestored() {
+        restored.removeIf(branch -> branch.state == Branch.State.ENDED);
+        return !restored.isEmpty();
+    }
+
+    boolean isPrepared(Attempt attempt) {
+        Branch branch = branches.get(attempt);
+        return branch != null && branch.state == Branch.State.PREPARED;
+    }
+
+    void called(Note.Call call) {
+        Attempt attempt = call.attempt();
+        if (Id.slot(call.invocation().to()) == Id.ALL_SLOTS) { // a birth without a key, whose id chooses its partition
+            long id = site.turn.runner().outbox().ids().of(site.turn.type(), false).next();
+            site.send(id, call.with(call.progress(), call.invocation().at(id)));
+            return;
+        }
+        Branch branch = branches.get(attempt);
+        boolean known = call.progress().sites().contains(site.address);
+        if (branch != null) {
+            calls.arrive(call, branch);
+        } else if (known) {
+            turnAway(call, Setback.LOST_LOCKS);
+        } else if (!site.isHere(attempt.root()) && !site.domain.lifeCycle.accepting()) {
+            turnAway(call, Setback.busy(site.describe(site.address) + ", which is stopping"));
+        } else {
+            join(call);
+        }
+    }
+
+    private void join(Note.Call call) {
+        Branch branch = new Branch(call.attempt(), site.now() + Site.REPEAT_NANOS);
+        branches.put(branch.attempt, branch);
+        calls.arrive(call.with(call.progress().joinedBy(site.address), call.invocation()), branch);
+    }
+
+    private void turnAway(Note.Call call, Setback setback) {
+        site.send(call.attempt().root(), new Note.Restart(call.attempt(), site.address, setback));
+    }
+
+    /** Returns whether a callee has waited for it. */
+    boolean returned(Note.Return back) {
+        Branch branch = branches.get(back.attempt());
+        if (branch == null || branch.open.isEmpty() || branch.open.getLast().number() != back.caller()) {
+            return false;
+        }
+        branch.open.getLast().resume(back);
+        return true;
+    }
+
+    void prepare(Note.Prepare prepare) {
+        Attempt attempt = prepare.attempt();
+        Branch branch = branches.get(attempt);
+        if (branch == null) {
+            site.send(attempt.root(), new Note.Vote(attempt, site.address, Note.Verdict.LOST_LOCKS));
+            return;
+        }
+        branch.settle(prepare.undone());
+        if (branch.writes.isEmpty()) {
+            end(branch);
+            voteAsReader(attempt);
+        } else {
+            branch.state = Branch.State.PREPARED;
+            store(branch);
+            site.turn.watermark().raise();
+            vote(branch);
+        }
+    }
+
+    private void voteAsReader(Attempt attempt) {
+        site.sendAfterCommit(attempt.root(), new Note.Vote(attempt, site.address, Note.Verdict.ONLY_READ));
+    }
+
+    private void vote(Branch branch) {
+        branch.due = site.now() + Site.REPEAT_NANOS;
+        site.sendAfterCommit(branch.attempt.root(), new Note.Vote(branch.attempt, site.address, Note.Verdict.PREPARED));
+    }
+
+    private void store(Branch branch) {
+        if (branch.entry == null) {
+            branch.entry = site.stored.add(StoredEntries.Delays.of(branch.writes.hasBirth()), branch::write);
+        } else {
+            site.stored.rewrite(branch.entry);
+        }
+    }
+
+    void commit(Note.Commit decision) {
+        Branch branch = decide(decision);
+        long root = decision.attempt().root();
+        if (!site.isHere(root)) {
+            site.sendAfterCommit(root, new Note.Done(decision.attempt(), site.address));
+            if (branch != null) {
+                branch.locks.forEach(lock -> warnIfContended(lock, branch));
+            }
+        }
+        if (branch != null) {
+            install(branch);
+        }
+    }
+
+    private @Nullable Branch decide(Note.Commit decision) {
+        Branch branch = branches.get(decision.attempt());
+        if (branch != null) {
+            if (branch.state == Branch.State.ACTIVE) {
+                branch.settle(decision.undone());
+            }
+            branch.state = Branch.State.COMMITTED;
+        }
+        return branch;
+    }
+
+    /** At a cut: it has the change of a root in this domain, so it must have the rest, which this partition has not yet heard of. */
+    void storeUnread(Note.Commit decision) {
+        Branch branch = site.isHere(decision.attempt().root()) ? decide(decision) : null;
+        if (branch != null && branch.entry == null && !branch.writes.isEmpty()) {
+            store(branch);
+        }
+    }
+
+    boolean isInstalling() {
+        return installing;
+    }
+
+    private void install(Branch branch) {
+        installing = true;
+        try {
+            installer.install(branch.writes);
+            end(branch);
+        } catch (OutOfMemoryError | RuntimeException e) {
+            store(branch);
+            branch.due = site.now() + Site.REPEAT_NANOS;
+            site.routing.logLimit()
+                    .write(WARNING, "{} more tries to install a transaction have failed",
+                            () -> LOG.error(
+                                    "A committed transaction cannot be installed in {}. Its instances stay locked, and kay tries again",
+                                    site.describe(site.address), e));
+        } finally {
+            installing = false;
+        }
+    }
+
+    private void warnIfContended(Lock lock, Branch branch) {
+        if (lock.exclusive && lock.waiters() >= MANY_WAITERS) {
+            lock.contended = true;
+            String type = site.turn.type().name();
+            branch.writes.changes.stream()
+                    .filter(change -> nameOf(change) == lock.name)
+                    .findFirst()
+                    .ifPresent(change -> site.routing.logLimit()
+                            .write(WARNING,
+                                    "{} more transactions of other domains have kept many waiting for a " + type,
+                                    () -> LOG.warn(
+                                            "{} {} is busy: {} wait for it, while transactions of other domains lock it for two commits each."
+                                                    + " Place it with its callers by @ShardKey, or send to it or book it instead of calling it",
+                                            type, new Id<>(change.id()), lock.waiters())));
+        }
+    }
+
+    private long nameOf(WriteSet.Change change) {
+        return site.store.keys() == null ? change.id() : KeyFormat.hash(change.key());
+    }
+
+    void abort(Attempt attempt) {
+        Branch branch = branches.get(attempt);
+        if (branch != null && branch.state != Branch.State.COMMITTED) {
+            end(branch);
+        }
+    }
+
+    void release(Attempt attempt) {
+        if (!isPrepared(attempt)) {
+            abort(attempt);
+        }
+    }
+
+    /** Drops what has not been installed. */
+    private void end(Branch branch) {
+        branches.remove(branch.attempt);
+        branch.state = Branch.State.ENDED;
+        while (!branch.open.isEmpty()) {
+            branch.open.getLast().cancel();
+        }
+        branch.forEachUnusedId(id -> WriteSet.retire(site, id));
+        site.domain.unreserve(branch.reservedBytes);
+        if (branch.entry != null) {
+            site.stored.remove(branch.entry);
+            site.turn.watermark().raise();
+        }
+        for (Lock lock : branch.locks) {
+            locks.release(lock, branch.attempt);
+        }
+    }
+
+    /** Repeats what may have been lost. */
+    void sweep() {
+        for (Branch branch : branches.values().stream().filter(each -> site.now() - each.due >= 0).toList()) {
+            switch (branch.state) {
+                case ACTIVE -> inquire(branch);
+                case PREPARED -> vote(branch);
+                case COMMITTED -> install(branch);
+                case ENDED -> throw new IllegalStateException("A branch that has ended is still listed");
+            }
+        }
+    }
+
+    /** A branch in the domain of its root has no vote that could say that it has ended, so it waits for the answer. */
+    private void inquire(Branch branch) {
+        if (!site.isHere(branch.attempt.root())
+                && ++branch.inquiries * Site.REPEAT_NANOS > Durations.nanos(site.domain.options.timeout())) {
+            end(branch);
+            return;
+        }
+        branch.due = site.now() + Site.REPEAT_NANOS;
+        site.send(branch.attempt.root(), new Note.Inquiry(branch.attempt, site.address));
+    }
+
+    /** Takes over a branch of an earlier process. Before the first turn. */
+    void restore(Attempt attempt, Branch.State state, WriteSet writes) {
+        long now = site.services.time().nanoTime();
+        Branch branch = new Branch(attempt, now);
+        branch.state = state;
+        branch.writes = writes;
+        for (WriteSet.Change change : writes.changes) {
+            Lock lock = locks.open(nameOf(change));
+            if (locks.take(lock, attempt, true, now)) {
+                branch.locks.add(lock);
+            }
+            locks.alias(lock, change.id());
+        }
+        writes.forEachPromised(id -> site.domain.promised.put(id, attempt));
+        branches.put(attempt, branch);
+        restored.add(branch);
+        store(branch);
+    }
+}

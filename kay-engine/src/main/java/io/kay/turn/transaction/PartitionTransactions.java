@@ -1,0 +1,503 @@
+package io.kay.turn.transaction;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.commit.Edits;
+import io.kay.commit.StoredQueues;
+import io.kay.lifecycle.TimeSource;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.route.EncodedMessage;
+import io.kay.route.Operation;
+import io.kay.route.Outbox;
+import io.kay.route.Registry;
+import io.kay.state.KeyFormat;
+import io.kay.store.InstanceStore;
+import io.kay.turn.BirthWaitlist;
+import io.kay.turn.NamedRecipients;
+import io.kay.turn.PartitionServices;
+import io.kay.turn.TransactionHooks;
+import io.kay.turn.TurnState;
+import io.kay.turn.failure.FailedCalls;
+import io.kay.turn.request.Requests;
+
+/**
+ * Connects the transactions of one partition with its turns and its storage. Until the partition calls or is called, a
+ * turn only looks at an empty queue here. Owner only, unless a method says otherwise.
+ */
+public final class PartitionTransactions implements TransactionHooks {
+
+    private static final Duration SWEEP_PERIOD = Duration.ofMillis(50);
+    /** Beyond these, messages stay in the inbox, which is outside the heap. */
+    private static final int MAX_JOBS = 4096;
+    private static final long MAX_WAITING_BYTES = 4 << 20;
+    private static final int STEPS_OF_TURN = 1024;
+
+    private final Site site;
+    private final TurnState turn;
+    private final Queue<Note> notes;
+    private final BirthWaitlist waitlist;
+    private final Requests requests;
+    private final FailedCalls failures;
+    private final Locks locks;
+    private final WaitingMessages waiting;
+    private final Coordinator coordinator;
+    private final Roots roots;
+    private final LambdaRoots lambdas;
+    private final Callees callees;
+    private final IncomingCalls calls;
+    private final Participant participant;
+    private final ClaimPass claims;
+    private final Barriers barriers;
+    /** Whether its handlers may call. They then run one at a time, and keep what they draw. */
+    private boolean calling;
+    /** The instance whose call has just shown that; that of none otherwise. */
+    private long firstCaller;
+    private int lockedBefore;
+    private boolean sweepPlanned;
+    /** Volatile: set by the clock before it schedules the partition, and read after the partition is released. */
+    private volatile boolean sweepDue;
+
+    public PartitionTransactions(TurnState turn, PartitionServices services, DomainTransactions domain,
+            TurnParts parts) {
+        this.site = new Site(turn, services, domain);
+        this.turn = turn;
+        this.notes = domain.router.inbox(turn.mailbox());
+        this.waitlist = parts.waitlist();
+        this.requests = parts.requests();
+        this.failures = parts.failures();
+        UniqueValues unique = new UniqueValues(site);
+        this.locks = new Locks(site);
+        this.waiting = new WaitingMessages(site, parts.loop());
+        this.coordinator = new Coordinator(site);
+        this.roots = new Roots(site, locks, coordinator, unique);
+        this.lambdas = new LambdaRoots(site, coordinator);
+        this.callees = new Callees(site, parts, unique);
+        this.calls = new IncomingCalls(site, locks, callees, waitlist);
+        this.participant = new Participant(site, locks, calls, new Installer(site, waitlist, parts.timers()));
+        this.claims = new ClaimPass(site, coordinator);
+        this.barriers = new Barriers(site);
+        this.calling = turn.undoes() && CallingTypes.calls(turn.type().definition());
+    }
+
+    /** Before the first turn, and after the stored state is restored. */
+    public void begin() {
+        if (site.store.count() == 0 && !participant.hasRestored()) {
+            claims.skip();
+        }
+        if (calling) {
+            turn.enlist(this);
+        }
+    }
+
+    // Turns
+
+    /** Whether the partition needs a turn for something that has arrived. Any thread. */
+    public boolean hasNotes() {
+        return sweepDue || !notes.isEmpty();
+    }
+
+    /** Reads the notes. That installs what is committed, but runs no handler. */
+    public void receive() {
+        for (Note note; (note = notes.poll()) != null;) {
+            turn.enlist(this);
+            switch (note) {
+                case Note.Call call -> participant.called(call);
+                case Note.Return back -> deliver(back);
+                case Note.Prepare prepare -> participant.prepare(prepare);
+                case Note.Vote vote -> coordinator.voted(vote);
+                case Note.Commit commit -> participant.commit(commit);
+                case Note.Done done -> coordinator.done(done);
+                case Note.Abort abort -> participant.abort(abort.attempt());
+                case Note.Release release -> participant.release(release.attempt());
+                case Note.Inquiry inquiry -> coordinator.inquired(inquiry.attempt(), inquiry.from());
+                case Note.Restart restart -> coordinator.restart(restart);
+            }
+        }
+    }
+
+    private void deliver(Note.Return back) {
+        if (!(back.caller() == Note.ROOT ? coordinator.returned(back) : participant.returned(back))) {
+            back.progress().sites().forEach(orphan -> site.send(orphan, new Note.Release(back.attempt())));
+        }
+    }
+
+    void serve(LambdaProtocol.Request request, CompletableFuture<LambdaProtocol.Response> response) {
+        turn.enlist(this);
+        lambdas.serve(request, response);
+    }
+
+    /** Runs the handlers that can go on, after the messages of a turn. Returns whether more remain. */
+    public boolean work() {
+        receive();
+        if (sweepDue) {
+            sweepDue = false;
+            sweepPlanned = false;
+            coordinator.sweep();
+            participant.sweep();
+            roots.sweep();
+            claims.updateMarks();
+        }
+        for (int steps = 0; steps < STEPS_OF_TURN && !site.ready.isEmpty(); steps++) {
+            turn.runner().standIfWanted();
+            site.ready.remove().run();
+            receive();
+        }
+        if (!claims.unclaimed().isEmpty() && !participant.hasRestored()) {
+            claims.advance();
+        }
+        if (roots.isImpatient()) {
+            roots.sweep();
+        }
+        barriers.releaseQueries();
+        planSweep();
+        return !site.ready.isEmpty();
+    }
+
+    private void planSweep() {
+        if (!sweepPlanned && !isIdle()) {
+            sweepPlanned = true;
+            site.services.timers().after(SWEEP_PERIOD, () -> {
+                sweepDue = true;
+                turn.mailbox().schedule(site.services.time().nanoTime());
+            });
+        }
+    }
+
+    /** Whether nothing is locked, undecided or unclaimed. */
+    public boolean isIdle() {
+        return locks.isEmpty() && coordinator.isIdle() && participant.isIdle() && barriers.isIdle()
+                && claims.unclaimed().isEmpty();
+    }
+
+    /** The watermark of the turn is known. */
+    public void endTurn() {
+        site.endTurn();
+        int locked = locks.all().size();
+        if (locked != lockedBefore) {
+            site.domain.locked.add(locked - lockedBefore);
+            lockedBefore = locked;
+        }
+    }
+
+    /** Whether the partition is to read no user messages until transactions have ended. */
+    public boolean blocksInbox() {
+        return (roots.jobs() >= MAX_JOBS || waiting.bytes() >= MAX_WAITING_BYTES || barriers.blocksInbox())
+                && !calls.needsInbox();
+    }
+
+    // Work that meets a lock
+
+    /** Whether handlers may call, and so must run one at a time. */
+    public boolean isCalling() {
+        return calling;
+    }
+
+    public boolean hasLocks() {
+        return !locks.isEmpty();
+    }
+
+    public boolean isLocked(int row) {
+        return locks.ofRow(row) != null;
+    }
+
+    /** Whether the entry at an offset must wait for a lock. An essential question is tried first, as it may change nothing. */
+    public boolean mustWait(Block block, int offset, boolean essential) {
+        byte kind = Envelope.kind(block, offset);
+        if (locks.isEmpty() || !Envelope.isFromUser(kind) || locks.find(locks.nameOfRecipient(block, offset)) == null) {
+            return false;
+        }
+        return !essential || kind != Envelope.QUESTION
+                || requests.takes(turn.type().handler(Envelope.tag(block, offset)))
+                || new NamedRecipients(site.store).row(block, offset) == InstanceStore.NONE;
+    }
+
+    /** Has a message wait for the lock of its recipient, with its follower if it has one. */
+    public void queue(Block block, int offset) {
+        turn.enlist(this);
+        Lock lock = locks.open(locks.nameOfRecipient(block, offset));
+        if (site.store.keys() == null && Envelope.isSpawn(Envelope.kind(block, offset))) {
+            roots.addBirth(lock, waiting.add(block, offset));
+        } else {
+            roots.add(lock, waiting.add(block, offset));
+        }
+    }
+
+    public void queue(int row, Job job) {
+        roots.add(locks.open(locks.nameOfRow(row)), job);
+    }
+
+    @Override
+    public boolean queueIfLocked(int row, Block block, int offset) {
+        Lock lock = locks.ofRow(row);
+        if (lock == null || roots.isGranted(lock)) {
+            return false;
+        }
+        roots.add(lock, waiting.add(block, offset));
+        return true;
+    }
+
+    /** Whether a callee has spawned an id, whose birth leaves when its transaction is installed. */
+    public boolean isPromised(long id) {
+        return site.domain.promised.containsKey(id);
+    }
+
+    /** Whether a query would miss something that was sent or answered. */
+    public boolean delaysQueries() {
+        return !notes.isEmpty() || barriers.delaysQueries();
+    }
+
+    /** Runs a query when it no longer would. */
+    public void delay(Operation query) {
+        receive();
+        barriers.delay(query);
+    }
+
+    /** Whether the broadcast or collect at the head of the inbox must stay there. */
+    public boolean delaysBroadcast() {
+        return barriers.delaysBroadcast(!calls.needsInbox());
+    }
+
+    // The running handler
+
+    /** See {@link io.kay.plain.Caller#invoke}. */
+    public @Nullable Object call(Object to, @Nullable Object question) {
+        if (!turn.runner().call().isOpen()) {
+            throw new IllegalStateException(
+                    turn.undoes() ? "Only a handler can call; let the function of a reply send it a message"
+                            : CallingTypes.needsUndo(turn.type(), "calls another instance"));
+        }
+        site.domain.requireSupported();
+        if (!calling) {
+            calling = true;
+            firstCaller = turn.dispatcher().id();
+            turn.enlist(this);
+            turn.dispatcher().endBatch();
+            roots.frame().giveUp(Setback.WOUNDED); // what it has drawn so far was not kept, so it begins again
+        }
+        return roots.frameForCall().call(to, question);
+    }
+
+    /** Whether the running handler takes its time, UUIDs and ids from the next three methods, which repeat them. */
+    public boolean repeatsDraws() {
+        return calling && turn.runner().call().isOpen();
+    }
+
+    public Instant now() {
+        return roots.frame().now();
+    }
+
+    public UUID uuid(Supplier<UUID> fresh) {
+        return roots.frame().uuid(fresh);
+    }
+
+    public long spawn(Object spawning) {
+        Registry registry = site.routing.registry();
+        EncodedMessage birth = EncodedMessage.kept(site.routing.blocks(), registry.messages().of(spawning), spawning);
+        long id = roots.frame().spawn(registry.spawned(birth.type()));
+        turn.runner()
+                .outbox()
+                .put(Envelope.SPAWN, registry.lane(id, birth.type()), id, birth, Outbox.UNUSED, Outbox.UNUSED);
+        return id;
+    }
+
+    @Override
+    public void returned(int row, boolean dies) {
+        roots.returned(row, dies);
+    }
+
+    @Override
+    public Throwable threw(Throwable thrown) {
+        return roots.threw(thrown);
+    }
+
+    @Override
+    public boolean isSuspended() {
+        return roots.isSuspended();
+    }
+
+    /** Whether the partition is installing what is committed, which may use the reserve of the memory. */
+    public boolean isInstalling() {
+        return participant.isInstalling();
+    }
+
+    /** The class of the message that a callee is handling; null if none runs. */
+    public @Nullable Class<?> runningCallee() {
+        return callees.runningMessage();
+    }
+
+    /** Undoes the suspended handler of a message, which then waits with its follower. */
+    public void suspend(long instance, Block block, int offset) {
+        Lock lock = locks.open(locks.nameOfRecipient(block, offset));
+        boolean repeatable = undo(instance);
+        if (roots.runningJob() instanceof WaitingMessages.Waiting message) {
+            message.continueAt(block, offset);
+        }
+        roots.suspend(lock, () -> waiting.add(block, offset), repeatable);
+        if (Envelope.isSpawn(Envelope.kind(block, offset))) {
+            site.store.unspawn(site.store.find(instance), true);
+            waitlist.born(instance); // what has overtaken the birth waits at the lock from now on
+            if (!lock.holders.isEmpty()) {
+                locks.alias(lock, instance);
+            }
+        }
+    }
+
+    /** Undoes the suspended handler of other work. The job is made unless the work runs as one already. */
+    public void suspend(long instance, Supplier<Job> job) {
+        roots.suspend(locks.open(locks.nameOfId(instance)), job, undo(instance));
+    }
+
+    /** Drops the suspension of work that cannot wait. Its caller undoes it, as after any failure. */
+    public void dropSuspension() {
+        var _ = endFirstCall(turn.dispatcher().id());
+        roots.endRun();
+    }
+
+    private boolean undo(long instance) {
+        roots.frame().undoEffects();
+        turn.undo(site.store.find(instance));
+        turn.dispatcher().leave();
+        return !endFirstCall(instance);
+    }
+
+    /** Returns whether the suspended run has made the first call of the partition. A loop over rows cannot be stopped for that. */
+    private boolean endFirstCall(long instance) {
+        long caller = firstCaller;
+        if (caller == Id.none().bits()) {
+            return false;
+        }
+        firstCaller = Id.none().bits();
+        turn.dispatcher().runBy(turn.runner().safepoint());
+        if (caller != instance) {
+            failures.engine(new IllegalStateException(turn.type().name() + " " + new Id<>(caller)
+                    + " has caught the signal of a call in a broadcast, and has gone on without that call."
+                    + " Check its state, and catch RuntimeException instead of Throwable"), "a broadcast");
+        }
+        return true;
+    }
+
+    /** Undoes a callee whose thread never returns, and returns whether one was running. Its transaction times out. */
+    public boolean cutCalleeShort() {
+        return callees.cutShort();
+    }
+
+    /** Ends the job of a handler whose thread never returns. */
+    public void cutJobShort() {
+        roots.endJob();
+    }
+
+    // Storage
+
+    /** As {@link StoredEntries#commit}. At a cut. */
+    public void commit(@Nullable Edits edits) {
+        storeDecided();
+        site.stored.commit(edits);
+    }
+
+    /** The entries for a snapshot, by their numbers. At a cut. */
+    public Map<Long, byte[]> image() {
+        storeDecided();
+        return site.stored.image();
+    }
+
+    private void storeDecided() {
+        for (Note note : notes) {
+            if (note instanceof Note.Commit decision) {
+                participant.storeUnread(decision);
+            }
+        }
+    }
+
+    /** Whether an entry is a message with its envelope, which follows its first byte. */
+    public static boolean isMessage(byte[] entry) {
+        return entry[0] == StoredEntries.MESSAGE;
+    }
+
+    /** Whether other instances depend on an entry, so that it cannot be discarded with its type. */
+    public static boolean isUnfinished(byte[] entry) {
+        return !isMessage(entry) && entry[0] != StoredEntries.CLAIMED;
+    }
+
+    /**
+     * Takes over an entry of an earlier process, other than a message. Before the first turn.
+     *
+     * @param unborn is told the ids that it reserves
+     */
+    public void restore(byte[] entry, WriteSet.Conversion conversion, LongConsumer unborn) {
+        turn.enlist(this);
+        sweepDue = true;
+        var _ = Bytes.parse(entry, in -> {
+            byte kind = in.readByte();
+            switch (kind) {
+                case StoredEntries.PREPARED, StoredEntries.COMMITTED -> {
+                    Attempt attempt = Attempt.read(in);
+                    WriteSet writes = WriteSet.read(in, conversion);
+                    writes.forEachUnborn(unborn);
+                    participant.restore(attempt,
+                            kind == StoredEntries.PREPARED ? Branch.State.PREPARED : Branch.State.COMMITTED, writes);
+                }
+                case StoredEntries.DECISION -> coordinator.restore(in);
+                case StoredEntries.CLAIMED -> claims.restore(in.readUTF(), in.readBoolean());
+                default -> throw StoredQueues.mismatch("has an entry of a transaction with the unknown kind " + kind);
+            }
+            return true;
+        });
+    }
+
+    /** The rules whose stored values have yet to be claimed. */
+    public List<UniqueRule> unclaimed() {
+        return claims.unclaimed();
+    }
+
+    /** For a type with keys, the hashes of those that are locked. An instance may be about to be born with one. */
+    public LongStream lockedKeys() {
+        return locks.all().stream().mapToLong(lock -> lock.name);
+    }
+
+    // Looking
+
+    /** How many messages wait at locks, or are roots. */
+    public long waitingMessages() {
+        return waiting.count();
+    }
+
+    /** Copies of the messages that wait for an instance. */
+    public Stream<Block> waitingFor(long id) {
+        return Stream.ofNullable(locks.find(locks.nameOfId(id)))
+                .flatMap(Roots::jobsOf)
+                .flatMap(job -> job instanceof WaitingMessages.Waiting message ? Stream.of(message.shown())
+                        : Stream.empty());
+    }
+
+    /** Null if no transaction holds the instance, or its key if one is given. */
+    public @Nullable LockView lockOf(long id, byte @Nullable [] key) {
+        Lock lock = locks.find(key == null ? locks.nameOfId(id) : KeyFormat.hash(key));
+        TimeSource time = site.services.time();
+        return lock == null || lock.holders.isEmpty() ? null
+                : new LockView(lock.holders.stream().map(holder -> site.describe(holder.root())).toList(),
+                        time.now().minusNanos(time.nanoTime() - lock.since),
+                        lock.exclusive, lock.holders.stream().anyMatch(participant::isPrepared), lock.waiters(),
+                        lock.contended);
+    }
+
+    /** After all workers have ended. The caller runs the abandonments, which may call user code. */
+    public void abandon(Throwable reason, List<Runnable> abandonments) {
+        locks.all().stream().flatMap(Roots::jobsOf).forEach(job -> abandonments.add(() -> job.abandon(reason)));
+        barriers.abandon(reason, abandonments);
+        lambdas.abandon();
+    }
+}

@@ -1,0 +1,104 @@
+package io.kay.turn.transaction;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.kay.Id;
+import io.kay.KayException;
+import io.kay.door.OutputGate;
+import io.kay.route.Routing;
+import io.kay.store.InstanceStore;
+import io.kay.turn.PartitionServices;
+import io.kay.turn.TurnState;
+
+/** One partition, as the parts of its transactions use it. Owner only. */
+final class Site {
+
+    /** How long a note to another domain stays without an answer before it is repeated. */
+    static final long REPEAT_NANOS = 500_000_000;
+
+    final TurnState turn;
+    final InstanceStore store;
+    final PartitionServices services;
+    final Routing routing;
+    final DomainTransactions domain;
+    /** Leads to this partition as the id of one of its instances would, also after a restart. */
+    final long address;
+    final StoredEntries stored = new StoredEntries();
+    /** Work that may run handlers, and so waits until no other handler or pass is under way. */
+    final ArrayDeque<Runnable> ready = new ArrayDeque<>();
+    private List<Runnable> uncommitted = new ArrayList<>();
+
+    Site(TurnState turn, PartitionServices services, DomainTransactions domain) {
+        this.turn = turn;
+        this.store = turn.store();
+        this.services = services;
+        this.routing = services.routing();
+        this.domain = domain;
+        this.address = Id.bits(routing.registry().domain(), turn.type().number(), turn.mailbox().index(), 0);
+
+    }
+
+    /** When the turn began, in nanoseconds. */
+    long now() {
+        return turn.runner().now();
+    }
+
+    boolean isHere(long other) {
+        return domain.router.isHere(other);
+    }
+
+    void send(long to, Note note) {
+        if (turn.runner().outbox().mayHaveBirths()) { // a call must not overtake the birth of its recipient
+            turn.runner().publishSent();
+        }
+        domain.router.send(to, note);
+    }
+
+    void sendAfterCommit(long to, Note note) {
+        afterCommit(() -> domain.router.send(to, note));
+    }
+
+    /**
+     * Runs a brief action on any thread, once the present state of the partition is durable and no other process can have
+     * taken the domain over.
+     */
+    void afterCommit(Runnable action) {
+        uncommitted.add(action);
+    }
+
+    /** The watermark of the turn is known. */
+    void endTurn() {
+        if (uncommitted.isEmpty()) {
+            return;
+        }
+        Actions actions = new Actions(uncommitted);
+        uncommitted = new ArrayList<>();
+        if (domain.options.commits()) {
+            OutputGate gate = services.sender().gate();
+            var _ = gate.hold(gate.neededFor(turn.watermark().commit()), actions);
+        } else {
+            actions.release();
+        }
+    }
+
+    private record Actions(List<Runnable> actions) implements OutputGate.Output {
+
+        @Override
+        public void release() {
+            actions.forEach(Runnable::run);
+        }
+
+        @Override
+        public void fail(KayException reason) {
+            // The next owner of the domain repeats what is stored.
+        }
+    }
+
+    /** Names the type and the domain of an address, for people. */
+    String describe(long other) {
+        return routing.registry().typeAnywhere(other)
+                + (domain.options.inCluster() ? " in domain " + Id.domain(other) : "");
+    }
+}

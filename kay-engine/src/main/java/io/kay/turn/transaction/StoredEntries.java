@@ -1,0 +1,112 @@
+package io.kay.turn.transaction;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.commit.Edits;
+
+/** What commits and snapshots contain of the transactions of one partition. Owner only, or at a cut. */
+final class StoredEntries {
+
+    // The first byte of each entry.
+    static final byte MESSAGE = 1;
+    static final byte PREPARED = 2;
+    static final byte COMMITTED = 3;
+    static final byte DECISION = 4;
+    static final byte CLAIMED = 5;
+
+    private final Map<Long, Entry> entries = new LinkedHashMap<>();
+    private final List<Long> removed = new ArrayList<>();
+    private long numbers;
+    private boolean changed;
+
+    /** What waits for an entry, so that it sees all that was sent or answered before it. */
+    enum Delays {
+        NOTHING, QUERIES,
+        /** The entry creates an instance, at whose lock a broadcast could not queue. */
+        QUERIES_AND_BROADCASTS;
+
+        static Delays of(boolean birth) {
+            return birth ? QUERIES_AND_BROADCASTS : QUERIES;
+        }
+    }
+
+    /** Most entries end before the next cut, so their bytes are made only there. */
+    static final class Entry {
+
+        private final long number;
+        private final Delays delays;
+        private final Bytes.Writer content;
+        private boolean inCommit;
+
+        private Entry(long number, Delays delays, Bytes.Writer content) {
+            this.number = number;
+            this.delays = delays;
+            this.content = content;
+        }
+    }
+
+    Entry add(Delays delays, Bytes.Writer content) {
+        Entry entry = new Entry(++numbers, delays, content);
+        entries.put(entry.number, entry);
+        changed = true;
+        return entry;
+    }
+
+    /** The content of an entry has changed. */
+    void rewrite(Entry entry) {
+        if (entry.inCommit) {
+            entry.inCommit = false;
+            removed.add(entry.number);
+            changed = true;
+        }
+    }
+
+    void remove(Entry entry) {
+        rewrite(entry);
+        entries.remove(entry.number);
+    }
+
+    long lastNumber() {
+        return numbers;
+    }
+
+    /** The number of the oldest entry that delays so much; {@link Long#MAX_VALUE} if none does. */
+    long oldest(Delays atLeast) {
+        for (Entry entry : entries.values()) {
+            if (entry.delays.compareTo(atLeast) >= 0) {
+                return entry.number;
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** Writes the changes since the last cut, a queue for each entry. Without edits, a snapshot has them. */
+    void commit(@Nullable Edits edits) {
+        if (!changed) {
+            return;
+        }
+        if (edits != null) {
+            removed.forEach(edits::clear);
+        }
+        for (Entry entry : entries.values()) {
+            if (edits != null && !entry.inCommit) {
+                edits.append(entry.number, Bytes.of(entry.content));
+            }
+            entry.inCommit = true;
+        }
+        removed.clear();
+        changed = false;
+    }
+
+    /** All entries by their numbers, for a snapshot. */
+    Map<Long, byte[]> image() {
+        Map<Long, byte[]> image = new LinkedHashMap<>();
+        entries.forEach((number, entry) -> image.put(number, Bytes.of(entry.content)));
+        return image;
+    }
+}

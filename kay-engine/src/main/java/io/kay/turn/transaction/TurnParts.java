@@ -1,0 +1,21 @@
+package io.kay.turn.transaction;
+
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.kay.extension.Throttle;
+import io.kay.message.Block;
+import io.kay.timer.HandlerTimers;
+import io.kay.turn.BirthWaitlist;
+import io.kay.turn.failure.FailedCalls;
+import io.kay.turn.request.Requests;
+
+/**
+ * What transactions use of the parts that run a partition.
+ *
+ * @param loop handles the message in a block at once, whatever is locked, and releases the block
+ * @param admit lets limits act on the running call, which sends a message of a class
+ */
+public record TurnParts(Requests requests, FailedCalls failures, BirthWaitlist waitlist, Consumer<Block> loop,
+        Supplier<HandlerTimers> timers, Supplier<UUID> uuids, Supplier<Throttle> throttle, Consumer<Class<?>> admit) {}

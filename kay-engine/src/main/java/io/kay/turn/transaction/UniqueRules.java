@@ -1,0 +1,111 @@
+package io.kay.turn.transaction;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.kay.link.DomainCalls;
+import io.kay.route.KeyedRecipient;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+
+/** Knows which rules are in force: all domains have claimed the values that they had stored without the rule. Any thread. */
+public final class UniqueRules {
+
+    private static final String SERVICE = "unique/1";
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final byte[] YES = {1};
+
+    private final Registry registry;
+    private final DomainCalls calls;
+    private final boolean inCluster;
+    private final Map<String, State> states = new HashMap<>();
+
+    private static final class State {
+
+        final AtomicInteger unclaimedPartitions;
+        final AtomicBoolean asking = new AtomicBoolean();
+        /** Volatile: set by whoever hears the last answer, and never cleared. */
+        volatile boolean everywhere;
+
+        State(int partitions) {
+            unclaimedPartitions = new AtomicInteger(partitions);
+        }
+    }
+
+    UniqueRules(Registry registry, DomainCalls calls, boolean inCluster) {
+        this.registry = registry;
+        this.calls = calls;
+        this.inCluster = inCluster;
+        for (RegisteredType<?> type : registry.types()) {
+            UniqueRule.of(type.definition())
+                    .forEach(rule -> states.put(rule.name(), new State(type.mailboxes().size())));
+        }
+        calls.serve(SERVICE, name -> {
+            State state = states.get(new String(name, StandardCharsets.UTF_8));
+            return CompletableFuture
+                    .completedFuture(state != null && state.unclaimedPartitions.get() == 0 ? YES : Bytes.NONE);
+        });
+    }
+
+    private State state(UniqueRule rule) {
+        return Objects.requireNonNull(states.get(rule.name()));
+    }
+
+    /** One more partition has claimed its values, and no crash can undo that. */
+    void claimed(UniqueRule rule, boolean everywhere) {
+        State state = state(rule);
+        if (everywhere) {
+            state.everywhere = true;
+        }
+        state.unclaimedPartitions.decrementAndGet();
+    }
+
+    public KeyedRecipient claimOf(UUID digest) {
+        return registry.recipient(Claim.at(digest));
+    }
+
+    boolean isKnownEverywhere(UniqueRule rule) {
+        return state(rule).everywhere;
+    }
+
+    /** If that is not known, it asks the other domains, so that a later call may know. */
+    public boolean isInForce(UniqueRule rule) {
+        State state = state(rule);
+        if (state.unclaimedPartitions.get() > 0 && registry.holdsInstances()) {
+            return false;
+        }
+        if (inCluster && !state.everywhere) {
+            ask(rule, state);
+        }
+        return !inCluster || state.everywhere;
+    }
+
+    private void ask(UniqueRule rule, State state) {
+        List<Integer> domains = registry.homes().all();
+        if (domains.isEmpty() || state.asking.getAndSet(true)) {
+            return;
+        }
+        CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
+        for (int domain : domains) {
+            if (domain != registry.domain()) {
+                all = all.thenCombine(
+                        calls.callBriefly(domain, SERVICE, rule.name().getBytes(StandardCharsets.UTF_8), TIMEOUT),
+                        (others, answer) -> others && answer.length > 0);
+            }
+        }
+        var _ = all.whenComplete((claimed, failure) -> {
+            if (failure == null && claimed) {
+                state.everywhere = true;
+            }
+            state.asking.set(false);
+        });
+    }
+}

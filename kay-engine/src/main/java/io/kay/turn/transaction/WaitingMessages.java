@@ -1,0 +1,128 @@
+package io.kay.turn.transaction;
+
+import java.lang.foreign.MemorySegment;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.inbox.Inbox;
+import io.kay.inbox.PackedMessages;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.TraceContext;
+import io.kay.route.BirthPair;
+import io.kay.route.EncodedMessage;
+import io.kay.state.RowAccess;
+import io.kay.store.InstanceStore;
+import io.kay.store.KeyedRows;
+import io.kay.turn.NamedRecipients;
+import io.kay.turn.Parking;
+
+/** The messages of one partition that are jobs. They count as unread and are stored, so a crash only begins their transactions again. Owner only. */
+final class WaitingMessages {
+
+    private final Site site;
+    private final Inbox inbox;
+    private final Consumer<Block> loop;
+    private long count;
+    private long bytes;
+
+    WaitingMessages(Site site, Consumer<Block> loop) {
+        this.site = site;
+        this.inbox = site.turn.user().inbox;
+        this.loop = loop;
+    }
+
+    long count() {
+        return count;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Copies the message at an offset, with its follower if it is the birth of a pair. */
+    Waiting add(Block block, int offset) {
+        return new Waiting(block, offset);
+    }
+
+    final class Waiting implements Job {
+
+        private final long since;
+        private final @Nullable TraceContext trace;
+        private final StoredEntries.Entry entry;
+        private byte[] letter;
+        private int messages;
+        private boolean asked;
+
+        private Waiting(Block block, int offset) {
+            since = block.filledSince() == 0 ? site.services.time().nanoTime() : block.filledSince();
+            trace = block.trace();
+            letter = Parking.letter(block, offset);
+            enter(block, offset);
+            KeyedRows keys = site.store.keys();
+            entry = store(Envelope.isSpawn(Envelope.kind(block, offset))
+                    && (keys == null || NamedRecipients.owner(keys, block, offset) == InstanceStore.NONE));
+        }
+
+        private StoredEntries.Entry store(boolean birth) {
+            return site.stored.add(StoredEntries.Delays.of(birth), out -> {
+                out.writeByte(StoredEntries.MESSAGE);
+                out.write(letter);
+            });
+        }
+
+        private void enter(Block block, int offset) {
+            byte kind = Envelope.kind(block, offset);
+            asked = kind == Envelope.QUESTION || Envelope.isAwaitedSpawn(kind) || BirthPair.isAsked(block, offset);
+            messages = BirthPair.isAt(block, offset) ? 2 : 1;
+            count(1);
+        }
+
+        private void count(int sign) {
+            count += sign * (long) messages;
+            bytes += sign * (long) letter.length;
+            inbox.handled(-sign * messages, -sign * letter.length);
+            site.turn.watermark().raise();
+        }
+
+        /** Its run has reached an offset. A birth before that has taken place, and must not be repeated. */
+        void continueAt(Block block, int offset) {
+            if (offset > 0) {
+                count(-1);
+                letter = Parking.letter(block, offset);
+                enter(block, offset);
+                site.stored.rewrite(entry);
+            }
+        }
+
+        @Override
+        public boolean isAsked() {
+            return asked;
+        }
+
+        @Override
+        public void run() {
+            loop.accept(fill(PackedMessages.acquire(site.routing.blocks(), letter.length, true)));
+        }
+
+        /** A copy for those who look at it. */
+        Block shown() {
+            return fill(EncodedMessage.open(new byte[letter.length]));
+        }
+
+        private Block fill(Block block) {
+            MemorySegment.copy(letter, 0, block.bytes(), RowAccess.BYTE, 0, letter.length);
+            block.fill(since);
+            block.trace(trace);
+            block.appendAll(letter.length, messages);
+            return block;
+        }
+
+        @Override
+        public void end() {
+            count(-1);
+            site.stored.remove(entry);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.kay.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.kay.engine.Engine;
+import io.kay.guard.UserCode;
+import io.kay.link.DomainCallException;
+import io.kay.link.Domains;
+import io.kay.link.Location;
+import io.kay.link.Topology;
+
+/** Carries the calls between domains in steps of the simulation, and loses some or lets them arrive after their timeout. */
+public final class LossyCalls implements StepSource {
+
+    private final DecisionSource decisions;
+    private final Map<Integer, Domains> running = new HashMap<>();
+    private final List<Runnable> underWay = new ArrayList<>();
+    private final List<Runnable> late = new ArrayList<>();
+    private double losses;
+
+    public LossyCalls(Simulation simulation) {
+        decisions = simulation.schedule().decisions();
+        simulation.schedule().add(this);
+    }
+
+    public void lose(double probability) {
+        losses = probability;
+    }
+
+    public void deliverLate() {
+        underWay.addAll(late);
+        late.clear();
+    }
+
+    public void connect(Engine engine) {
+        Domains machine = new Domains("here");
+        machine.update(new Topology(1, List.of(), Map.of(engine.domain(), new Location("here", 0, 0))));
+        machine.add(engine.streams());
+        running.put(engine.domain(), machine);
+        engine.endpoint().calls().connect((to, service, request, _) -> {
+            CompletableFuture<byte[]> response = new CompletableFuture<>();
+            if (running.containsValue(machine)) {
+                underWay.add(() -> carry(to, service, request, response));
+            }
+            return response;
+        });
+    }
+
+    /** What the domain has sent may still arrive. */
+    public void disconnect(int domain) {
+        running.remove(domain);
+    }
+
+    private void carry(int to, String service, byte[] request, CompletableFuture<byte[]> response) {
+        Domains machine = running.get(to);
+        if (machine == null || decisions.happens(losses)) {
+            if (decisions.happens(0.5)) {
+                late.add(() -> carry(to, service, request, new CompletableFuture<>()));
+            }
+            response.completeExceptionally(DomainCallException.notRunning(to));
+        } else {
+            UserCode.whenDone(machine.answer(to, service, request), (bytes, failure) -> {
+                assertThat(failure).isNull();
+                response.complete(bytes);
+            });
+        }
+    }
+
+    @Override
+    public void addPossible(List<Runnable> steps) {
+        for (Runnable call : underWay) {
+            steps.add(() -> {
+                underWay.remove(call);
+                call.run();
+            });
+        }
+    }
+
+    @Override
+    public void addHeldBack(List<Runnable> steps) {}
+}

@@ -1,0 +1,237 @@
+package io.kay.turn.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.ActorSystem;
+import io.kay.Actors;
+import io.kay.Id;
+import io.kay.InboxFullException;
+import io.kay.RefusedException;
+import io.kay.SnapshotSettings;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Formerly;
+import io.kay.annotation.Key;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.index.Explanation;
+import io.kay.query.Query;
+import io.kay.simulation.CrashingDomains;
+import io.kay.simulation.Simulation;
+import io.kay.test.ActorTestKit;
+import io.kay.test.ActorTestKitBuilder;
+import io.kay.transaction.Taken;
+import io.kay.transaction.Unique;
+
+class UniqueTest {
+
+    @ActorType(name = "Member")
+    public static class Free {
+
+        @Key private long number;
+        private String mail;
+
+        public void change(String value) {
+            mail = value;
+        }
+    }
+
+    @ActorType(name = "Member")
+    public static class Exact {
+
+        @Key private long number;
+        @Unique private String mail;
+
+        public void change(String value) {
+            mail = value;
+        }
+    }
+
+    @ActorType(name = "Member")
+    @Formerly("io.kay.turn.transaction.UniqueTest.Exact")
+    public static class Loose {
+
+        @Key private long number;
+        @Unique(ignoreCase = true) private String mail;
+
+        public void change(String value) {
+            mail = value;
+        }
+    }
+
+    private static void everywhere(ActorTestKitBuilder.Scenario scenario) {
+        ActorTestKit.of(Purse.class, Person.class).seeds(3, scenario);
+        ActorTestKit.of(Purse.class, Person.class).machines(3).seeds(3, scenario);
+    }
+
+    private static Person join(ActorTestKit kay, String mail, String nick) {
+        return kay.actors(Person.class).of(kay.actors(Person.class).create(born -> born.join(mail, nick)));
+    }
+
+    private static void assertTaken(String field, Runnable call) {
+        assertThatThrownBy(call::run).isInstanceOfSatisfying(RefusedException.class,
+                refused -> assertThat(refused.reason()).isEqualTo(new Taken(field)));
+    }
+
+    @Test
+    void aRefusedSignUpLeavesNothingBehind() {
+        everywhere(kay -> {
+            join(kay, "Ann@example.com", "ann");
+
+            assertTaken("mail", () -> join(kay, " ａnn@EXAMPLE.com ", "other"));
+            assertTaken("nick", () -> join(kay, "bob@example.com", "ann"));
+            assertThatThrownBy(() -> join(kay, "a\u200Bnn@example.com", ""))
+                    .hasMessageContaining("mail has the invisible or unknown character U+200B");
+            assertThatThrownBy(() -> join(kay, "a".repeat(257), "")).hasMessageContaining("use at most 256");
+            join(kay, "bob@example.com", "Ann");
+            kay.run();
+
+            assertThat(Query.from(kay.actors(Person.class)).count().join()).isEqualTo(2);
+            assertThat(kay.actors(Purse.class).of("welcomes").cents()).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void twoInstancesSwapTheirValuesAndADeathFreesThem() {
+        everywhere(kay -> {
+            Person ann = join(kay, "a", "");
+            Person bob = join(kay, "b", "");
+
+            kay.transactions().run(() -> {
+                ann.change("", "");
+                bob.change("a", "");
+                ann.change("b", "");
+            });
+            bob.leave();
+
+            assertTaken("mail", () -> join(kay, "b", ""));
+            assertThat(kay.transactions().get(() -> join(kay, "a", "").mail())).isEqualTo("a");
+        });
+    }
+
+    @Test
+    void aLookupReadsOneRowAndMakesNoDeadLetter() {
+        everywhere(kay -> {
+            IntStream.range(0, 10).forEach(number -> join(kay, "P" + number, ""));
+            Query<Person> all = Query.from(kay.actors(Person.class));
+
+            assertThat(all.where(Person__Fields.MAIL.is("p3")).explain().join()).isEqualTo(new Explanation(true, 1, 1));
+            assertThat(all.where(Person__Fields.MAIL.is("nobody")).count().join()).isZero();
+            assertThat(all.where(Person__Fields.MAIL.is("p3").not()).count().join()).isEqualTo(9);
+            assertThat(all.where(Person__Fields.NICK.is("")).count().join()).isEqualTo(10);
+            assertThat(kay.deadLetters()).isEmpty();
+        });
+    }
+
+    @Test
+    void neitherRivalsNorLookupsKeepAnIdleOwnerAlive() {
+        everywhere(kay -> {
+            join(kay, "a", "");
+            kay.advance(Duration.ofHours(20));
+            assertTaken("mail", () -> join(kay, "a", ""));
+            assertThat(Query.from(kay.actors(Person.class)).where(Person__Fields.MAIL.is("a")).count().join()).isOne();
+
+            kay.advance(Duration.ofHours(20));
+
+            assertThat(Query.from(kay.actors(Claim.class)).count().join()).isZero();
+            assertThat(join(kay, "a", "").mail()).isEqualTo("a");
+        });
+    }
+
+    @Test
+    void whatIsSentAfterABirthFindsItsInstance() {
+        everywhere(kay -> {
+            Actors<Person> people = kay.actors(Person.class);
+            List<Id<Person>> ids = IntStream.range(0, 10)
+                    .mapToObj(number -> people.spawn(people.birth(born -> born.join("p" + number, ""))))
+                    .toList();
+
+            ids.forEach(id -> people.send(id, Person::greet));
+            people.send(people.all(), Person::greet);
+
+            assertThat(ids).allMatch(id -> people.of(id).greet() == 3);
+        });
+    }
+
+    private static ActorSystemBuilder version(Path folder, Class<?> type) {
+        return new ActorSystemBuilder().actorType(type)
+                .actorType(Person.class)
+                .workers(1)
+                .askTimeout(Duration.ofMinutes(1))
+                .snapshots(SnapshotSettings.in(folder))
+                .commits(true);
+    }
+
+    @Test
+    void aRuleCanBeAddedChangedRemovedAndAddedAgain(@TempDir Path folder) {
+        try (ActorSystem system = version(folder, Free.class).start()) {
+            system.together(() -> IntStream.range(0, 1000)
+                    .forEach(number -> system.actors(Free.class)
+                            .send(number, member -> member.change("m" + Math.max(1, number)))));
+        }
+        assertThat(String.join("\n", version(folder, Exact.class).dryRun()))
+                .contains("Member.mail becomes unique: 1000 values", "of which 1 repeat", "have the same value");
+        try (ActorSystem system = version(folder, Exact.class).start()) {
+            Actors<Exact> members = system.actors(Exact.class);
+            assertTaken("mail", () -> members.of(-1).change("m999"));
+            members.of(0).change("M2");
+            assertTaken("mail", () -> members.of(-1).change("m1")); // the other of the two still has it
+        }
+        assertThat(version(folder, Exact.class).dryRun()).noneMatch(line -> line.contains("becomes unique"));
+        try (ActorSystem system = version(folder, Loose.class).start()) {
+            assertTaken("mail", () -> system.actors(Loose.class).of(-1).change("M999"));
+        }
+        try (ActorSystem system = version(folder, Free.class).start()) {
+            system.actors(Free.class).of(999).change("new");
+        }
+        try (ActorSystem system = version(folder, Loose.class).start()) {
+            assertTaken("mail", () -> system.actors(Loose.class).of(-1).change("NEW"));
+            system.actors(Loose.class).of(-1).change("m999"); // its claim still lists the former owner
+        }
+    }
+
+    @Test
+    void aNewRuleWaitsForAllDomains() throws IOException {
+        Simulation simulation = Simulation.seeded(1);
+        AtomicReference<Class<?>> version = new AtomicReference<>(Exact.class);
+        try (CrashingDomains domains =
+                new CrashingDomains(simulation, 2, builder -> builder.actorType(version.get()))) {
+            Actors<Exact> before = domains.all().getFirst().engine().actors(Exact.class);
+            IntStream.range(0, 20).forEach(number -> before.of(number).change("m" + number));
+            int near = IntStream.range(0, 20)
+                    .filter(number -> Id.domain(before.find(number).join().orElseThrow().bits()) == 0)
+                    .findFirst()
+                    .orElseThrow();
+            version.set(Loose.class);
+            domains.all().getFirst().crash();
+            domains.all().getFirst().resume(0);
+            Actors<Loose> members = domains.all().getFirst().engine().actors(Loose.class);
+
+            CompletableFuture<Void> early = members.run(near, member -> member.change("other"));
+            while (!early.isDone()) {
+                var _ = simulation.step() || simulation.moveToTimer(Long.MAX_VALUE);
+            }
+            assertThat(early.exceptionNow()).isInstanceOf(InboxFullException.class)
+                    .hasMessageContaining("claim their stored values of Member.mail");
+
+            domains.all().getLast().crash();
+            domains.all().getLast().resume(1);
+            while (simulation.step()) {
+                assertThat(domains.all().getLast().engine().panics()).isEmpty();
+            }
+            IntStream.range(0, 20)
+                    .filter(number -> number != near)
+                    .forEach(number -> assertTaken("mail", () -> members.of(near).change("M" + number)));
+        }
+    }
+}

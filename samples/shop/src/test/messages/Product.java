@@ -1,0 +1,48 @@
+package com.example.shop;
+
+import io.kay.*;
+import io.kay.annotation.*;
+import io.kay.failure.Refusal;
+
+/** Each piece of a product is available, held by a cart, or sold. */
+@ActorType
+public class Product {
+
+    public record Stock(long available, long held, long sold) {}
+
+    @Refusal(status = 409) public record OutOfStock(String sku, long available) {
+        @Override public String toString() { return "Only " + available + " of " + sku + " are available"; }
+    }
+
+    private World world;
+    @Key @MaxLength(20) private String sku;
+    private int cents;
+    private Stock stock;
+
+    @Spawn public void offer(int cents, int stock) {
+        if (cents < 1 || cents > 100_000_000 || stock < 0) {
+            throw new RefusedException("cents must be 1 to 100,000,000, and stock 0 or more: " + cents + ", " + stock);
+        }
+        this.cents = cents;
+        this.stock = new Stock(stock, 0, 0);
+    }
+
+    public void hold(String customer, int count, Answer<Cart.Content> answer) {
+        if (count > stock.available()) {
+            world.refuse(answer, new OutOfStock(sku, stock.available()));
+            return;
+        }
+        change(-count, count, 0);
+        Cart.Line line = new Cart.Line(sku, count, cents);
+        world.send(Cart.class, customer, cart -> cart.put(line, answer));
+    }
+
+    public void release(int count) { change(count, -count, 0); }
+    public void sell(int count)    { change(0, -count, count); }
+    public void restock(int count) { change(count, 0, 0); }
+    public Stock read()            { return stock; }
+
+    private void change(long available, long held, long sold) {
+        stock = new Stock(stock.available() + available, stock.held() + held, stock.sold() + sold);
+    }
+}

@@ -18,6 +18,40 @@ import org.springframework.web.bind.annotation.*;
 @SpringBootApplication
 public class Application {
 
+    @RestController
+    record Bank(Actors<Account> accounts, Actors<Customer> customers, Customers directory, Imports imports,
+            io.kay.transaction.Transactions transactions) {
+
+        @PostMapping("/accounts/{number}/{cents}")
+        void book(@PathVariable String number, @PathVariable long cents) { accounts.of(number).book(cents); }
+
+        @PostMapping("/transfers/{request}/{from}/{to}")
+        void transfer(@PathVariable String request, @PathVariable String from, @PathVariable String to) {
+            accounts.of(from).transfer(request, to, 30);
+        }
+
+        @GetMapping("/while-locked/{number}")
+        String diagnose(@PathVariable String number, @RequestHeader String host) {
+            return transactions.get(() -> {
+                accounts.of(number).book(1);
+                return org.springframework.web.client.RestClient.create("http://" + host).get()
+                        .uri("/actuator/kay/types/Account/keys/{number}/diagnosis", number).retrieve().body(String.class);
+            });
+        }
+
+        @PostMapping("/customers/{login}/{email}")
+        void signUp(@PathVariable String login, @PathVariable String email) { customers.of(login).signUp(email); }
+
+        @PostMapping("/customers")
+        String load(InputStream file) {
+            var result = imports.into(Customer.class).from(file);
+            return result.born() + " born, " + result.failed() + " failed";
+        }
+
+        @GetMapping("/customers/{email}")
+        String find(@PathVariable String email) { return directory.findByEmail(email).orElseThrow().login(); }
+    }
+
     @ActorType
     @Publishes({Hall.Sold.class, Hall.Print.class})
     abstract static class Hall implements Holdable, TaskPublisher {

@@ -10,6 +10,7 @@ import io.kay.benchmarks.ask.AskTable;
 import io.kay.benchmarks.ask.FarAskTable;
 import io.kay.benchmarks.broadcast.BroadcastTable;
 import io.kay.benchmarks.browser.BrowserTable;
+import io.kay.benchmarks.calls.CallTable;
 import io.kay.benchmarks.cluster.MoveFigures;
 import io.kay.benchmarks.commits.CommitTables;
 import io.kay.benchmarks.commits.Endurance;
@@ -53,7 +54,6 @@ import io.kay.benchmarks.stores.TakeoverTables;
 import io.kay.benchmarks.stores.TransferTable;
 import io.kay.benchmarks.texts.TextTable;
 import io.kay.benchmarks.timers.TimerTables;
-import io.kay.benchmarks.transactions.CallTable;
 import io.kay.benchmarks.transactions.TransactionTable;
 
 /** Measures the table that is named, or all, and prints it. */

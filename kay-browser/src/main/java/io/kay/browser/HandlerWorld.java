@@ -331,6 +331,46 @@ final class HandlerWorld implements World {
     @Override
     public <A> Message<A> message(Class<A> type, Consumer<? super A> call) { throw noCalls(); }
 
+    @Override
+    public <A> A of(Class<A> type, Object to) {
+        throw noTransactions();
+    }
+
+    @Override
+    public <A> A existing(Class<A> type, Object to) {
+        throw noTransactions();
+    }
+
+    @Override
+    public <A, R> R call(Id<A> to, Question<? super A, R> question) {
+        throw noTransactions();
+    }
+
+    @Override
+    public <A, R> R call(KeyAddress<A> to, Question<? super A, R> question) {
+        throw noTransactions();
+    }
+
+    @Override
+    public <A, R> R call(KeyedSpawning<A> to, Question<? super A, R> question) {
+        throw noTransactions();
+    }
+
+    @Override
+    public <A> Id<A> call(KeyedSpawning<A> birth) {
+        throw noTransactions();
+    }
+
+    @Override
+    public <A> Id<A> call(Spawning<A> birth) {
+        throw noTransactions();
+    }
+
+    private static UnsupportedOperationException noTransactions() {
+        return new UnsupportedOperationException(
+                "A page has no transactions; ask an actor of the server to make the calls");
+    }
+
     private static UnsupportedOperationException noCalls() {
         return new UnsupportedOperationException(
                 "Java in a page cannot call the methods of a plain class; give it a @Receive handler, and send that record");

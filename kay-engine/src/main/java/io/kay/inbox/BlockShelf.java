@@ -16,12 +16,23 @@ public final class BlockShelf {
     private final BlockPool pool;
     private final int blockBytes;
     private final int smallBytes;
-    private final Block[] full = new Block[MOST];
-    private final Block[] small = new Block[MOST];
+    private final Block[] full;
+    private final Block[] small;
     private int fullCount;
     private int smallCount;
 
     public BlockShelf(BlockPool pool) {
+        this(pool, MOST);
+    }
+
+    /** A shelf that keeps nothing, and so may be used by any thread. */
+    public static BlockShelf none(BlockPool pool) {
+        return new BlockShelf(pool, 0);
+    }
+
+    private BlockShelf(BlockPool pool, int most) {
+        this.full = new Block[most];
+        this.small = new Block[most];
         this.pool = pool;
         this.blockBytes = pool.blockBytes();
         this.smallBytes = pool.smallBytes();
@@ -37,10 +48,10 @@ public final class BlockShelf {
         if (!block.leave()) {
             return; // the snapshot releases it
         }
-        if (block.capacity() == blockBytes && fullCount < MOST && !pool.isStarved()) {
+        if (block.capacity() == blockBytes && fullCount < full.length && !pool.isStarved()) {
             block.clear();
             full[fullCount++] = block;
-        } else if (block.capacity() == smallBytes && smallCount < MOST) {
+        } else if (block.capacity() == smallBytes && smallCount < small.length) {
             block.clear();
             small[smallCount++] = block;
         } else {

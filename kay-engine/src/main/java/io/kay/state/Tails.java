@@ -409,16 +409,29 @@ public abstract class Tails {
         return keep(new StateBefore(layout, StateReader.id(chunk, row), before, taken, companions));
     }
 
+    /** The current state of an instance as an image, valid for as long as its growing values do not change. */
+    public final StateBefore.Image image(MemorySegment chunk, long row) {
+        return new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), Map.of(),
+                companions(chunk, row)).image();
+    }
+
     /** Keeps the current state of an instance. */
     public final StateBefore keep(MemorySegment chunk, long row) {
+        return keep(new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), new HashMap<>(),
+                companions(chunk, row)));
+    }
+
+    private Map<Integer, Object> companions(MemorySegment chunk, long row) {
+        if (externals == null) {
+            return Map.of();
+        }
         Map<Integer, Object> companions = new HashMap<>();
         for (StateField field : growing) {
             if (field.kind() == FieldKind.EXTERNAL) {
                 putPresent(companion(chunk, row, field.offset()), field, companions);
             }
         }
-        return keep(new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), new HashMap<>(),
-                companions));
+        return companions;
     }
 
     private static void putPresent(@Nullable Object companion, StateField field, Map<Integer, Object> companions) {
@@ -741,6 +754,9 @@ public abstract class Tails {
 
     /** Gives an instance its earlier companions again, by offset of the field. */
     final void restoreCompanions(MemorySegment chunk, long row, Map<Integer, Object> companions) {
+        if (externals == null) {
+            return;
+        }
         for (StateField field : layout.fields()) {
             if (field.kind() == FieldKind.EXTERNAL) {
                 companion(chunk, row, field.offset(), companions.get(field.offset()));

@@ -16,4 +16,7 @@ public interface TransactionHooks {
 
     /** Whether the run of a root that has just ended does not count. */
     boolean isSuspended();
+
+    /** Whether a transaction or a waiting message has the lock of an instance, which may be unborn. */
+    boolean hasLock(long id);
 }

@@ -21,8 +21,11 @@ import io.kay.route.Counters;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
+import io.kay.state.FieldKind;
 import io.kay.state.RowView;
 import io.kay.state.StateBefore;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
 import io.kay.state.StateReader;
 import io.kay.state.Tails;
 import io.kay.store.InstanceStore;
@@ -258,6 +261,10 @@ public final class TurnState {
         return transactions != null && transactions.isSuspended();
     }
 
+    public boolean hasLock(long id) {
+        return transactions != null && transactions.hasLock(id);
+    }
+
     public boolean isEnlisted() {
         return transactions != null;
     }
@@ -359,10 +366,25 @@ public final class TurnState {
     public void undo(int changed) {
         if (changed != InstanceStore.NONE && changed < store.count()) {
             Tails tails = store.tails();
+            if (!tails.isAnyChanged(store.chunk(changed), store.offset(changed))) {
+                restoreRow(changed, rowBefore(changed));
+                return;
+            }
             StateBefore before = keepBefore(changed);
             tails.forget(before);
             store.touchForRollback(changed);
             before.image().restore(store.chunk(changed), store.offset(changed), tails);
+        }
+    }
+
+    /** Writes a copy of a row back, except for the references to what lies outside it. */
+    private void restoreRow(int changed, byte[] copy) {
+        store.touchForRollback(changed);
+        StateLayout layout = store.layout();
+        for (StateField field : layout.fields()) {
+            if (!field.hasTail() && field.kind() != FieldKind.EXTERNAL) {
+                layout.write(copy, field.offset(), store.chunk(changed), store.offset(changed), field);
+            }
         }
     }
 

@@ -97,6 +97,7 @@ final class Compilation {
         types.forEach(plainReader::checkPlacement);
         types.forEach(new HiddenPlacement(mirrors, diagnostics, sources)::check);
         types.forEach(new IndexReader(mirrors, diagnostics, sources)::checkPlacement);
+        types.forEach(new UniquePlacement(mirrors, diagnostics)::check);
         types.forEach(new BackfillCheck(mirrors, diagnostics)::check);
         types.forEach(new RequestReader(mirrors, diagnostics)::checkPlacement);
         new PublishesCheck(mirrors, diagnostics, sources).check(types);

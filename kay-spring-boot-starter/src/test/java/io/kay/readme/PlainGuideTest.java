@@ -47,6 +47,9 @@ class PlainGuideTest {
         Path guide = Documentation.root().resolve("docs/plain-classes.md");
         List<String> sources = new ArrayList<>(Documentation.blocks(guide, "java"));
         sources.addAll(List.of(REPOSITORY, Files.readString(Path.of("src/test/resources/plain/Application.java"))));
+        for (String other : List.of("docs/transactions.md", "docs/unique-values.md")) {
+            sources.addAll(Documentation.blocks(Documentation.root().resolve(other), "java"));
+        }
         Documentation.compile(sources, folder, "-parameters");
         Files.writeString(folder.resolve("application.properties"),
                 Documentation.blocks(guide, "properties").getFirst().replace("file:", "file:${folder}/"));
@@ -109,5 +112,37 @@ class PlainGuideTest {
     @Test
     void aScheduleCallsAReference() {
         await().untilAsserted(() -> assertThat(get("/entries/landlord")).contains("rent"));
+    }
+
+    @Test
+    void aTransactionOfAHandlerOrAControllerIsAllOrNothing() {
+        assertThat(post("/accounts/a/100")).startsWith("200");
+        assertThat(post("/freezes?numbers=a,nobody")).startsWith("404");
+        assertThat(post("/transfers/1/a/b")).startsWith("200");
+        assertThat(post("/freezes?numbers=b")).startsWith("200");
+        assertThat(post("/transfers/2/a/b")).startsWith("422")
+                .contains("Account b cannot book 30", "\"mayTakeEffect\":false");
+        assertThat(get("/total?numbers=a")).isEqualTo("200 70");
+        assertThat(get("/total?numbers=a,b")).isEqualTo("200 100");
+    }
+
+    @Test
+    void theInspectorSaysWhoHasLockedAnInstance() {
+        post("/accounts/locked/1");
+
+        assertThat(get("/while-locked/locked")).contains("\"LOCKED\"", "a transaction that began at Account locked it");
+        assertThat(get("/actuator/kay/types/Account/keys/locked/diagnosis")).contains("It is not stuck");
+    }
+
+    @Test
+    void aTakenAddressFailsItsSignUpAndItsRowOfAnImport() {
+        assertThat(post("/customers/ann/Ann@example.com")).startsWith("200");
+        assertThat(post("/customers/bob/ann@EXAMPLE.com")).startsWith("409")
+                .contains("This email is taken", "\"name\":\"email\"");
+        assertThat(outcome(web.post()
+                .uri("/customers")
+                .body("login,email\nc,c@example.com\nd,C@example.com\ne,ann@example.com\n")))
+                .isEqualTo("200 1 born, 2 failed");
+        assertThat(get("/customers/ANN@example.com")).isEqualTo("200 ann");
     }
 }

@@ -3,6 +3,8 @@ package io.kay.simulation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.AutoCloseable;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +59,29 @@ public final class CrashingDomains implements AutoCloseable {
             Objects.requireNonNull(execution).commitOnce();
         }
 
+        public Path directory() {
+            return directory;
+        }
+
         public boolean isUp() {
             return engine != null;
+        }
+
+        /** Replaces the files of a crashed domain by copies of those in another directory. */
+        public void replaceFiles(Path source) throws IOException {
+            disk.attach();
+            for (Path entry : disk.list(directory)) {
+                disk.deleteTree(entry);
+            }
+            try (Stream<Path> files = Files.walk(source)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Path target = directory.resolve(source.relativize(file).toString());
+                    disk.createDirectories(Objects.requireNonNull(target.getParent()));
+                    try (FileChannel channel = disk.create(target)) {
+                        disk.write(channel, ByteBuffer.wrap(Files.readAllBytes(file)));
+                    }
+                }
+            }
         }
 
         private Engine build() {

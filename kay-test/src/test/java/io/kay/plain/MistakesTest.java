@@ -50,6 +50,8 @@ class MistakesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             private final List<String> lines = new ArrayList<>();              | Cart.lines  | remove final
+            @io.kay.transaction.Unique private long total; | Cart.total | state of type String
+            public record Mail(@io.kay.transaction.Unique String text) {} | Mail.text | neither in a record
             long total;                                                        | Cart.total  | add private
             @interface Autowired {} @Autowired private Runnable mail;          | Cart.mail   | in the constructor
             private ArrayList<String> lines;                                   | Cart.lines  | a List, Set or Map

@@ -18,11 +18,14 @@ import io.kay.link.Topology;
 /** Carries the calls between domains in steps of the simulation, and loses some or lets them arrive after their timeout. */
 public final class LossyCalls implements StepSource {
 
+    private static final long MAX_STEPS = 400_000;
+
     private final DecisionSource decisions;
     private final Map<Integer, Domains> running = new HashMap<>();
     private final List<Runnable> underWay = new ArrayList<>();
     private final List<Runnable> late = new ArrayList<>();
     private double losses;
+    private long looks;
 
     public LossyCalls(Simulation simulation) {
         decisions = simulation.schedule().decisions();
@@ -74,6 +77,9 @@ public final class LossyCalls implements StepSource {
 
     @Override
     public void addPossible(List<Runnable> steps) {
+        if (++looks > MAX_STEPS) { // also while a test waits for a future
+            throw new AssertionError("The domains come to no rest");
+        }
         for (Runnable call : underWay) {
             steps.add(() -> {
                 underWay.remove(call);

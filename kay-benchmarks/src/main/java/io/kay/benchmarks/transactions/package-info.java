@@ -1,4 +1,4 @@
-/** Transfers as transactions, beside JDBC and beside messages that are written by hand. */
+/** Transfers as transactions, beside JDBC. */
 @NullMarked
 package io.kay.benchmarks.transactions;
 

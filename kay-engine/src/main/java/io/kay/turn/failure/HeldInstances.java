@@ -72,10 +72,10 @@ public final class HeldInstances {
         }
     }
 
-    /** A retried message is read first. So an instance that is not paused after a turn has handled it. */
+    /** A retried message is read first. So an instance that is neither paused nor locked after a turn has handled it. */
     void endTurn() {
         if (!retries.isEmpty() && !turn.isPaused()) {
-            retries.keySet().removeIf(id -> turn.paused().reason(id) == null);
+            retries.keySet().removeIf(id -> turn.paused().reason(id) == null && !turn.hasLock(id));
         }
     }
 }

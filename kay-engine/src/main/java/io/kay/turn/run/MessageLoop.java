@@ -50,6 +50,9 @@ import io.kay.turn.transaction.PartitionTransactions;
 /** Walks blocks of messages and has each message handled by its recipient. Used by the owner of one partition. */
 final class MessageLoop {
 
+    /** A turn begins few transactions, so that these end while their objects are in the caches, and hold their locks briefly. */
+    private static final int ROOTS_OF_TURN = 16;
+
     private final TurnState turn;
     private final RegisteredType<?> type;
     private final InstanceStore store;
@@ -191,6 +194,9 @@ final class MessageLoop {
     }
 
     private void suspend(Block block) {
+        int spent = Math.max(0, left - ROOTS_OF_TURN); // counts against the turn, but not as messages of the inbox
+        left -= spent;
+        leftBefore -= spent;
         transactions.suspend(named.id(block, current), block, current);
         if (BirthPair.isAt(block, current)) {
             passOver(block, block.readOffset());

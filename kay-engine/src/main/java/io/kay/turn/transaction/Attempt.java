@@ -13,6 +13,16 @@ import java.io.IOException;
  */
 record Attempt(long root, long start, long number, long age, boolean readOnly) {
 
+    @Override
+    public int hashCode() {
+        return (int) number * 31 + Long.hashCode(root);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Attempt that && number == that.number && root == that.root && start == that.start;
+    }
+
     void write(DataOutputStream out) throws IOException {
         out.writeLong(root);
         out.writeLong(start);

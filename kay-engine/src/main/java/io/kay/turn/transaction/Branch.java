@@ -63,8 +63,8 @@ final class Branch {
     WriteSet.@Nullable Change lastChange(Lock lock, Invocation call, BitSet undone) {
         for (int i = versions.size() - 1; i >= 0; i--) {
             Version version = versions.get(i);
-            WriteSet.Change change = version.writes.changes.peek();
-            if (version.lock == lock && change != null && !undone.get(version.call)
+            WriteSet.Change change = version.lock == lock ? version.writes.changes.peek() : null;
+            if (change != null && !undone.get(version.call)
                     && (call.isByKey() ? Arrays.equals(change.key(), call.key()) : change.id() == call.to())) {
                 return change;
             }
@@ -79,7 +79,11 @@ final class Branch {
                 writes.addAll(version.writes);
             }
         }
-        versions.removeIf(version -> !undone.get(version.call));
+        if (undone.isEmpty()) {
+            versions.clear();
+        } else {
+            versions.removeIf(version -> !undone.get(version.call));
+        }
         if (!ids.isEmpty()) {
             writes.changes.forEach(change -> ids.remove((Long) change.id()));
         }

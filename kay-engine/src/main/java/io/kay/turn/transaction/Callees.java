@@ -107,8 +107,9 @@ final class Callees {
         private final boolean readOnly;
         private final CalleeWorld world;
         private int row = InstanceStore.NONE;
-        /** The state to which the row must return; null if it has. */
+        /** The state to which the row must return; null if undoing the last handler call is enough. */
         private @Nullable StateBefore stored;
+        private boolean dirty;
         private boolean dies;
         private boolean changed;
 
@@ -151,13 +152,23 @@ final class Callees {
                 turn.alarms().renew(row);
             }
             moveToRow();
-            stored = store.tails().keep(store.chunk(row), store.offset(row));
+            dirty = true;
+            if (!isOneStep()) {
+                stored = store.tails().keep(store.chunk(row), store.offset(row));
+            }
             KeyFormat format = turn.type().keyFormat();
             if (target.state != null) {
                 target.state.restore(store.chunk(row), store.offset(row), store.tails());
             } else if (target.born && format != null) {
                 format.write(target.key, store.chunk(row), store.offset(row), store.tails());
             }
+        }
+
+        /** Whether nothing but one handler changes the row. A request id may have its table compacted first. */
+        private boolean isOneStep() {
+            EncodedMessage question = call.question();
+            return !target.born && target.state == null && question != null
+                    && question.type().codec().requestIdName() == null;
         }
 
         private void moveToRow() {
@@ -187,7 +198,7 @@ final class Callees {
             Object answer = asked.codec().requestIdName() == null ? answer(asked, decoded)
                     : parts.requests().call(row, asked, decoded, () -> answer(asked, decoded));
             changed = dies || turn.hasChanged(row);
-            return Outcome.answer(site.routing.blocks(), asked, answer);
+            return Outcome.answer(site.blocks(), asked, answer);
         }
 
         private void spawn(EncodedMessage birth) {
@@ -234,6 +245,9 @@ final class Callees {
 
         /** The new state is kept as a panic keeps an old one. So the rollback records the difference, however large the instance is. */
         private StateBefore.Image takeState() {
+            if (stored == null && !store.tails().isAnyChanged(store.chunk(row), store.offset(row))) {
+                return store.tails().image(store.chunk(row), store.offset(row));
+            }
             StateBefore after = store.tails().keep(store.chunk(row), store.offset(row));
             try {
                 restoreRow();
@@ -250,7 +264,10 @@ final class Callees {
                 store.touchForRollback(row);
                 before.image().restore(store.chunk(row), store.offset(row), store.tails());
                 stored = null;
+            } else if (dirty) {
+                turn.undo(row);
             }
+            dirty = false;
         }
 
         void rollBack() {

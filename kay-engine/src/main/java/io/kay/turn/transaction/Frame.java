@@ -81,14 +81,15 @@ final class Frame {
         if (step.answer != null) {
             return step.answer;
         }
-        Object answer = Objects.requireNonNull(step.outcome).get(site.routing, step.invocation);
+        Object answer =
+                Objects.requireNonNull(step.outcome).get(site.routing.registry(), site.blocks(), step.invocation);
         EncodedMessage asked = step.invocation.question();
         step.answer = asked != null && asked.type().question().isAnswerMutable() ? null : answer;
         return answer;
     }
 
     private Invocation encode(Object to, @Nullable Object question) {
-        return Invocation.of(site.routing, Id.domain(site.address), to, question);
+        return Invocation.of(site.routing.registry(), site.blocks(), Id.domain(site.address), to, question);
     }
 
     private boolean isSame(Step step, Object to, @Nullable Object question) {

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
+import io.kay.inbox.BlockShelf;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.OtherDomains;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
-import io.kay.route.Routing;
 
 /**
  * What a call asks of whom: a question, a birth, both, or an audit.
@@ -38,24 +38,26 @@ record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nulla
     }
 
     /** Encodes the arguments of {@link io.kay.plain.Caller#invoke}. A birth without a key takes place in the given domain. */
-    static Invocation of(Routing routing, int domain, Object to, @Nullable Object question) {
-        Registry registry = routing.registry();
+    static Invocation of(Registry registry, BlockShelf blocks, int domain, Object to, @Nullable Object question) {
+
         if (to instanceof Id<?> id) {
             requireInstance(registry, id);
             return question instanceof Audit audit ? new Invocation(id.bits(), Bytes.NONE, null, null, audit)
-                    : new Invocation(id.bits(), Bytes.NONE, null, encode(routing, question), null);
+                    : new Invocation(id.bits(), Bytes.NONE, null, encode(registry, blocks, question), null);
         }
         if (to instanceof KeyAddress<?> address) {
             KeyedRecipient key = registry.recipient(address);
-            return new Invocation(key.to(), key.suffix(), null, encode(routing, question), null);
+            return new Invocation(key.to(), key.suffix(), null, encode(registry, blocks, question), null);
         }
         RegisteredType<?> born = registry.spawned(registry.messages().of(to));
         if (born.keyFormat() == null) {
-            return new Invocation(Id.bits(domain, born.number(), Id.ALL_SLOTS, 0), Bytes.NONE, encode(routing, to),
+            return new Invocation(Id.bits(domain, born.number(), Id.ALL_SLOTS, 0), Bytes.NONE,
+                    encode(registry, blocks, to),
                     null, null);
         }
         KeyedRecipient key = born.keyOf(to);
-        return new Invocation(key.to(), key.suffix(), encode(routing, to), encode(routing, question), null);
+        return new Invocation(key.to(), key.suffix(), encode(registry, blocks, to), encode(registry, blocks, question),
+                null);
     }
 
     private static void requireInstance(Registry registry, Id<?> id) {
@@ -70,9 +72,9 @@ record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nulla
         }
     }
 
-    private static @Nullable EncodedMessage encode(Routing routing, @Nullable Object message) {
+    private static @Nullable EncodedMessage encode(Registry registry, BlockShelf blocks, @Nullable Object message) {
         return message == null ? null
-                : EncodedMessage.kept(routing.blocks(), routing.registry().messages().of(message), message);
+                : EncodedMessage.keyed(blocks, registry.messages().of(message), message, Bytes.NONE);
     }
 
     Invocation at(long recipient) {

@@ -22,6 +22,7 @@ import io.kay.KayException;
 import io.kay.KeyAddress;
 import io.kay.Spawning;
 import io.kay.door.Ingress;
+import io.kay.inbox.BlockShelf;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.plain.Caller;
 import io.kay.plain.OpenTransaction;
@@ -50,6 +51,7 @@ public final class LambdaTransactions {
     private final Timers timers;
     private final Ingress ingress;
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
+    private final BlockShelf blocks;
     private final AtomicInteger births = new AtomicInteger();
 
     public LambdaTransactions(DomainTransactions domain, Function<Mailbox, PartitionTransactions> partitions,
@@ -57,6 +59,7 @@ public final class LambdaTransactions {
         this.domain = domain;
         this.registry = domain.routing.registry();
         this.partitions = partitions;
+        this.blocks = BlockShelf.none(domain.routing.blocks());
         this.results = results;
         this.timers = timers;
         this.ingress = ingress;
@@ -153,7 +156,7 @@ public final class LambdaTransactions {
             if (question != null) {
                 check.accept(question);
             }
-            Invocation call = Invocation.of(domain.routing, to instanceof Spawning ? birthplace() : registry.domain(),
+            Invocation call = Invocation.of(registry, blocks, to instanceof Spawning ? birthplace() : registry.domain(),
                     to, question);
             Outcome outcome = send(attempt == null ? new Attempt(call.to(), 0, 0, age, readOnly) : attempt, call, false)
                     .outcome();
@@ -163,7 +166,7 @@ public final class LambdaTransactions {
             if (outcome.kind() == Outcome.Kind.UNAVAILABLE) {
                 throw new InboxFullException(outcome.text());
             }
-            return outcome.get(domain.routing, call);
+            return outcome.get(registry, blocks, call);
         }
 
         private int birthplace() {

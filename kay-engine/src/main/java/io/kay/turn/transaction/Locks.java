@@ -10,6 +10,7 @@ import io.kay.guard.Invariants;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.KeySuffix;
+import io.kay.state.KeyFormat;
 import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
 import io.kay.turn.NamedRecipients;
@@ -25,6 +26,7 @@ final class Locks {
     private final Site site;
     private final @Nullable KeyedRows keys;
     private final NamedRecipients named;
+    /** The names are mixed, as the low bits of ids hardly differ. */
     private final Map<Long, Lock> byName = new HashMap<>();
     private final Map<Long, Long> namesOfUnborn = new HashMap<>();
 
@@ -60,7 +62,7 @@ final class Locks {
 
     @Nullable
     Lock find(long name) {
-        return byName.get(name);
+        return byName.get(KeyFormat.mixed(name));
     }
 
     @Nullable
@@ -70,7 +72,7 @@ final class Locks {
 
     /** The caller must take it, wait for it, or {@link #wake} it. */
     Lock open(long name) {
-        return byName.computeIfAbsent(name, Lock::new);
+        return byName.computeIfAbsent(KeyFormat.mixed(name), _ -> new Lock(name));
     }
 
     /** Lets the id of a tentative birth lead to the lock of its key, while that is held. */
@@ -106,7 +108,7 @@ final class Locks {
     /** The holders or waiters of a lock have changed. */
     void wake(Lock lock) {
         if (lock.holders.isEmpty() && lock.waiters() == 0) {
-            byName.remove(lock.name, lock);
+            byName.remove(KeyFormat.mixed(lock.name), lock);
         } else if (!lock.scheduled && lock.next() != null) {
             lock.scheduled = true;
             site.ready.add(() -> grant(lock));

@@ -13,13 +13,13 @@ import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.failure.HandlerFailedException;
-import io.kay.inbox.BlockPool;
+import io.kay.inbox.BlockShelf;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
 import io.kay.reply.FailureSummary;
 import io.kay.reply.InstanceOutcome;
 import io.kay.reply.Throttled;
-import io.kay.route.Routing;
+import io.kay.route.Registry;
 import io.kay.state.RowAccess;
 
 /**
@@ -39,7 +39,7 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
         ILLEGAL
     }
 
-    static Outcome answer(BlockPool blocks, MessageType asked, Object answer) {
+    static Outcome answer(BlockShelf blocks, MessageType asked, Object answer) {
         Block block = blocks.acquire(asked.answerBound(answer));
         try {
             byte[] bytes = new byte[asked.question().writeAnswer(answer, block, 0)];
@@ -80,17 +80,17 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
 
     /** Returns or throws what the caller gets. */
     @Nullable
-    Object get(Routing routing, Invocation call) {
+    Object get(Registry registry, BlockShelf blocks, Invocation call) {
         if (original instanceof Error noRoom) {
             throw noRoom;
         }
         return switch (kind) {
-            case ANSWER -> readAnswer(routing.blocks(), typeOf(call));
+            case ANSWER -> readAnswer(blocks, typeOf(call));
             case ID -> readId();
             case REFUSED -> throw InstanceOutcome.refusal(bytes, typeOf(call).codec().type());
             case NO_INSTANCE -> throw new NoSuchInstanceException(text());
             case KEY_TAKEN ->
-                throw new KeyTakenException(String.valueOf(routing.registry().typeAnywhere(readId().bits())), readId());
+                throw new KeyTakenException(String.valueOf(registry.typeAnywhere(readId().bits())), readId());
             case FAILED -> throw original instanceof HandlerFailedException known ? known
                     : Objects.requireNonNull(FailureSummary.read(bytes));
             case UNAVAILABLE -> throw new Throttled(text());
@@ -106,7 +106,7 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
         return new Id<>(ByteBuffer.wrap(bytes).getLong());
     }
 
-    private @Nullable Object readAnswer(BlockPool blocks, MessageType asked) {
+    private @Nullable Object readAnswer(BlockShelf blocks, MessageType asked) {
         if (asked.question().answersNothing()) {
             return null;
         }

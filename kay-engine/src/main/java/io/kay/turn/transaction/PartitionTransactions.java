@@ -210,6 +210,11 @@ public final class PartitionTransactions implements TransactionHooks {
         return !locks.isEmpty();
     }
 
+    @Override
+    public boolean hasLock(long id) {
+        return locks.find(locks.nameOfId(id)) != null;
+    }
+
     public boolean isLocked(int row) {
         return locks.ofRow(row) != null;
     }
@@ -469,6 +474,11 @@ public final class PartitionTransactions implements TransactionHooks {
     }
 
     // Looking
+
+    /** How many locks there were at the end of the last turn. Any thread: the read races with the owner, and is only shown. */
+    public int locked() {
+        return lockedBefore;
+    }
 
     /** How many messages wait at locks, or are roots. */
     public long waitingMessages() {

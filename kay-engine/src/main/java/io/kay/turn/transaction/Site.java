@@ -7,6 +7,7 @@ import java.util.List;
 import io.kay.Id;
 import io.kay.KayException;
 import io.kay.door.OutputGate;
+import io.kay.inbox.BlockShelf;
 import io.kay.route.Routing;
 import io.kay.store.InstanceStore;
 import io.kay.turn.PartitionServices;
@@ -38,6 +39,11 @@ final class Site {
         this.domain = domain;
         this.address = Id.bits(routing.registry().domain(), turn.type().number(), turn.mailbox().index(), 0);
 
+    }
+
+    /** The empty blocks of the running worker. */
+    BlockShelf blocks() {
+        return turn.runner().outbox().shelf();
     }
 
     /** When the turn began, in nanoseconds. */

@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.inbox.Inbox;
-import io.kay.inbox.PackedMessages;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.TraceContext;
@@ -103,7 +102,13 @@ final class WaitingMessages {
 
         @Override
         public void run() {
-            loop.accept(fill(PackedMessages.acquire(site.routing.blocks(), letter.length, true)));
+            Block block;
+            try {
+                block = site.blocks().acquire(letter.length);
+            } catch (OutOfMemoryError _) {
+                block = site.routing.blocks().onHeap(letter.length);
+            }
+            loop.accept(fill(block));
         }
 
         /** A copy for those who look at it. */

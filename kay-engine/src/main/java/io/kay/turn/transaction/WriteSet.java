@@ -67,8 +67,10 @@ public final class WriteSet {
             changes.removeIf(earlier -> earlier.id == change.id);
             changes.add(change);
         }
-        letters.addAll(later.letters);
-        actions.addAll(later.actions);
+        if (!later.letters.isEmpty() || !later.actions.isEmpty()) {
+            letters.addAll(later.letters);
+            actions.addAll(later.actions);
+        }
     }
 
     /** The memory that installing may take. */

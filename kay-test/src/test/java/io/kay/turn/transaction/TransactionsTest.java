@@ -27,6 +27,7 @@ import io.kay.Actors;
 import io.kay.Fate;
 import io.kay.Id;
 import io.kay.InboxFullException;
+import io.kay.Panic;
 import io.kay.RefusedException;
 import io.kay.SnapshotSettings;
 import io.kay.World;
@@ -37,6 +38,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.link.DomainCallException;
 import io.kay.link.DomainIdentity;
 import io.kay.plain.Calls;
 import io.kay.plain.OpenTransaction;
@@ -337,6 +339,39 @@ class TransactionsTest {
                     .hasMessageContaining("a call of Purse in domain 1");
             assertThat(kay.parked()).hasSize(1);
             assertThat(purses.of(byDomain.get(0)).bookings()).isEmpty();
+        });
+    }
+
+    @Test
+    void aHeldMessageThatFailsAfterItsCallIsRetriedThreeTimes() {
+        kit().settings(builder -> builder.keepOrder("Purse", true)).machines(3).seeds(1, kay -> {
+            Actors<Purse> purses = kay.allowFailures().allowPanics().actors(Purse.class);
+            purses.of("a").book(1); // on the first machine, whose panics the kit shows
+            purses.send("a", root -> root.giveEach(List.of("b", "c", "d", "a"))); // the last call is a cycle
+            kay.advance(Duration.ofMinutes(2));
+            long afterRetries = kay.panics().getFirst().number();
+
+            kay.advance(Duration.ofMinutes(2));
+
+            assertThat(kay.panics()).extracting(Panic::number).containsExactly(afterRetries);
+            assertThat(purses.find("b").join()).isEmpty();
+        });
+    }
+
+    @Test
+    void aCallToAnOlderKayFailsWithoutEffect() {
+        kit().machines(2).seeds(1, kay -> {
+            List<String> all = IntStream.range(0, 20).mapToObj(number -> "p" + number).toList();
+            IntStream.range(0, 2)
+                    .forEach(number -> ((Engine) kay.machine(number).system()).endpoint()
+                            .calls()
+                            .connect((_, _, _, _) -> CompletableFuture.failedFuture(
+                                    new DomainCallException(DomainCallException.Reason.UNSUPPORTED, "older"))));
+
+            assertThatThrownBy(() -> purse(kay, "ann").giveEach(all)).isInstanceOf(InboxFullException.class)
+                    .hasMessageContaining("another version");
+
+            assertThat(all).allMatch(owner -> purse(kay, owner).cents() == 0);
         });
     }
 

@@ -98,7 +98,7 @@ final class Causes {
 
     private void locked(LockView lock) {
         int others = lock.holders().size() - 1;
-        add(new Cause(Kind.LOCKED, "a transaction that began at a " + lock.holders().getFirst() + " locked it "
+        add(new Cause(Kind.LOCKED, "a transaction that began at " + lock.holders().getFirst() + " locked it "
                 + (lock.exclusive() ? "" : "for reading ") + ago(lock.since())
                 + (others == 0 ? "" : ", and " + others + " more read it too")
                 + (lock.prepared() ? ", and only that domain can decide it" : "")

@@ -1,4 +1,4 @@
-package io.kay.benchmarks.transactions;
+package io.kay.benchmarks.calls;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +20,10 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.Spawning;
+import io.kay.benchmarks.calls.Checkouts.Bag;
+import io.kay.benchmarks.calls.Checkouts.Basket;
+import io.kay.benchmarks.calls.Checkouts.Drawer;
+import io.kay.benchmarks.calls.Checkouts.Till;
 import io.kay.benchmarks.harness.Case;
 import io.kay.benchmarks.harness.Meter;
 import io.kay.benchmarks.harness.Metric;
@@ -29,10 +33,6 @@ import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Spread;
 import io.kay.benchmarks.harness.Table;
 import io.kay.benchmarks.kay.Kay;
-import io.kay.benchmarks.transactions.Checkouts.Bag;
-import io.kay.benchmarks.transactions.Checkouts.Basket;
-import io.kay.benchmarks.transactions.Checkouts.Drawer;
-import io.kay.benchmarks.transactions.Checkouts.Till;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 

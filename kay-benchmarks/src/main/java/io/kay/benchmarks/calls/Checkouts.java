@@ -1,4 +1,4 @@
-package io.kay.benchmarks.transactions;
+package io.kay.benchmarks.calls;
 
 import java.util.List;
 

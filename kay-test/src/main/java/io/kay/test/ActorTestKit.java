@@ -1,7 +1,5 @@
 package io.kay.test;
 
-import static org.awaitility.Awaitility.await;
-
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

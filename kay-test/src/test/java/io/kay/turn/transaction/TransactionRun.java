@@ -58,6 +58,8 @@ final class TransactionRun implements AutoCloseable {
 
     private static final int EVENTS = 80;
     private static final int MAX_STEPS = 2_000_000;
+    /** A single step may run a thousand handlers, so the bound of steps alone would end a livelock late. */
+    private static final int MAX_RUNS = 100_000;
     private static final int IMMORTAL = Script.KEYS - 3;
 
     private final Set<Seen> seen = EnumSet.noneOf(Seen.class);
@@ -318,6 +320,9 @@ final class TransactionRun implements AutoCloseable {
         for (int i = 0; i < steps; i++) {
             if (!simulation.step()) {
                 return true;
+            }
+            if (runs > MAX_RUNS) {
+                throw new AssertionError("Transactions begin again without end");
             }
         }
         return false;

@@ -52,7 +52,7 @@ public interface Transactions {
     /**
      * Runs calls as one transaction, and returns when it is committed.
      *
-     * @param calls uses references of {@code Actors}, or {@code call}
+     * @param calls uses references of {@code Actors}, or {@link #call(Id, Question)} and its variants
      */
     default void run(Runnable calls) {
         var _ = get(() -> {
@@ -65,7 +65,7 @@ public interface Transactions {
      * {@return the result of calls that are {@linkplain #run run} as one transaction}
      *
      * @param <R> the result
-     * @param calls uses references of {@code Actors}, or {@code call}
+     * @param calls uses references of {@code Actors}, or {@link #call(Id, Question)} and its variants
      */
     <R extends @Nullable Object> R get(Supplier<R> calls);
 
@@ -73,7 +73,7 @@ public interface Transactions {
      * {@return the result of calls that see their instances at one moment} A call fails if it changes or sends anything.
      *
      * @param <R> the result
-     * @param calls uses references of {@code Actors}, or {@code call}
+     * @param calls uses references of {@code Actors}, or {@link #call(Id, Question)} and its variants
      */
     <R extends @Nullable Object> R read(Supplier<R> calls);
 

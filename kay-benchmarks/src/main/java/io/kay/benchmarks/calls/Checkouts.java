@@ -1,5 +1,6 @@
 package io.kay.benchmarks.calls;
 
+import java.lang.SuppressWarnings;
 import java.util.List;
 
 import io.kay.Actor;
@@ -14,7 +15,8 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 
 /** The actor types of {@link CallTable}. A till is called, and a drawer only gets messages, so that it pays for no transaction. */
-public final class Checkouts {
+public @SuppressWarnings("SameNameButDifferent") // both styles name their records alike
+final class Checkouts {
 
     private Checkouts() {}
 

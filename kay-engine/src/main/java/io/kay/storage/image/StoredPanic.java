@@ -24,8 +24,8 @@ import io.kay.message.Envelope;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
 import io.kay.panic.RestoredCause;
+import io.kay.panic.RollbackFormat;
 import io.kay.route.EncodedMessage;
-import io.kay.state.RollbackFormat;
 import io.kay.state.StateBefore;
 import io.kay.storage.snapshot.Manifest;
 

@@ -8,7 +8,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-import io.kay.state.RollbackFormat;
+import io.kay.panic.RollbackFormat;
 
 /** Writes and reads arrays by data streams. */
 final class Bytes {

@@ -76,7 +76,7 @@ final class ClaimPass {
         if (!provisional.isEmpty()) {
             for (UniqueRule rule : List.copyOf(provisional.keySet())) {
                 if (site.domain.rules.isKnownEverywhere(rule)) {
-                    site.stored.rewrite(provisional.remove(rule));
+                    site.stored.rewrite(Objects.requireNonNull(provisional.remove(rule)));
                 }
             }
         }

@@ -110,7 +110,7 @@ record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nulla
     }
 
     private static boolean areSame(@Nullable EncodedMessage one, @Nullable EncodedMessage other) {
-        return one == null || other == null ? one == null && other == null
-                : one.type().tag() == other.type().tag() && Arrays.equals(one.payload(), other.payload());
+        return (one == null || other == null) ? (one == null && other == null)
+                : (one.type().tag() == other.type().tag() && Arrays.equals(one.payload(), other.payload()));
     }
 }

@@ -1,5 +1,6 @@
 package io.kay.turn.transaction;
 
+import java.lang.SuppressWarnings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -109,6 +110,7 @@ public final class LambdaTransactions {
     }
 
     /** Waits so that the test kit can run the system meanwhile, whose code is no part of the transaction. */
+    @SuppressWarnings("UndefinedEquals") // a future equals only itself
     private <T> Optional<T> await(CompletableFuture<T> answer, Duration timeout) {
         CompletableFuture<Optional<T>> result = results.of("a transaction", List.of());
         Future<?> timer = timers.cancellable(timeout, () -> result.complete(Optional.empty()));

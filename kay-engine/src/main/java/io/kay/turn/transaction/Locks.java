@@ -50,7 +50,10 @@ final class Locks {
 
     long nameOfId(long id) {
         int row = keys == null ? InstanceStore.NONE : site.store.find(id);
-        return row == InstanceStore.NONE ? namesOfUnborn.getOrDefault(id, id) : nameOfRow(row);
+        if (row != InstanceStore.NONE) {
+            return nameOfRow(row);
+        }
+        return namesOfUnborn.isEmpty() ? id : namesOfUnborn.getOrDefault(id, id);
     }
 
     long nameOfRecipient(Block block, int offset) {
@@ -62,7 +65,7 @@ final class Locks {
 
     @Nullable
     Lock find(long name) {
-        return byName.get(KeyFormat.mixed(name));
+        return byName.isEmpty() ? null : byName.get(KeyFormat.mixed(name));
     }
 
     @Nullable

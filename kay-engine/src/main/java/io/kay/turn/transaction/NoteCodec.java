@@ -36,6 +36,7 @@ final class NoteCodec {
     private final Map<RegisteredType<?>, Fingerprints> fingerprints = new ConcurrentHashMap<>();
 
     /** Builds understand each other's calls if the name, the schemas and the key of the recipient are the same. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Fingerprints(long[] byTag, Map<Long, MessageType> known) {}
 
     NoteCodec(Registry registry) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -487,7 +488,8 @@ public final class PartitionTransactions implements TransactionHooks {
 
     /** Copies of the messages that wait for an instance. */
     public Stream<Block> waitingFor(long id) {
-        return Stream.ofNullable(locks.find(locks.nameOfId(id)))
+        return Optional.ofNullable(locks.find(locks.nameOfId(id)))
+                .stream()
                 .flatMap(Roots::jobsOf)
                 .flatMap(job -> job instanceof WaitingMessages.Waiting message ? Stream.of(message.shown())
                         : Stream.empty());

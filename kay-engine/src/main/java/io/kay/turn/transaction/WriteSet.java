@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.panic.RollbackFormat;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
-import io.kay.state.RollbackFormat;
 import io.kay.state.StateBefore;
 import io.kay.state.StateLayout;
 

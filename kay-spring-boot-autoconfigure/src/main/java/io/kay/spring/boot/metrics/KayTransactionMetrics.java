@@ -18,6 +18,11 @@ public final class KayTransactionMetrics implements MeterBinder {
 
     private final Supplier<List<Engine>> domains;
 
+    /**
+    * Reads the meters when they are asked for.
+    *
+    * @param domains gives those that run here
+    */
     public KayTransactionMetrics(Supplier<List<Engine>> domains) {
         this.domains = domains;
     }

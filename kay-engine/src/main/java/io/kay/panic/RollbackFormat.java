@@ -1,4 +1,4 @@
-package io.kay.state;
+package io.kay.panic;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+
+import io.kay.state.StateBefore;
+import io.kay.state.StateLayout;
 
 /** The bytes of the state that an instance had before its handler threw, or gets by a transaction, relative to its stored state. */
 public final class RollbackFormat {

@@ -26,6 +26,7 @@ import io.kay.benchmarks.idle.IdleTable;
 import io.kay.benchmarks.imports.ImportTable;
 import io.kay.benchmarks.keys.KeyTable;
 import io.kay.benchmarks.link.LinkTable;
+import io.kay.benchmarks.lists.ListTable;
 import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.memory.AllocationTable;
 import io.kay.benchmarks.memory.BacklogTable;
@@ -64,6 +65,7 @@ public final class Benchmarks {
     private static final String EVENTS = "events";
     private static final String IMPORTS = "imports";
     private static final String JMH = "jmh";
+    private static final String LISTS = "lists";
     private static final String LOOKUPS = "lookups";
     private static final String MODELS = "models";
     private static final String MOVE = "move";
@@ -106,7 +108,8 @@ public final class Benchmarks {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Say which table: " + tables().stream().map(Table::name).toList() + ", or " + ALL + ", or "
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
-                                + ", or " + LOOKUPS + ", or " + SEATS + ", or " + TRANSACTIONS + ", or " + ORDERS
+                                + ", or " + LISTS + ", or " + LOOKUPS + ", or " + SEATS + ", or " + TRANSACTIONS
+                                + ", or " + ORDERS
                                 + ", or " + IMPORTS + ", or "
                                 + MODELS + ", or "
                                 + JMH + " and its own options"));
@@ -124,6 +127,8 @@ public final class Benchmarks {
         try {
             if (arguments.length > 0 && arguments[0].equals(MODELS)) {
                 AgentModels.run(Arrays.asList(arguments).subList(1, arguments.length));
+            } else if (arguments.length > 0 && arguments[0].equals(LISTS)) {
+                System.out.println(ListTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(LOOKUPS)) {
                 System.out.println(LookupTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(SNAPSHOT)) {

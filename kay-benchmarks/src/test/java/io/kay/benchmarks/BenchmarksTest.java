@@ -28,6 +28,7 @@ import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
 import io.kay.benchmarks.imports.ImportTable;
+import io.kay.benchmarks.lists.ListTable;
 import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.seats.SeatTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
@@ -130,6 +131,19 @@ class BenchmarksTest {
         assertThat(section).contains("| kay | 2,560 | by index | 64 |", "| kay | 256 | scan | 1 |",
                 "| PostgreSQL | 2,560 | by index | 1 |", "| kay, commits | 26 | ask by key | 1 |",
                 "| kay, commits, 8 domains | 26 | by index | 64 |", "\n| 2,560 | ", "| a number, by broadcast |");
+    }
+
+    @Test
+    void listsAreMeasuredOnEachSideAndHaveTheirArticles() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        String section = ListTable
+                .measure(List.of("--count=500", "--rounds=20", "--warmups=1", "--repeats=1", "--side=SQL|large"));
+
+        assertThat(section)
+                .contains("| a rare tag | PostgreSQL | 500 |", "| the newest 20 | kay, large | 5,000 |",
+                        "ordered index")
+                .doesNotContain("NaN");
     }
 
     @Test

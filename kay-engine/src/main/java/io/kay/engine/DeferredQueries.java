@@ -72,4 +72,9 @@ final class DeferredQueries implements QuerySource {
     public CompletableFuture<Explanation> explain(Scope scope) {
         return rows().explain(scope);
     }
+
+    @Override
+    public QuerySource sourceOf(String name) {
+        return rows().sourceOf(name);
+    }
 }

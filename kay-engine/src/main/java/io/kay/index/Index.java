@@ -11,7 +11,10 @@ import java.lang.annotation.Target;
  * of several, then reads only the instances that have it. Its result is the same as without the index. In a plain class, it goes on a field.
  *
  * <pre>{@code
- * @Index abstract String email();
+ * @Index private String email;
+ * @Index private Set<String> tags;
+ * @Index(ordered = true) private Instant placed;
+ * @Index(orderBy = "placed") private long customer;
  * }</pre>
  *
  * <p>An index is not stored, but built from the instances after each start. So it can be added or removed in any
@@ -19,15 +22,20 @@ import java.lang.annotation.Target;
  *
  * <h2>Which queries use it</h2>
  *
- * <p>An index serves {@code =}, {@code in}, and {@code is null} of an id. An {@code and} needs one such part, and takes
- * the one with the fewest instances. An {@code or} needs one in each part. Ranges, patterns, comparisons that ignore
- * case, {@code not} and orders use no index.
+ * <p>An index serves {@code =}, {@code in}, {@code is null} of an id, and {@code contains} of a list or set. With
+ * {@link #ordered} or {@link #orderBy}, it also serves ranges and patterns that begin with a fixed text. An {@code and}
+ * needs one such part, and takes the one with the fewest instances. An {@code or} needs one in each part. Comparisons
+ * that ignore case and {@code not} use no index.
+ *
+ * <p>An order that begins with the ordered field ends at its limit, if that is at most 2,048 with the skipped rows. A
+ * query that has a condition and counts its matches reads all of them.
  *
  * <p>In these cases, a query scans a partition after all, and {@link Explanation#usedIndex} is false:
  * <ul>
- * <li>The value is common: more than 512 instances of the partition have it, and these are more than 1 in 64 or more
+ * <li>The value or the range is common: more than 512 instances of the partition have it, and these are more than 1 in 64 or more
  *     than 8,192. A scan is about as fast then.
- * <li>The condition has more than 8,192 values.
+ * <li>An order has passed so many instances that do not match, or that tie and have a second sort key.
+ *   <li>The condition has more than 8,192 values.
  * <li>The index is more than 16,384 instances behind, as after a start, a move, a bulk load or a broadcast that writes
  *     the field. Catching up takes up to a second of one core for each million instances.
  * <li>Memory is short. Indexes grow only while less than 72 % of {@code kay.memory-limit} is taken. One that cannot
@@ -39,14 +47,15 @@ import java.lang.annotation.Target;
  *
  * <p>Numbers, texts, enums, booleans, UUIDs, ids, {@code KeyAddress}es, dates, instants and durations can, also in a
  * trait or superclass. Each component of a record gets an index of its own. The key needs no index, unless it is a
- * record: then an index lets queries find instances by its components. The compiler refuses an index on lists, maps,
+ * record: then an index lets queries find instances by its components. A key may also be {@link #ordered}. A list or set of such values can have an
+ * index without an order, unless it has {@code @MaxLength}. The compiler refuses an index on lists of records, maps,
  * {@code byte[]}, alarms, and in types that live in a browser's page.
  *
  * <h2>What it costs</h2>
  *
- * <p>An index holds hashes, and no values. It takes 16 to 23 bytes for each instance, and at least 1 KiB for each
- * partition, outside the heap and within {@code kay.memory-limit}. When instances die, up to 4 MiB for each partition
- * are kept for reuse. The field's setter only marks the instance, and the index catches up between messages. Writes to
+ * <p>An index takes 16 to 25 bytes for each instance, and at least 2 KiB for each partition, outside the heap and within
+ * {@code kay.memory-limit}. That of a list takes 32 to 40 bytes for each element, and reads the whole list again after a
+ * change. When instances die, up to 8 MiB for each partition are kept for reuse. The field's setter only marks the instance, and the index catches up between messages. Writes to
  * other fields cost nothing.
  *
  * @see Explanation
@@ -54,4 +63,11 @@ import java.lang.annotation.Target;
 @Documented
 @Target({ElementType.METHOD, ElementType.FIELD})
 @Retention(RetentionPolicy.CLASS)
-public @interface Index {}
+public @interface Index {
+
+    /** {@return whether it also serves ranges, prefixes and orders of this field} */
+    boolean ordered() default false;
+
+    /** {@return another field, whose ranges and orders it serves among the instances with one value of this field} */
+    String orderBy() default "";
+}

@@ -34,6 +34,11 @@ public final class DomainCalls {
         default CompletableFuture<byte[]> callBriefly(int domain, String service, byte[] request, Duration timeout) {
             return call(domain, service, request, timeout);
         }
+
+        /** Where the domains run; null if the carrier does not know. */
+        default @Nullable Domains domains() {
+            return null;
+        }
     }
 
     private final Map<String, Service> services = new ConcurrentHashMap<>();
@@ -71,6 +76,24 @@ public final class DomainCalls {
         Carrier links = carrier;
         return links == null ? call(domain, service, request, timeout)
                 : links.callBriefly(domain, service, request, timeout);
+    }
+
+    /** The name of the machine that runs a domain; empty if none is known. */
+    public String machineOf(int domain) {
+        Domains domains = domains();
+        return domains == null ? "" : domains.location(domain).machine();
+    }
+
+    /** The service of a domain of this machine, which a caller may use without bytes. Null for any other domain. */
+    public @Nullable Service serviceHere(int domain, String name) {
+        Domains domains = domains();
+        DomainStreams streams = domains != null && domains.isHere(domain) ? domains.streams(domain) : null;
+        return streams == null ? null : streams.endpoint().calls().services.get(name);
+    }
+
+    private @Nullable Domains domains() {
+        Carrier links = carrier;
+        return links == null ? null : links.domains();
     }
 
     CompletableFuture<byte[]> answer(String machine, String name, byte[] request) {

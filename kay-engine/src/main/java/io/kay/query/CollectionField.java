@@ -8,7 +8,7 @@ import java.math.BigDecimal;
  * <p>{@code TAGS_VALUE} stands for any element of the list {@code tags}, {@code LINES_PRODUCT} for a component of any
  * record in {@code lines}, and {@code STOCK_KEY} for any key of the map {@code stock}. Each comparison looks for its
  * own element, so {@code lines.product = 'pear' and lines.count > 2} may hold by two different lines. And
- * {@code lines.product != 'pear'} means that no line is a pear. Elements cannot order or group.
+ * {@code lines.product != 'pear'} means that no line is a pear. Elements cannot order. They can group, and an instance then counts once for each of its different elements.
  *
  * <p>The value for one key of a map has no constant. Give {@link Condition#of} a name such as
  * {@code stock['pear'].count}.

@@ -66,6 +66,21 @@ public record FieldPath(String name, Part part, StateField stored, StateField va
         return part == Part.KEYS || part == Part.VALUES;
     }
 
+    /**
+    * {@return what it reads of one element or key}
+    *
+    * @param element as a result has it, where a record is a map
+    */
+    public @Nullable Object partOf(@Nullable Object element) {
+        Object found = element;
+        if (element instanceof Map) {
+            for (String step : value.name().split("\\.", -1)) {
+                found = found instanceof Map<?, ?> record ? record.get(step) : found;
+            }
+        }
+        return found;
+    }
+
     /** {@return whether its values are texts} */
     public boolean isText() {
         return kind() == FieldKind.TEXT || kind() == FieldKind.STRING;

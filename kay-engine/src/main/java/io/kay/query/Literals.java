@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.state.FieldKind;
 
-/** Converts what a field is compared with. Whole numbers become decimals, so that any number compares exactly. */
+/** Converts what a field is compared with. A number for a whole field becomes a long or a decimal, so that it compares exactly. */
 final class Literals {
 
     /** Far beyond it, as in 1E999999999, arithmetic takes minutes. */
@@ -101,6 +102,10 @@ final class Literals {
     }
 
     private static @Nullable Object converted(FieldPath field, Object value) {
+        if ((value instanceof Long || value instanceof Integer)
+                && (field.kind() == FieldKind.LONG || field.kind() == FieldKind.INT)) {
+            return ((Number) value).longValue();
+        }
         return switch (field.kind()) {
             case BYTE, SHORT, INT, LONG, DECIMAL -> value instanceof Number number ? decimal(number) : null;
             case FLOAT -> value instanceof Number number ? Float.valueOf(number.floatValue()) : null;

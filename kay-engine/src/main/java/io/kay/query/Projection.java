@@ -2,9 +2,11 @@ package io.kay.query;
 
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,19 +14,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.IdList;
 import io.kay.KeyAddress;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.state.FieldKind;
 
 /**
- * Makes records of rows. A component takes the field of its name: {@code id} the id, {@code positionX} the field
+ * Makes records or interfaces of rows. A component takes the field of its name: {@code id} the id, {@code positionX} the field
  * {@code position.x}, and {@code linesSize} the size of {@code lines}. Lists become {@code List} or {@code Set}, maps
  * {@code Map}, and an alarm an {@code Instant}, which may be null or {@code Optional}. Immutable.
  *
@@ -37,6 +41,10 @@ public final class Projection<R> {
     private final Set<String> fields = new LinkedHashSet<>();
     private final Conversion conversion;
     private final List<String> selected;
+    /** By the name under which {@link #readAll} adds their results to a row. */
+    private final Map<String, Referent<?>> referents = new LinkedHashMap<>();
+    /** The results of the references that have led here. */
+    private final List<Class<?>> enclosing;
 
     /** Converts a row, or a value in it. */
     private interface Conversion {
@@ -44,7 +52,8 @@ public final class Projection<R> {
         Object of(@Nullable Object value);
     }
 
-    private Projection(QuerySchema schema, String name, Type type) {
+    private Projection(QuerySchema schema, String name, Type type, List<Class<?>> enclosing) {
+        this.enclosing = enclosing;
         this.schema = schema;
         this.conversion = conversion(name, type, null);
         this.selected = List.copyOf(fields);
@@ -60,7 +69,13 @@ public final class Projection<R> {
      */
     @SuppressWarnings("unchecked") // each is stored under its class
     public static <R> Projection<R> of(QuerySchema schema, Class<R> record) {
-        return (Projection<R>) schema.projections.computeIfAbsent(record, _ -> new Projection<>(schema, "", record));
+        if (!isComposite(record)) {
+            throw new InvalidQueryException("A result cannot be a " + record.getSimpleName()
+                    + "; use a record or an interface of getters with some of " + String.join(", ", schema.stored()),
+                    null);
+        }
+        return (Projection<R>) schema.projections.computeIfAbsent(record,
+                _ -> new Projection<>(schema, "", record, List.of()));
     }
 
     /**
@@ -72,7 +87,7 @@ public final class Projection<R> {
      * @throws InvalidQueryException if it has no field, or a class that does not fit
      */
     public static Projection<Object> of(QuerySchema schema, String name, Type type) {
-        return new Projection<>(schema, name, type);
+        return new Projection<>(schema, name, type, List.of());
     }
 
     /** {@return the fields that a query must select} */
@@ -81,13 +96,97 @@ public final class Projection<R> {
     }
 
     /**
-     * {@return the projection of a row}
+     * {@return the projections of some rows, with what they refer to}
      *
-     * @param row with all {@link #fields}
+     * @param query the one that has found them
+     * @param rows with all {@link #fields}
      */
+    public CompletableFuture<List<R>> readAll(Query<?> query, List<? extends Row<?>> rows) {
+        CompletableFuture<List<? extends Row<?>>> whole = null;
+        for (Map.Entry<String, Referent<?>> referent : referents.entrySet()) {
+            CompletableFuture<List<@Nullable Object>> fetched = referent.getValue().fetch(query, rows);
+            whole = whole == null ? fetched.thenApply(values -> with(rows, referent.getKey(), values))
+                    : whole.thenCombine(fetched, (before, values) -> with(before, referent.getKey(), values));
+        }
+        return whole == null ? CompletableFuture.completedFuture(readEach(rows)) : whole.thenApply(this::readEach);
+    }
+
+    private static List<Row<?>> with(List<? extends Row<?>> rows, String field, List<@Nullable Object> values) {
+        List<Row<?>> longer = new ArrayList<>();
+        for (Row<?> row : rows) {
+            Row<?> copy =
+                    new Row<>(row.id(), new ArrayList<>(row.fields()), new ArrayList<@Nullable Object>(row.values()));
+            copy.fields().add(field);
+            copy.values().add(values.get(longer.size()));
+            longer.add(copy);
+        }
+        return longer;
+    }
+
+    private List<R> readEach(List<? extends Row<?>> rows) {
+        return rows.stream().map(this::read).toList();
+    }
+
     @SuppressWarnings({"unchecked", "NullAway"}) // a record is never null
-    public R read(Row<?> row) {
+    R read(Row<?> row) {
         return (R) conversion.of(row);
+    }
+
+    private static boolean isComposite(Class<?> type) {
+        return (type.isRecord() && type != Id.class && type != KeyAddress.class) || Getters.isResult(type);
+    }
+
+    /** Null unless the field has addresses, and the result has records or interfaces in their place. */
+    private @Nullable Conversion reference(String name, Type type) {
+        boolean many = Iterable.class.isAssignableFrom(raw(type));
+        Class<?> result = raw(many ? argument(type, 0) : type);
+        Type declared = isComposite(result) ? Referent.declaredType(schema.definition.type(), name) : Object.class;
+        Type address = many && raw(declared) != IdList.class ? argument(declared, 0) : declared;
+        boolean byKey = raw(address) == KeyAddress.class;
+        // A record with parts of the key is read from the address itself.
+        if (byKey
+                ? result.isRecord() && Stream.of(result.getRecordComponents())
+                        .allMatch(part -> hasField(name + "." + part.getName()))
+                : raw(address) != Id.class && !(many && raw(address) == IdList.class)) {
+            return null;
+        }
+        Class<?> actor = raw(argument(address, 0));
+        if (actor.isInterface() || actor == Object.class || enclosing.contains(result)) {
+            throw new InvalidQueryException(schema.type() + "." + name + " cannot be read as " + result.getSimpleName()
+                    + (enclosing.contains(result) ? ", which would contain itself"
+                            : ", as it may refer to several actor types")
+                    + "; declare it as " + raw(address).getSimpleName(), name);
+        }
+        QuerySchema target = new QuerySchema(ActorTypeDefinitions.of(actor));
+        Projection<Object> addresses = of(schema, name, many ? new ListOf(byKey ? address : Id.class) : address);
+        String added = "#" + name + referents.size();
+        fields.addAll(addresses.fields());
+        referents.put(added, new Referent<>(target, byKey, addresses,
+                new Projection<>(target, "", result, Stream.concat(enclosing.stream(), Stream.of(result)).toList())));
+        return row -> {
+            Object value = ((Row<?>) Objects.requireNonNull(row)).get(added);
+            return raw(type) == Set.class && value instanceof List<?> list ? new LinkedHashSet<>(list) : value;
+        };
+    }
+
+    /** The type of a list, as no class has it. */
+    private record ListOf(Type element) implements Type {}
+
+    private boolean hasField(String name) {
+        return schema.has(name) || schema.paths().stream().anyMatch(path -> path.name().startsWith(name + "."));
+    }
+
+    private Conversion getters(String prefix, Class<?> type, @Nullable FieldPath collection) {
+        Map<String, Conversion> parts = new LinkedHashMap<>();
+        for (Method getter : Getters.of(type)) {
+            parts.put(getter.getName(),
+                    conversion(prefix + Getters.field(getter), getter.getGenericReturnType(), collection));
+        }
+        return from -> {
+            Map<String, @Nullable Object> values = new LinkedHashMap<>();
+            parts.forEach((getter, part) -> values.put(getter, part.of(from)));
+            return new Getters(type, values).instance();
+        };
     }
 
     /** Converts a row; or one of its elements, if there is a collection. */
@@ -103,14 +202,17 @@ public final class Projection<R> {
                     collection);
             return from -> new KeyAddress<>(actor, Objects.requireNonNull(key.of(from)));
         }
-        if (raw.isRecord() && raw != Id.class) {
+        Conversion reference = collection == null && !name.isEmpty() ? reference(name, type) : null;
+        if (reference != null) {
+            return reference;
+        }
+        if (isComposite(raw)) {
             return record(name, raw, collection);
         }
         if (collection != null) {
             FieldPath field = name.equals(collection.name()) ? schema.members(collection) : schema.path(name);
             Conversion value = scalar(field, raw);
-            String[] path = field.value().name().split("\\.", -1);
-            return element -> value.of(component(element, path));
+            return element -> value.of(field.partOf(element));
         }
         FieldPath field = named(name);
         fields.addAll(schema.selected(field.name()));
@@ -131,18 +233,13 @@ public final class Projection<R> {
         return schema.path(name);
     }
 
-    private static @Nullable Object component(@Nullable Object element, String[] path) {
-        Object value = element;
-        for (String step : path) {
-            value = value instanceof Map<?, ?> record ? record.get(step) : value;
-        }
-        return value;
-    }
-
     private Conversion record(String name, Class<?> type, @Nullable FieldPath collection) {
         String prefix = name.isEmpty() ? "" : name + ".";
         if (schema.paths().stream().noneMatch(path -> path.name().startsWith(prefix))) {
             throw mismatch(schema.path(name), type);
+        }
+        if (type.isInterface()) {
+            return getters(prefix, type, collection);
         }
         List<RecordComponent> components = List.of(type.getRecordComponents());
         List<Conversion> parts = components.stream()
@@ -224,15 +321,17 @@ public final class Projection<R> {
                 + field.type().getSimpleName(), field.name());
     }
 
-    private static Class<?> raw(Type type) {
+    static Class<?> raw(Type type) {
         return switch (type) {
             case Class<?> plain -> plain;
             case ParameterizedType generic -> raw(generic.getRawType());
+            case ListOf _ -> List.class;
             default -> Object.class;
         };
     }
 
     private static Type argument(Type type, int index) {
-        return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
+        return type instanceof ListOf list ? list.element
+                : type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
     }
 }

@@ -23,6 +23,7 @@ import io.kay.api.Internal;
 import io.kay.guard.Durations;
 import io.kay.index.Explanation;
 import io.kay.query.QuerySource.Scope;
+import io.kay.stale.StaleReads;
 
 /**
  * A query over the instances of one actor type, on all machines. Immutable; any thread may run it, any number of times.
@@ -244,8 +245,19 @@ public final class Query<A> {
                 order, skip, limit);
     }
 
+    /**
+    * {@return this query with the name by which the log advises an index for it}
+    *
+    * @param method that of a repository's method
+    */
+    @Internal
+    public Query<A> calledBy(String method) {
+        return new Query<>(source, scope.calledBy(method), selected, order, skip, limit);
+    }
+
     private Query<A> with(Scope other) {
-        return new Query<>(source, other.allowing(scope.staleness()), selected, order, skip, limit);
+        return new Query<>(source, other.allowing(scope.staleness()).calledBy(scope.caller()), selected, order, skip,
+                limit);
     }
 
     /** {@return the number of matches} */
@@ -253,28 +265,69 @@ public final class Query<A> {
         return derived(groups(List.of(), List.of()), all -> all.getFirst().count());
     }
 
-    /** {@return whether it uses an index, and how many instances it reads} It runs the query as {@link #count()} does. */
+    /** {/**
+    * {@return whether it uses an index, and how many instances it reads} With an order and a limit, it runs the query as
+    * {@link #ids()} does, and otherwise as {@link #count()} does.
+    */
     public CompletableFuture<Explanation> explain() {
-        return source.explain(scope);
+        return order.isEmpty() || limit > CURSOR_WINDOW ? source.explain(scope)
+                : derived(source.range(scope, List.of(), order, List.of(), skip, limit, true), QuerySource.Page::read);
     }
 
-    /** {@return the rows, and the number of all matches} */
-    @SuppressWarnings("unchecked") // the source is that of this type
+    /** {/** {@return the rows, and the number of all matches} With a condition, it has to read all of those. */
     public CompletableFuture<Matches<A>> page() {
-        return derived(source.range(scope, selected, order, List.of(), skip, limit, true),
-                page -> new Matches<>(page.rows().stream().map(row -> (Row<A>) row).toList(), page.total()));
+        return derived(explainedPage(), page -> new Matches<>(rowsOf(page), page.read().matches()));
+    }
+
+    /**
+     * {@return the results of {@link #list(Class)}, and the number of all matches}
+     *
+     * @param <R> the record or interface
+     * @param type its class
+     */
+    public <R> CompletableFuture<QueryPage<R>> page(Class<R> type) {
+        return project(scope.counting(), type);
+    }
+
+    /** {@return the rows of a {@link #page()}, and what was read for them} */
+    @Internal
+    public CompletableFuture<QuerySource.Page> explainedPage() {
+        return source.range(scope.counting(), selected, order, List.of(), skip, limit, true);
+    }
+
+    @SuppressWarnings("unchecked") // the source is that of this type
+    private List<Row<A>> rowsOf(QuerySource.Page page) {
+        return page.rows().stream().map(row -> (Row<A>) row).toList();
+    }
+
+    private <R> CompletableFuture<QueryPage<R>> project(Scope which, Class<R> type) {
+        Projection<R> projection = Projection.of(schema(), type);
+        Query<A> ofCaller = mayBeStale(StaleReads.allowed(scope.staleness())); // another thread fetches the references
+        CompletableFuture<QuerySource.Page> found =
+                source.range(which, projection.fields(), order, List.of(), skip, limit, true);
+        return ending(found, found.thenCompose(page -> projection.readAll(ofCaller, page.rows())
+                .thenApply(all -> new QueryPage<>(all, page.read().matches()))));
+    }
+
+    /** The query for all instances of another type, with the timeout and the staleness of this one. */
+    Query<Object> ofType(String name) {
+        return new Query<>(source.sourceOf(name), scope.matching(Condition.always()).in(Id.EVERYWHERE), List.of(),
+                List.of(), 0, Long.MAX_VALUE);
     }
 
     /** As {@code thenApply}, but a result that is cancelled or times out also ends the query, which frees its heap. */
     private static <T, R> CompletableFuture<R> derived(CompletableFuture<T> query, Function<T, R> mapping) {
-        CompletableFuture<R> result = query.thenApply(mapping);
+        return ending(query, query.thenApply(mapping));
+    }
+
+    private static <R> CompletableFuture<R> ending(CompletableFuture<?> query, CompletableFuture<R> result) {
         var _ = result.handle((_, _) -> query.isDone() || query.cancel(false));
         return result;
     }
 
     /** {@return the rows} All of them are on the heap; for very many, use {@link #cursor()}. */
     public CompletableFuture<List<Row<A>>> list() {
-        return derived(page(), Matches::rows);
+        return listAfter(order, List.of());
     }
 
     /**
@@ -284,13 +337,14 @@ public final class Query<A> {
      * {@code List} or {@code Set}, maps {@code Map}, records records, and an alarm an {@code Instant} or an
      * {@code Optional<Instant>}.
      *
-     * @param <R> the record
-     * @param record its class
-     */
-    public <R extends Record> CompletableFuture<List<R>> list(Class<R> record) {
-        Projection<R> projection = Projection.of(schema(), record);
-        return derived(source.range(scope, projection.fields(), order, List.of(), skip, limit, true),
-                page -> page.rows().stream().map(projection::read).toList());
+     * <p>A record or interface in the place of an {@code Id} or a {@code KeyAddress} takes the fields of that instance. They
+    * are read afterwards, by one query for up to 512 instances. It is null if there is no such instance.
+    *
+    * @param <R> a record, or an interface with getters such as {@code getName()} or {@code name()}
+    * @param record its class
+    */
+    public <R> CompletableFuture<List<R>> list(Class<R> record) {
+        return derived(project(scope, record), QueryPage::content);
     }
 
     /** {@return the keys of its order} */
@@ -306,10 +360,9 @@ public final class Query<A> {
      * @param after a checked value for each key, then an id; empty for the first rows
      */
     @Internal
-    @SuppressWarnings("unchecked") // the source is that of this type
     public CompletableFuture<List<Row<A>>> listAfter(List<Ordering<?>> keys, List<@Nullable Object> after) {
         return derived(source.range(scope, selected, keys, after, skip, limit, true),
-                page -> page.rows().stream().map(row -> (Row<A>) row).toList());
+                this::rowsOf);
     }
 
     /** {@return the ids of the rows} */
@@ -350,7 +403,10 @@ public final class Query<A> {
      * @param of the names of the fields to summarise
      */
     public CompletableFuture<List<Group>> groups(List<String> by, List<String> of) {
-        by.forEach(schema()::single);
+        if (by.stream().map(schema()::grouping).filter(FieldPath::isOfElements).count() > 1) {
+            throw new InvalidQueryException("Several of " + by + " stand for elements; group by one of them",
+                    by.getLast());
+        }
         of.forEach(schema()::single);
         return source.groups(scope, List.copyOf(by), List.copyOf(of));
     }

@@ -56,9 +56,7 @@ public final class QueryCursor<A> {
             return CompletableFuture.completedFuture(List.of());
         }
         if (window == 0) {
-            Scope one = new Scope(scope.where(), domains.getFirst(), scope.inspecting(), scope.timeout(),
-                    scope.staleness());
-            return source.walk(one, fields, after).thenApply(this::advance);
+            return source.walk(scope.in(domains.getFirst()), fields, after).thenApply(this::advance);
         }
         return source.range(scope, fields, order, after, skip, Math.min(left, rows), false).thenApply(page -> {
             skip = 0;

@@ -42,13 +42,14 @@ public final class QuerySchema {
     private static final Set<Operator> OF_TEXTS =
             Set.of(Operator.CONTAINS, Operator.EMPTY, Operator.LIKE, Operator.LIKE_IGNORING_CASE);
 
+    final ActorTypeDefinition<?> definition;
     private final String type;
     private final Map<String, FieldPath> paths = new LinkedHashMap<>();
     private final List<String> stored;
     /** The stored fields inside each record, also inside a nested one. */
     private final Map<String, List<String>> components = new HashMap<>();
     /** Reflection takes longer than a lookup, so {@link Projection} keeps its work here. */
-    final Map<Class<?>, Projection<?>> projections = new ConcurrentHashMap<>();
+    final Map<Class<?>, Object> projections = new ConcurrentHashMap<>();
 
     /**
      * The names of a type.
@@ -56,6 +57,7 @@ public final class QuerySchema {
      * @param definition its generated definition
      */
     public QuerySchema(ActorTypeDefinition<?> definition) {
+        this.definition = definition;
         type = definition.name();
         add(ID);
         List<String> names = new ArrayList<>();
@@ -213,6 +215,17 @@ public final class QuerySchema {
                     + " summed; use one of " + names(FieldPath::isSingle), name);
         }
         return path;
+    }
+
+    /**
+    * {@return a field that can group: one value, or the elements of a list or map}
+    *
+    * @param name any text
+    * @throws InvalidQueryException if it is not such a field
+    */
+    public FieldPath grouping(String name) {
+        FieldPath path = path(name);
+        return path.isOfElements() && path.key() == null ? path : single(name);
     }
 
     /**

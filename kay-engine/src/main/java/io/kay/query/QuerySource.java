@@ -23,6 +23,13 @@ public interface QuerySource {
     Instant now();
 
     /**
+     * {@return what runs the queries of another type of the same system}
+     *
+     * @param name that of the type
+     */
+    QuerySource sourceOf(String name);
+
+    /**
      * {@return the numbers of the domains that are meant}
      *
      * @param which as {@link Scope#domain}
@@ -56,7 +63,7 @@ public interface QuerySource {
             List<@Nullable Object> after, long skip, long limit, boolean whole) {
         int most = Integer.MAX_VALUE;
         return top(scope, fields, order, after, Math.clamp(Math.min(skip, most) + Math.min(limit, most), 0, most))
-                .thenApply(page -> new Page(page.rows().stream().skip(skip).toList(), page.total(), page.next()));
+                .thenApply(page -> new Page(page.rows().stream().skip(skip).toList(), page.read(), page.next()));
     }
 
     /**
@@ -92,19 +99,40 @@ public interface QuerySource {
      * @param inspecting whether it ignores inboxes, panics and commits
      * @param timeout for one pass or page
      * @param staleness see {@link io.kay.stale.MayBeStale}
-     */
-    record Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout, Duration staleness) {
+    * @param counts whether a page needs the number of all matches
+    * @param caller the repository method that asks, for the log; empty for other callers
+    */
+    record Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout, Duration staleness,
+            boolean counts, String caller) {
 
         /** A scope whose result is fresh. */
         @SuppressWarnings("doclint:missing")
         public Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout) {
-            this(where, domain, inspecting, timeout, Duration.ZERO);
+            this(where, domain, inspecting, timeout, Duration.ZERO, false, "");
         }
 
         /** The same scope, whose result may be so stale. */
         @SuppressWarnings("doclint:missing")
         public Scope allowing(Duration allowed) {
-            return new Scope(where, domain, inspecting, timeout, allowed);
+            return new Scope(where, domain, inspecting, timeout, allowed, counts, caller);
+        }
+
+        /** The same scope with another condition. */
+        @SuppressWarnings("doclint:missing")
+        public Scope matching(Condition<?> condition) {
+            return new Scope(condition, domain, inspecting, timeout, staleness, counts, caller);
+        }
+
+        Scope in(int other) {
+            return new Scope(where, other, inspecting, timeout, staleness, counts, caller);
+        }
+
+        Scope counting() {
+            return new Scope(where, domain, inspecting, timeout, staleness, true, caller);
+        }
+
+        Scope calledBy(String method) {
+            return new Scope(where, domain, inspecting, timeout, staleness, counts, method);
         }
     }
 
@@ -112,10 +140,10 @@ public interface QuerySource {
      * Some matches.
      *
      * @param rows in their order
-     * @param total the number of matches among all instances that were read
+     * @param read what was read; it has the number of all matches only if the scope counts
      * @param next where to go on; empty at the end
      */
-    record Page(List<Row<?>> rows, long total, List<@Nullable Object> next) {}
+    record Page(List<Row<?>> rows, Explanation read, List<@Nullable Object> next) {}
 
     /** What the engine's {@code Actors} are too. */
     interface Provider {

@@ -102,6 +102,34 @@ public final class Results {
         }
     }
 
+    /**
+    * Completes when an answer with this cause may leave. That takes no thread for callbacks, so the continuations must be
+    * kay's own, and brief.
+    */
+    public CompletableFuture<Boolean> clearance(long cause, Duration staleness) {
+        Clearance clearance = new Clearance(this);
+        release(clearance, true, null, cause, staleness);
+        return clearance;
+    }
+
+    private static final class Clearance extends SystemFuture<Boolean> {
+
+        Clearance(Results results) {
+            super(results);
+        }
+
+        @Override
+        boolean handOver(UserCode.Outcome<Boolean> outcome) {
+            UserCode.complete(this, outcome);
+            return true;
+        }
+
+        @Override
+        public String about() {
+            return results().whyHeld();
+        }
+    }
+
     <T> void complete(CompletableFuture<T> future, UserCode.Outcome<T> outcome) {
         outputs.add();
         UserCode.complete(future, outcome);

@@ -92,6 +92,21 @@ public final class KeyHomes {
         return next == NONE || successors.isKnown(lane, next) || beganWith(next) ? next : NONE;
     }
 
+    /** Whether a domain has ever had the keys with a hash. One of which this domain has not heard may have any. */
+    public boolean mayHave(int domain, long hash) {
+        long weight = weight(domain, hash);
+        boolean outweighed = false;
+        for (int[] together : joined) {
+            for (int i = 0; i < together.length && !outweighed; i++) {
+                outweighed = weight(together[i], hash) > weight;
+            }
+            if (contains(together, domain)) {
+                return !outweighed;
+            }
+        }
+        return true;
+    }
+
     /** All domains that share the keys; none until this one has heard of them. */
     public List<Integer> all() {
         return Arrays.stream(joined).flatMapToInt(Arrays::stream).boxed().toList();

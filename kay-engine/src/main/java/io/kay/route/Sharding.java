@@ -25,7 +25,7 @@ import io.kay.state.StateField;
 public final class Sharding {
 
     /** Instead of the position of a part: the key has no shard key. */
-    static final int WHOLE = -1;
+    public static final int WHOLE = -1;
 
     private static final String TAG = "~shard-";
     private static final int DIGITS = 16;
@@ -44,7 +44,7 @@ public final class Sharding {
     }
 
     /** The position of the shard key among the values of a key, or {@link #WHOLE}. */
-    static int partOf(ActorTypeDefinition<?> type) {
+    public static int partOf(ActorTypeDefinition<?> type) {
         KeyDefinition key = type.key();
         List<String> marked = key == null ? List.of() : marked(key.type(), key.name());
         if (key == null || marked.isEmpty()) {

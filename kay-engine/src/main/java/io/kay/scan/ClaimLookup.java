@@ -80,7 +80,7 @@ public final class ClaimLookup {
         Scope scope = plan.scope();
         Condition<?> where =
                 scope.where().and(Condition.of(QuerySchema.ID.name(), Operator.IN, owners.mapToObj(Id::new).toArray()));
-        return new Plan(plan.kind(), new Scope(where, scope.domain(), false, scope.timeout(), scope.staleness()),
+        return new Plan(plan.kind(), scope.matching(where),
                 plan.keys(), plan.fields(), plan.after(), plan.limit());
     }
 }

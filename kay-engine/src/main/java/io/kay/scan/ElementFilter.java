@@ -24,7 +24,7 @@ final class ElementFilter extends Filter {
     private final Filter comparison;
     /** Finds the only entry that counts; null if all do. */
     private final @Nullable Filter hasKey;
-    private final Batch elements = new Batch();
+    private final Batch elements = new Batch(STEP);
     private final int[] offsets = new int[STEP];
 
     ElementFilter(FieldPath field, Filter comparison, @Nullable Filter hasKey) {

@@ -11,27 +11,26 @@ import io.kay.guard.UserCode;
 /** Has some domains run a plan, and merges the part of each as it comes. Any thread. */
 final class Gathering {
 
-    /** Starts the pass of one domain. */
-    interface Passes {
+    /** The work of one domain, or of several. */
+    interface Part {
 
-        CompletableFuture<Partial> start(int domain);
+        CompletableFuture<Partial> start();
     }
 
-    private final Passes passes;
     private final boolean serial;
     private final CompletableFuture<Partial> result = new CompletableFuture<>();
     /** One thread at a time: that which starts, or in a serial attempt that which brings a part. */
-    private final Iterator<Integer> unasked;
+    private final Iterator<Part> unasked;
 
     // Guarded by this.
     private final Sink merged;
     private int missing;
     private long total;
 
-    Gathering(List<Integer> domains, Passes passes, boolean serial, Sink merged) {
-        this.unasked = domains.iterator();
-        this.missing = domains.size();
-        this.passes = passes;
+    Gathering(List<Part> parts, boolean serial, Sink merged) {
+        this.unasked = parts.iterator();
+        this.missing = parts.size();
+
         this.serial = serial;
         this.merged = merged;
     }
@@ -48,7 +47,7 @@ final class Gathering {
     }
 
     private void askNext() {
-        UserCode.whenDone(passes.start(unasked.next()), (part, failure) -> {
+        UserCode.whenDone(unasked.next().start(), (part, failure) -> {
             Throwable thrown = failure != null ? failure : UserCode.attempt(() -> take(Objects.requireNonNull(part)));
             if (thrown != null) {
                 result.completeExceptionally(thrown);

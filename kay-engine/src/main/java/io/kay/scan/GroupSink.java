@@ -3,11 +3,14 @@ package io.kay.scan;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,8 @@ final class GroupSink extends Sink {
     private static final int MEASURE_BYTES = 240;
 
     private final SortKeys keys;
+    /** The key that puts a row into a group for each of its elements, if there is one. */
+    private final @Nullable FieldPath elements;
     private final List<FieldPath> measured;
     private final List<Ranks> measuredRanks;
     private Map<Key, Totals> groups = new HashMap<>();
@@ -75,7 +80,8 @@ final class GroupSink extends Sink {
         keys = SortKeys.of(filters.schema(), plan.keys());
         measured = plan.fields().stream().map(filters.schema()::single).toList();
         measuredRanks = measured.stream().map(filters::ranks).toList();
-        keyRanks = keys.size() == 1 && Ranks.existFor(keys.fields().getFirst())
+        elements = keys.fields().stream().filter(FieldPath::isOfElements).findFirst().orElse(null);
+        keyRanks = keys.size() == 1 && elements == null && Ranks.existFor(keys.fields().getFirst())
                 ? filters.ranks(keys.fields().getFirst())
                 : null;
         cache = new Totals[keyRanks == null ? 0 : CACHED];
@@ -86,11 +92,41 @@ final class GroupSink extends Sink {
 
     @Override
     void accept(Batch batch, int[] rows, int count) {
+        if (elements != null) {
+            for (int i = 0; i < count; i++) {
+                acceptElements(batch, rows[i], elements);
+            }
+            return;
+        }
         if (keys.size() == 0) {
             ofRow[0].count += count;
         } else {
             assign(batch, rows, count);
         }
+        measure(batch, rows, count);
+    }
+
+    /** A row counts once in each group, also if it has an element twice. */
+    private void acceptElements(Batch batch, int row, FieldPath field) {
+        Object whole = Objects.requireNonNull(batch.value(field, row));
+        Collection<?> all =
+                whole instanceof Map<?, ?> map ? (field.part() == FieldPath.Part.KEYS ? map.keySet() : map.values())
+                        : (List<?>) whole;
+        Set<Totals> counted = new HashSet<>();
+        for (Object element : all) {
+            List<@Nullable Object> key = new ArrayList<>(keys.size());
+            keys.fields()
+                    .forEach(each -> key
+                            .add(Values.canonical(each.isSingle() ? batch.value(each, row) : field.partOf(element))));
+            ofRow[0] = group(key);
+            if (counted.add(ofRow[0])) {
+                ofRow[0].count++;
+                measure(batch, new int[] {row}, 1);
+            }
+        }
+    }
+
+    private void measure(Batch batch, int[] rows, int count) {
         for (int m = 0; m < measured.size(); m++) {
             long[] ranks = Ranks.existFor(measured.get(m)) ? measuredRanks.get(m).load(batch, rows, count) : null;
             for (int i = 0; i < count; i++) {

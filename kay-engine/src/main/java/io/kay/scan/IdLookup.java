@@ -5,7 +5,7 @@ import java.util.function.IntConsumer;
 
 import io.kay.store.InstanceStore;
 
-/** The rows of a few ids. Each partition seeks all of them, and finds only its own. */
+/** The rows of a few ids. */
 final class IdLookup extends Lookup {
 
     private final List<Long> ids;

@@ -47,6 +47,12 @@ final class LongSet {
         };
     }
 
+    /** Sorts the array. */
+    static LongSet ofMembers(long[] members) {
+        Arrays.sort(members);
+        return members.length == 1 ? new LongSet(members[0], members[0], null) : new LongSet(0, 0, members);
+    }
+
     private static BigDecimal whole(BigDecimal value, RoundingMode rounding) {
         return value.max(MIN.subtract(BigDecimal.ONE)).min(MAX.add(BigDecimal.ONE)).setScale(0, rounding);
     }

@@ -1,6 +1,5 @@
 package io.kay.scan;
 
-import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.state.KeyFormat;
 import io.kay.store.FieldIndex;
 import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
@@ -22,7 +20,7 @@ import io.kay.store.KeyedRows;
 abstract class Lookup {
 
     /** More than any store has, also in a sum: an index is not current. */
-    private static final long UNKNOWN = Integer.MAX_VALUE;
+    static final long UNKNOWN = Integer.MAX_VALUE;
 
     /** A candidate lies anywhere in memory, and costs about as much as so many rows of a scan. */
     private static final int ROWS_PER_CANDIDATE = 64;
@@ -43,7 +41,7 @@ abstract class Lookup {
     /** The rows of the candidates and of some more instances, ascending; null if a scan is the better or only way. */
     final int @Nullable [] rows(InstanceStore store, Collection<Long> more) {
         long count = count(store);
-        if (count > Math.clamp(store.count() / ROWS_PER_CANDIDATE, FEW, MOST)) {
+        if (count > worthReading(store)) {
             return null;
         }
         if (count == 0 && more.isEmpty()) { // as in most partitions
@@ -58,6 +56,11 @@ abstract class Lookup {
             }
         }
         return distinct(found.build().toArray());
+    }
+
+    /** The most candidates that are faster than a scan. */
+    static int worthReading(InstanceStore store) {
+        return Math.clamp(store.count() / ROWS_PER_CANDIDATE, FEW, MOST);
     }
 
     /** Sorts the array. */
@@ -96,7 +99,7 @@ abstract class Lookup {
             }
             long sum = 0;
             for (int hash : hashes) {
-                sum += field.count(hash);
+                sum += field.hashed().count(hash);
             }
             return sum;
         }
@@ -104,7 +107,7 @@ abstract class Lookup {
         @Override
         void find(InstanceStore store, IntConsumer rows) {
             for (int hash : hashes) {
-                store.indexes().get(index).rows(hash, rows);
+                store.indexes().get(index).hashed().rows(hash, rows);
             }
         }
     }
@@ -112,12 +115,10 @@ abstract class Lookup {
     /** The rows with one of some keys. */
     static final class ByKey extends Lookup {
 
-        private final List<byte[]> keys;
-        private final long[] hashes;
+        private final List<Route.Target> keys;
 
-        ByKey(List<byte[]> keys) {
+        ByKey(List<Route.Target> keys) {
             this.keys = keys;
-            this.hashes = keys.stream().mapToLong(KeyFormat::hash).toArray();
         }
 
         @Override
@@ -135,8 +136,8 @@ abstract class Lookup {
         @Override
         void find(InstanceStore store, IntConsumer rows) {
             KeyedRows keyed = Objects.requireNonNull(store.keys());
-            for (int i = 0; i < hashes.length; i++) {
-                int row = keyed.find(MemorySegment.ofArray(keys.get(i)), 0, keys.get(i).length, hashes[i]);
+            for (Route.Target target : keys) {
+                int row = keyed.find(target.key(), 0, (int) target.key().byteSize(), target.hash());
                 if (row != InstanceStore.NONE) {
                     rows.accept(row);
                 }

@@ -1,119 +1,149 @@
 package io.kay.scan;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.LimitExceededException;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.index.IndexedType;
 import io.kay.query.Condition;
-import io.kay.query.Condition.AllOf;
 import io.kay.query.Condition.AnyOf;
 import io.kay.query.Condition.Comparison;
-import io.kay.query.Condition.Not;
 import io.kay.query.FieldPath;
 import io.kay.query.Operator;
-import io.kay.query.QuerySchema;
+import io.kay.route.KeyHomes;
 import io.kay.route.RegisteredType;
 import io.kay.state.FieldKind;
-import io.kay.state.KeyFormat;
+import io.kay.state.StateField;
+import io.kay.store.IndexDefinition;
 import io.kay.store.ValueHash;
-import io.kay.turn.transaction.UniqueRule;
 
-/** Finds the {@link Lookup} for a checked condition, by the indexes and the key of one actor type. For one condition. */
+/** Chooses the {@link AccessPath} of each plan of one actor type, by its key and its indexes. Immutable. */
 final class Lookups {
 
-    private final RegisteredType<?> type;
-    private final QuerySchema schema;
-    private final List<String> indexed;
-    /** Each value is a search in each partition, so they are limited as the candidates are. */
-    private int valuesLeft = Lookup.MOST;
+    private final Filters filters;
+    private final KeyConditions keys;
+    private final List<IndexDefinition> indexes;
 
-    private Lookups(RegisteredType<?> type, QuerySchema schema) {
-        this.type = type;
-        this.schema = schema;
-        this.indexed = IndexedType.fieldsOf(type.definition());
+    Lookups(RegisteredType<?> type, Filters filters, KeyHomes homes) {
+        this.filters = filters;
+        this.keys = new KeyConditions(type, homes);
+        this.indexes = IndexDefinition.of(type.definition());
     }
 
-    /** Null if only a scan finds the matches. */
-    static @Nullable Lookup of(RegisteredType<?> type, QuerySchema schema, Condition<?> condition) {
-        return new Lookups(type, schema).of(condition);
+    AccessPath of(Plan plan) {
+        List<Long> ids = plan.ids(filters.schema()).orElse(null);
+        if (ids != null) {
+            return new AccessPath(new Route.ToIds(ids), new IdLookup(ids), null);
+        }
+        Conjunction parts = Conjunction.of(plan.scope().where());
+        Route route = keys.route(parts);
+        if (route instanceof Route.ToKeys listed) {
+            return new AccessPath(route, new Lookup.ByKey(listed.keys()), null);
+        }
+        List<Lookup> found = new Search().ofEach(parts);
+        RangeLookup sorted = FirstRows.canServe(plan) ? takeSorted(found, plan.keys().getFirst().field()) : null;
+        return new AccessPath(route, fewest(found), sorted == null ? null : new FirstRows(sorted, plan));
     }
 
-    private @Nullable Lookup of(Condition<?> condition) {
-        return switch (condition) {
-            case AllOf<?> all -> {
-                List<Lookup> parts = ofEach(all.parts());
-                yield parts.isEmpty() ? null : parts.size() == 1 ? parts.getFirst() : new Lookup.Fewest(parts);
-            }
-            case AnyOf<?> any -> {
-                List<Lookup> parts = ofEach(any.parts());
-                yield parts.size() < any.parts().size() ? null : new Lookup.Union(parts);
-            }
-            case Not<?> _ -> null;
-            case Comparison<?> comparison -> {
-                FieldPath field = schema.path(comparison.field());
-                yield comparison.operator() == Operator.IN ? ofValues(field, comparison.values())
-                        : comparison.operator() == Operator.NULL && field.kind() == FieldKind.ID
-                                ? ofValues(field, List.of(Id.none()))
-                                : null;
-            }
-        };
-    }
-
-    /** Leaves out the parts without one. */
-    private List<Lookup> ofEach(List<? extends Condition<?>> conditions) {
-        List<Lookup> found = new ArrayList<>();
-        for (Condition<?> condition : conditions) {
-            Lookup lookup = of(condition);
-            if (lookup != null) {
-                found.add(lookup);
+    /** Takes out the lookup that has its rows in the order of a field. One with groups is likely to have fewer. */
+    private @Nullable RangeLookup takeSorted(List<Lookup> found, String field) {
+        RangeLookup best = null;
+        for (Lookup lookup : found) {
+            if (lookup instanceof RangeLookup range && Objects.requireNonNull(range.index.order()).name().equals(field)
+                    && (best == null || !best.index.isHashed())) {
+                best = range;
             }
         }
-        return found;
+        if (best != null) {
+            found.remove(best);
+            return best;
+        }
+        IndexDefinition index = indexOf(filters.schema().path(field));
+        return index == null || index.isHashed() ? null : new RangeLookup(index, List.of(Interval.ALL));
     }
 
-    private @Nullable Lookup ofValues(FieldPath field, List<Object> values) {
-        int index = indexed.indexOf(field.name());
-        KeyFormat key = keyOf(field);
-        // An index has the hashes of the values as they are written, but a unique one has many spellings.
-        if (index >= 0 && UniqueRule.of(type.definition())
-                .stream()
-                .anyMatch(rule -> rule.field().name().equals(field.name()))) {
-            return null;
-        }
-        if ((index < 0 && key == null) || values.size() > valuesLeft) {
-            return null;
-        }
-        valuesLeft -= values.size();
-        if (key != null) {
-            return byKey(key, values);
-        }
-        int[] hashes = new int[values.size()];
-        for (int i = 0; i < hashes.length; i++) {
-            hashes[i] = ValueHash.of(field.stored(), values.get(i));
-        }
-        return new Lookup.ByIndex(index, hashes);
+    private static @Nullable Lookup fewest(List<Lookup> found) {
+        return found.isEmpty() ? null : found.size() == 1 ? found.getFirst() : new Lookup.Fewest(found);
     }
 
-    /** Null unless the field is the whole key. */
-    private @Nullable KeyFormat keyOf(FieldPath field) {
-        KeyDefinition key = type.definition().key();
-        return key != null && key.name().equals(field.name()) ? type.keyFormat() : null;
-    }
-
-    private static Lookup byKey(KeyFormat format, List<Object> values) {
-        List<byte[]> keys = new ArrayList<>();
-        for (Object value : values) {
-            try {
-                keys.add(format.encode(new Object[] {value}));
-            } catch (LimitExceededException _) {
-                // No instance has so long a key.
+    /** The index of a field, or of the list whose elements it stands for. */
+    @Nullable
+    IndexDefinition indexOf(FieldPath field) {
+        for (IndexDefinition index : indexes) {
+            if (index.field().offset() == field.stored().offset() && field.part() != FieldPath.Part.SIZE) {
+                return index;
             }
         }
-        return new Lookup.ByKey(keys);
+        return null;
+    }
+
+    /** For one condition. */
+    private final class Search {
+
+        /** Each value is a search in each partition, so they are limited as the candidates are. */
+        private int valuesLeft = Lookup.MOST;
+
+        /** Each of the lookups finds all matches. */
+        List<Lookup> ofEach(Conjunction parts) {
+            // An index has the values as they are written, but a unique one has many spellings.
+            parts.comparisons()
+                    .removeIf(part -> part.operator() == Operator.IN
+                            && filters.ruleOf(filters.schema().path(part.field())) != null);
+            List<Lookup> found = new ArrayList<>();
+            parts.comparisons().forEach(comparison -> addEqual(comparison, parts, found));
+            for (IndexDefinition index : indexes) {
+                Interval interval = index.isHashed() || parts.valuesOf(index.field().name()) != null ? Interval.ALL
+                        : Interval.of(index.field(), parts);
+                if (interval.isBounded() && take(1)) {
+                    found.add(new RangeLookup(index, List.of(interval)));
+                }
+            }
+            parts.alternatives().forEach(any -> addUnion(any, found));
+            return found;
+        }
+
+        private void addUnion(AnyOf<?> any, List<Lookup> found) {
+            List<Lookup> each = new ArrayList<>();
+            for (Condition<?> alternative : any.parts()) {
+                Conjunction parts = Conjunction.of(alternative);
+                List<Route.Target> listed = keys.keys(parts);
+                Lookup lookup =
+                        listed != null && take(listed.size()) ? new Lookup.ByKey(listed) : fewest(ofEach(parts));
+                if (lookup == null) {
+                    return;
+                }
+                each.add(lookup);
+            }
+            found.add(new Lookup.Union(each));
+        }
+
+        private void addEqual(Comparison<?> comparison, Conjunction parts, List<Lookup> found) {
+            FieldPath field = filters.schema().path(comparison.field());
+            IndexDefinition index = indexOf(field);
+            List<Object> values = comparison.operator() == Operator.IN ? comparison.values()
+                    : comparison.operator() == Operator.NULL && field.kind() == FieldKind.ID ? List.of(Id.none())
+                            : null;
+            if (index == null || values == null || !take(values.size())) {
+                return;
+            }
+            if (!index.isHashed()) {
+                found.add(new RangeLookup(index, values.stream().map(Interval::only).toList()));
+                return;
+            }
+            int[] hashes = new int[values.size()];
+            Arrays.setAll(hashes, i -> ValueHash.of(field.stored(), values.get(i)));
+            StateField order = index.order();
+            found.add(order == null ? new Lookup.ByIndex(index.number(), hashes)
+                    : new RangeLookup(index, hashes, List.of(Interval.of(order, parts))));
+        }
+
+        private boolean take(int values) {
+            boolean enough = values <= valuesLeft;
+            valuesLeft -= enough ? values : 0;
+            return enough;
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.index.Explanation;
 import io.kay.query.Condition;
 import io.kay.query.Condition.Comparison;
 import io.kay.query.Operator;
@@ -105,7 +106,7 @@ final class OrderedRead implements QueryRun.Work<Page> {
         private final List<Row<?>> rows = new ArrayList<>();
         private List<@Nullable Object> after = range.after;
         private long skip = range.limit == 0 ? 0 : range.skip;
-        private long total;
+        private Explanation read = new Explanation(true, 0, 0);
 
         Progress(Attempt attempt) {
             this.attempt = attempt;
@@ -120,7 +121,7 @@ final class OrderedRead implements QueryRun.Work<Page> {
             }
             int count = (int) Math.min(rowsWindow, range.limit - rows.size());
             return pass(range.scope, range.fields, count).thenCompose(part -> {
-                total = part.total();
+                note(part);
                 List<List<@Nullable Object>> tuples = tuples(part);
                 return keep(tuples, count == 0 || tuples.size() < count);
             });
@@ -137,6 +138,11 @@ final class OrderedRead implements QueryRun.Work<Page> {
             return passes.run(attempt, plan);
         }
 
+        private void note(Partial part) {
+            read = new Explanation(read.usedIndex() && !part.found().scanned, read.rowsRead() + part.found().rowsRead,
+                    part.total());
+        }
+
         /** They count again once they are kept. */
         private List<List<@Nullable Object>> tuples(Partial part) {
             List<List<@Nullable Object>> tuples = new ArrayList<>(part.found().size());
@@ -145,10 +151,11 @@ final class OrderedRead implements QueryRun.Work<Page> {
         }
 
         private CompletableFuture<Page> skipped(Partial part, int asked) {
-            total = part.total();
+            note(part);
             List<List<@Nullable Object>> keys = tuples(part);
             boolean last = keys.size() < asked;
-            if (range.skip >= total || (last && keys.size() <= skip)) {
+            if (((range.scope.counts() || asked > FirstRows.HIGHEST_LIMIT) && range.skip >= read.matches())
+                    || (last && keys.size() <= skip)) {
                 return end(List.of());
             }
             int skipped = (int) Math.min(skip, keys.size());
@@ -164,10 +171,10 @@ final class OrderedRead implements QueryRun.Work<Page> {
         /** If one of the rows has changed its place meanwhile, a whole pass finds the page. */
         private CompletableFuture<Page> fetch(List<List<@Nullable Object>> keys, boolean last) {
             kept.take(HeapSize.of(keys));
-            Scope all = range.scope;
+
             List<Object> ids = keys.stream().<Object>map(key -> Objects.requireNonNull(key.getLast())).toList();
             Scope listed =
-                    new Scope(among(ids, all.where()), all.domain(), all.inspecting(), all.timeout(), all.staleness());
+                    range.scope.matching(among(ids, range.scope.where()));
             return pass(listed, range.fields, keys.size()).thenCompose(part -> {
                 kept.clear();
                 List<List<@Nullable Object>> tuples = tuples(part);
@@ -199,7 +206,7 @@ final class OrderedRead implements QueryRun.Work<Page> {
         }
 
         private CompletableFuture<Page> end(List<@Nullable Object> next) {
-            return CompletableFuture.completedFuture(new Page(Collections.unmodifiableList(rows), total, next));
+            return CompletableFuture.completedFuture(new Page(Collections.unmodifiableList(rows), read, next));
         }
     }
 }

@@ -59,7 +59,7 @@ final class Pass<S extends BatchSink, R> {
     private final PassJob<S, R> job;
     private final @Nullable List<Long> ids;
     private final Map<Partition, List<Long>> idsByPartition = new HashMap<>();
-    private final @Nullable Lookup lookup;
+    private final AccessPath access;
     private final SlotCursor from;
     private final List<Partition> partitions;
     private final List<Reader> readers = new ArrayList<>();
@@ -72,28 +72,34 @@ final class Pass<S extends BatchSink, R> {
     private final AtomicLong commit = new AtomicLong(OutputGate.NO_COMMIT);
     private SlotCursor next = SlotCursor.END;
 
-    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, Attempt attempt, PassJob<S, R> job) {
+    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, AccessPath access, Attempt attempt,
+            PassJob<S, R> job) {
         this.host = host;
         this.type = type;
         this.filters = filters;
         this.plan = plan;
         this.attempt = attempt;
         this.job = job;
-        this.ids = plan.ids(filters.schema()).orElse(null);
+        this.ids = access.route() instanceof Route.ToIds listed ? listed.ids() : null;
         for (long id : Objects.requireNonNullElse(ids, List.<Long>of())) {
             Partition home = host.partitions.of(id);
             if (home != null) {
                 idsByPartition.computeIfAbsent(home, _ -> new ArrayList<>()).add(id);
             }
         }
-        this.lookup = ids == null ? Lookups.of(type, filters.schema(), plan.scope().where()) : null;
+        this.access = access;
         List<Partition> all = host.partitions.of(type);
         boolean walks = plan.kind() == Plan.Kind.WALK;
         this.from = walks && !plan.after().isEmpty()
                 ? SlotCursor.decode((Long) Objects.requireNonNull(plan.after().getFirst()), all.size())
                 : SlotCursor.START;
         this.partitions = walks ? List.of(all.get(from.partition()))
-                : all.stream().filter(partition -> ids == null || idsByPartition.containsKey(partition)).toList();
+                : all.stream()
+                        .filter(partition -> ids == null
+                                ? access.route()
+                                        .reaches(host.registry.domain(), partition.mailbox().index(), all.size())
+                                : idsByPartition.containsKey(partition))
+                        .toList();
         this.result = job.newResult(() -> finished.get() == partitions.size() ? "It waits for a commit"
                 : host.results.diagnosis().of(type.mailboxes()));
     }
@@ -227,6 +233,8 @@ final class Pass<S extends BatchSink, R> {
         private @Nullable RowSource source;
         /** Turns that it has waited for the indexes of this partition. */
         private int waits;
+        /** Whether the source has the {@link FirstRows} of this partition. */
+        private boolean inOneTurn;
         private int batchRows = FIRST_BATCH;
         private long matches;
         private long waitingSince;
@@ -246,6 +254,7 @@ final class Pass<S extends BatchSink, R> {
             int index = taken.getAndIncrement();
             source = null;
             waits = 0;
+            inOneTurn = false;
             if (index < partitions.size()) {
                 schedule(partitions.get(index));
             }
@@ -309,9 +318,19 @@ final class Pass<S extends BatchSink, R> {
             if (ids != null) {
                 return new RowSource.Listed(store, Objects.requireNonNull(idsByPartition.get(partition)));
             }
-            if (lookup != null && lookup.catchUp(store) && waits++ < MOST_WAITS) {
+            if (access.catchUp(store) && waits++ < MOST_WAITS) {
                 return null;
             }
+            FirstRows first = access.first();
+            int budget = first == null ? 0 : access.budgetOfOrder(store, Lookup.worthReading(store) + plan.limit());
+            int[] best = first == null || budget == 0 ? null
+                    : first.find(store, filter, batch, (TopSink) found, paused.ids(), budget);
+            if (first != null && best != null) {
+                matches += first.uncounted(store, best);
+                inOneTurn = true;
+                return RowSource.Listed.inRows(store, best);
+            }
+            Lookup lookup = access.lookup();
             int[] candidates = lookup == null ? null : lookup.rows(store, paused.ids());
             found.scanned |= candidates == null;
             if (plan.kind() == Plan.Kind.WALK) {
@@ -364,7 +383,7 @@ final class Pass<S extends BatchSink, R> {
             long now = start;
             long batchNanos = host.courtesy.batchNanos();
             long used = 0;
-            while (used <= share || (used < SLICE_NANOS && !host.courtesy.isAwaited(mailbox))) {
+            while (inOneTurn || used <= share || (used < SLICE_NANOS && !host.courtesy.isAwaited(mailbox))) {
                 boolean pageIsFull = plan.kind() == Plan.Kind.WALK
                         && Objects.requireNonNull(batch.heap).used() >= host.budget.pageBytes();
                 int count = pageIsFull ? RowSource.END : unread.next(batch, rows, batchRows);

@@ -5,11 +5,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.InspectionException;
 import io.kay.KayException;
+import io.kay.PanickedException;
 import io.kay.link.DomainCalls;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.QuerySource;
@@ -17,7 +19,7 @@ import io.kay.route.RegisteredType;
 import io.kay.scan.HeapBudget.Lease;
 
 /** The queries of one domain: those that begin here, and the plans that other domains send. Any thread. */
-public final class Queries {
+public final class Queries implements DomainCalls.Service {
 
     private static final Logger LOG = LoggerFactory.getLogger(Queries.class);
 
@@ -30,7 +32,8 @@ public final class Queries {
         this.claims = claims;
         this.host = host;
         this.calls = calls;
-        calls.serve(QueryProtocol.SERVICE, this::answer);
+        calls.serve(QueryProtocol.SERVICE, this);
+        calls.serve(QueryProtocol.SERVICE_OF_MACHINE, this);
     }
 
     public QueryHost host() {
@@ -47,24 +50,32 @@ public final class Queries {
     }
 
     private TypeQueries queries(RegisteredType<?> type) {
-        return types.computeIfAbsent(type.name(), _ -> new TypeQueries(host, calls, claims, type));
+        return types.computeIfAbsent(type.name(), _ -> new TypeQueries(this, calls, claims, type));
     }
 
     /** It never waits for heap, as the asker may hold that of its own machine meanwhile. The asker tries again. */
-    CompletableFuture<byte[]> answer(byte[] bytes) {
+    @Override
+    public CompletableFuture<byte[]> answer(byte[] bytes) {
         List<?> request = ValueBytes.read(bytes);
         QueryProtocol.Terms terms = QueryProtocol.terms(request);
         Lease ofAsker = host.budget.find(terms.lease());
         Attempt attempt = new Attempt(ofAsker == null ? host.budget.open() : ofAsker, terms.serial());
         HeapAccount buffers = attempt.account();
+        List<Integer> domains = QueryProtocol.domains(request, host.registry.domain());
         return CompletableFuture.completedFuture(request)
-                .thenCompose(_ -> run(request, attempt, new ValueBytes(terms.responseBytes(), buffers)))
+                .thenCompose(_ -> run(request, domains, attempt, new ValueBytes(terms.responseBytes(), buffers)))
                 .handle((response, wrapped) -> {
                     buffers.clear();
                     if (ofAsker == null) {
                         attempt.end();
                     }
-                    return wrapped == null ? response : refusal(QueryRun.unwrapped(wrapped));
+                    if (wrapped == null) {
+                        return response;
+                    }
+                    // A panic is known by its number in one domain.
+                    return QueryRun.unwrapped(wrapped) instanceof PanickedException && domains.size() > 1
+                            ? QueryProtocol.oneByOne()
+                            : refusal(QueryRun.unwrapped(wrapped));
                 });
     }
 
@@ -76,19 +87,39 @@ public final class Queries {
         return QueryProtocol.response(failure);
     }
 
-    private CompletableFuture<byte[]> run(List<?> request, Attempt attempt, ValueBytes out) {
-        for (RegisteredType<?> type : host.registry.types()) {
-            if (type.name().equals(QueryProtocol.type(request))) {
-                try {
-                    return queries(type).runHere(attempt, QueryProtocol.plan(queries(type).schema(), request))
-                            .thenApply(part -> QueryProtocol.response(part, out));
-                } catch (InvalidQueryException e) {
-                    return CompletableFuture.failedFuture(new InspectionException("it has another version of "
-                            + type.name() + ". " + e.getMessage() + ". Try again when all machines are updated"));
-                }
-            }
+    private CompletableFuture<byte[]> run(List<?> request, List<Integer> domains, Attempt attempt, ValueBytes out) {
+        TypeQueries type = named(QueryProtocol.type(request));
+        if (type == null) { // a domain without the type has no instances of it
+            return CompletableFuture
+                    .completedFuture(domains.size() > 1 ? QueryProtocol.oneByOne() : QueryProtocol.nothingFound());
         }
-        // A domain without the type has no instances of it.
-        return CompletableFuture.completedFuture(QueryProtocol.nothingFound());
+        try {
+            FanOut plan = type.compile(attempt, QueryProtocol.plan(type.schema(), request));
+            return domains.stream().allMatch(domain -> plan.near(domain) != null)
+                    ? plan.run(domains).thenApply(part -> QueryProtocol.response(part, out))
+                    : CompletableFuture.completedFuture(QueryProtocol.oneByOne());
+        } catch (InvalidQueryException e) {
+            return CompletableFuture.failedFuture(new InspectionException("it has another version of "
+                    + type.schema().type() + ". " + e.getMessage() + ". Try again when all machines are updated"));
+        }
+    }
+
+    /** Null if this domain lacks the type. */
+    @Nullable
+    TypeQueries named(String name) {
+        TypeQueries known = types.get(name);
+        return known != null ? known
+                : host.registry.types()
+                        .stream()
+                        .filter(type -> type.name().equals(name))
+                        .map(this::queries)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    @Nullable
+    DomainRows rowsOf(String name) {
+        TypeQueries type = named(name);
+        return type == null ? null : type.rows();
     }
 }

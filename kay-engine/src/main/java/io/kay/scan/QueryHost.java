@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,13 +73,28 @@ public final class QueryHost {
         return limited(result, passes, type, timeout, timeout, missing);
     }
 
-    /** The same for a {@link ShortPass}. It takes nothing from the share of passes, and they make room as for an ask. */
+    /** The same for a {@link ShortPass}. It takes nothing from the share of passes. */
     <T> CompletableFuture<T> shortResult(RegisteredType<?> type, Duration timeout, Supplier<String> missing) {
+
+        return limited(results.of("a query of " + type.name(), type.mailboxes()), shortPasses, type, timeout, timeout,
+                missing);
+    }
+
+    /** Has the passes make room for a short one, as for an ask. */
+    void expectShortPass() {
         if (!passes.results().isEmpty()) {
             courtesy.expectAsks();
         }
-        return limited(results.of("a query of " + type.name(), type.mailboxes()), shortPasses, type, timeout, timeout,
-                missing);
+    }
+
+    boolean isRunning() {
+        return !isStarting() && lifeCycle.phase().compareTo(LifeCycle.Phase.STOPPING) < 0;
+    }
+
+    /** A domain whose own disk fails may still read the others. A front refuses only without the store of all. */
+    @Nullable
+    Throwable whyNotOthers() {
+        return registry.fronts().contains(registry.domain()) ? ingress.gate().refusal() : null;
     }
 
     /** A wait that fails once the query has waited for its timeout in all. */

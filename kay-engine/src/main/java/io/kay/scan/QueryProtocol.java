@@ -35,9 +35,13 @@ final class QueryProtocol {
 
     /** A change of the bytes needs a new name, except for more values at the end of a list, which are ignored. */
     static final String SERVICE = "query/1";
+    /** The same for all domains in the request. An earlier version would answer for the called one alone. */
+    static final String SERVICE_OF_MACHINE = "query-machine/1";
 
     private static final int TERMS_INDEX = 10;
     private static final int STALENESS_INDEX = 13;
+    private static final int COUNTS_INDEX = 14;
+    private static final int DOMAINS_INDEX = 15;
     /** The values of a response that has found something. Machines of an earlier version omit the last two. */
     private static final int FOUND_VALUES = 6;
 
@@ -52,12 +56,13 @@ final class QueryProtocol {
 
     private QueryProtocol() {}
 
-    static byte[] request(QuerySchema schema, Plan plan, Terms terms) {
+    static byte[] request(QuerySchema schema, Plan plan, Terms terms, List<Integer> domains) {
         Scope scope = plan.scope();
         return ValueBytes.of(List.of(schema.type(), plan.signature(schema), plan.kind().name(), tree(scope.where()),
                 scope.inspecting(), scope.timeout(),
                 plan.keys().stream().map(key -> List.of(key.field(), key.descending())).toList(), plan.fields(),
-                plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes, scope.staleness()));
+                plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes, scope.staleness(),
+                scope.counts(), domains));
     }
 
     /** Machines of an earlier version send none. */
@@ -65,6 +70,15 @@ final class QueryProtocol {
         return request.size() == TERMS_INDEX ? new Terms(0, false, DomainCalls.MAX_BYTES)
                 : new Terms((Long) request.get(TERMS_INDEX), (Boolean) request.get(TERMS_INDEX + 1),
                         (Integer) request.get(TERMS_INDEX + 2));
+    }
+
+    static List<Integer> domains(List<?> request, int called) {
+        return request.size() > DOMAINS_INDEX ? (List<Integer>) request.get(DOMAINS_INDEX) : List.of(called);
+    }
+
+    /** The response that has the asker call each domain by itself. */
+    static byte[] oneByOne() {
+        return ValueBytes.of(List.of("one by one"));
     }
 
     static String type(List<?> request) {
@@ -78,7 +92,8 @@ final class QueryProtocol {
         Plan plan = new Plan(Plan.Kind.valueOf((String) next.next()),
                 new Scope(schema.checked(condition(next.next())), Id.HERE, (Boolean) next.next(),
                         (Duration) next.next(),
-                        request.size() > STALENESS_INDEX ? (Duration) request.get(STALENESS_INDEX) : Duration.ZERO),
+                        request.size() > STALENESS_INDEX ? (Duration) request.get(STALENESS_INDEX) : Duration.ZERO,
+                        request.size() <= COUNTS_INDEX || (Boolean) request.get(COUNTS_INDEX), ""),
                 ((List<List<?>>) next.next()).stream()
                         .<Ordering<?>>map(key -> new Ordering<>((String) key.get(0), (Boolean) key.get(1)))
                         .toList(),
@@ -154,10 +169,12 @@ final class QueryProtocol {
         return new Partial(total, sink, next);
     }
 
-    private static RuntimeException failure(int domain, List<?> response) {
+    static RuntimeException failure(int domain, List<?> response) {
         return switch ((String) response.getFirst()) {
             case "busy" -> Shortage.busy(response.get(1) + ", on the machine of domain " + domain);
             case "large" -> Shortage.tooLarge("in domain " + domain + ", " + response.get(1));
+            case "one by one" ->
+                new DomainCallException(DomainCallException.Reason.UNSUPPORTED, "The domains cannot answer together");
             case "stopped" -> DomainCallException.notRunning(domain);
             case "panicked" -> PanicSummary.read(domain, (byte[]) response.get(1));
             case "invalid" -> new InvalidQueryException((String) response.get(1), (String) response.get(2));

@@ -1,11 +1,14 @@
 package io.kay.scan;
 
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.query.Operator;
 import io.kay.state.FieldKind;
+import io.kay.store.ValueOrder;
 
 /** Compares a field that has {@link Ranks}. */
 final class RankFilter extends Filter {
@@ -15,7 +18,13 @@ final class RankFilter extends Filter {
 
     RankFilter(Ranks ranks, Operator operator, List<? extends @Nullable Object> values) {
         this.ranks = ranks;
-        this.matching = LongSet.of(operator, values.stream().map(value -> Ranks.of(ranks.field(), value)).toList());
+        this.matching = operator == Operator.IN
+                && values.stream().allMatch(value -> value instanceof Long || value instanceof Id)
+                        ? LongSet.ofMembers(values.stream()
+                                .mapToLong(value -> ValueOrder.abbreviation(ranks.field().value(),
+                                        Objects.requireNonNull(value)))
+                                .toArray())
+                        : LongSet.of(operator, values.stream().map(value -> Ranks.of(ranks.field(), value)).toList());
     }
 
     @Override

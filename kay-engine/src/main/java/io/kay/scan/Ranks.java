@@ -13,6 +13,7 @@ import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
+import io.kay.store.ValueOrder;
 
 /**
  * Reads a field of up to eight bytes as a rank: a long in the order of the values. As in PostgreSQL, NaN is above all
@@ -32,15 +33,11 @@ record Ranks(FieldPath field, long distance) {
     }
 
     static long of(double value) {
-        return flipped(Double.doubleToLongBits(value + 0.0));
+        return ValueOrder.flipped(Double.doubleToLongBits(value + 0.0));
     }
 
     static double toDouble(long rank) {
-        return Double.longBitsToDouble(flipped(rank));
-    }
-
-    private static long flipped(long bits) {
-        return bits ^ ((bits >> (Long.SIZE - 1)) >>> 1);
+        return Double.longBitsToDouble(ValueOrder.flipped(rank));
     }
 
     /** The place of a value among the ranks, which may lie between two or beyond all. */

@@ -1,6 +1,7 @@
 package io.kay.scan;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -14,14 +15,19 @@ import io.kay.link.DomainCalls;
 import io.kay.route.OtherDomains;
 import io.kay.route.RegisteredType;
 
-/** Has another domain run a plan. A query only reads, so it is repeated while that domain moves or fails over. */
+/**
+ * Has domains of another machine run a plan. A query only reads, so it is repeated while a domain moves or fails over. If
+ * several cannot answer together, it fails with a {@link DomainCallException}.
+ */
 final class RemotePass {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     private final QueryHost host;
     private final DomainCalls calls;
+    /** The one that gets the call. */
     private final int domain;
+    private final boolean several;
     private final byte[] request;
     private final Duration timeout;
     private final Attempt attempt;
@@ -30,11 +36,12 @@ final class RemotePass {
     /** Volatile: written by a link's thread, read by the clock's. */
     private volatile String lastFailure = "";
 
-    RemotePass(QueryHost host, DomainCalls calls, RegisteredType<?> type, int domain, byte[] request,
+    RemotePass(QueryHost host, DomainCalls calls, RegisteredType<?> type, List<Integer> domains, byte[] request,
             Duration timeout, Attempt attempt, Sink sink) {
         this.host = host;
         this.calls = calls;
-        this.domain = domain;
+        this.domain = domains.getFirst();
+        this.several = domains.size() > 1;
         this.request = request;
         this.timeout = timeout;
         this.attempt = attempt;
@@ -43,7 +50,8 @@ final class RemotePass {
                 () -> host.ingress.gate()
                         .storeFailure()
                         .or(() -> host.registry.fronts().whyWaiting(domain))
-                        .orElse("Domain " + domain + " has not answered" + lastFailure));
+                        .orElse("Domain " + domain + " has not answered"
+                                + (several ? " for the domains " + domains + " of its machine" : "") + lastFailure));
     }
 
     CompletableFuture<Partial> start() {
@@ -53,9 +61,7 @@ final class RemotePass {
     }
 
     private void call() {
-        // A domain whose own disk fails may still read the others. A front refuses only without the store of all.
-        Throwable refusal =
-                host.registry.fronts().contains(host.registry.domain()) ? host.ingress.gate().refusal() : null;
+        Throwable refusal = host.whyNotOthers();
         if (refusal != null) {
             host.callbacks.fail(result, new CommitException("The query is refused, as commits cannot be written: "
                     + refusal.getMessage() + ". The system keeps trying; repeat it later", refusal));
@@ -63,7 +69,9 @@ final class RemotePass {
             host.callbacks.fail(result, new InspectionException("Domain " + domain + " is not part of this system, or"
                     + " has ended; query all domains, or one that runs"));
         } else if (!result.isDone()) {
-            UserCode.whenDone(calls.call(domain, QueryProtocol.SERVICE, request, timeout),
+            UserCode.whenDone(
+                    calls.call(domain, several ? QueryProtocol.SERVICE_OF_MACHINE : QueryProtocol.SERVICE, request,
+                            timeout),
                     (response, failure) -> host.callbacks.run(() -> answered(response, failure)));
         }
     }
@@ -85,8 +93,9 @@ final class RemotePass {
         if (!(outcome.failure() instanceof DomainCallException unanswered)) {
             UserCode.complete(result, outcome);
         } else if (unanswered.reason() == DomainCallException.Reason.UNSUPPORTED) {
-            result.completeExceptionally(
-                    new InspectionException("Domain " + domain + " cannot run the query: " + unanswered.getMessage()));
+            result.completeExceptionally(several ? unanswered
+                    : new InspectionException(
+                            "Domain " + domain + " cannot run the query: " + unanswered.getMessage()));
         } else {
             lastFailure = ": " + unanswered.getMessage();
             host.timers.after(PAUSE, this::call);

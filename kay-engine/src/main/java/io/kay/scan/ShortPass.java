@@ -1,201 +1,126 @@
 package io.kay.scan;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AnswerPage;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
-import io.kay.route.RegisteredType;
-import io.kay.store.InstanceStore;
+import io.kay.link.DomainCallException;
 import io.kay.turn.run.Partition;
 
 /**
- * Runs a plan whose {@link Lookup} finds few rows, at a fraction of the cost of a {@link Pass}: all partitions read theirs
- * at the same time, each in one step of its {@link ShortPassQueue}. It sees what a pass would see.
+ * Runs a plan that reads few rows in all domains of this process, at a fraction of the cost of a {@link Pass} in each: all
+ * partitions read theirs at the same time, each in one step of its {@link ShortPassQueue}. It sees what passes would see.
  *
  * <p>It knows only the usual case. If a partition has many candidates, a panic, an index that is behind or any failure,
- * it gives up, and the query makes a pass instead. Any thread, unless a method says otherwise.
+ * it gives up, and the query makes passes instead. Any thread, unless a method says otherwise.
  */
 final class ShortPass {
 
     /** Of one partition. */
     static final int MOST_ROWS = 64;
-    /** Only long values make so few rows take so long. */
-    private static final long LONGEST_READ_NANOS = 1_000_000;
 
-    private final QueryHost host;
-    private final RegisteredType<?> type;
-    private final Filters filters;
+    private final DomainRows asker;
     private final Plan plan;
+    private final AccessPath access;
     private final Attempt attempt;
-    private final Lookup lookup;
-    /** A wrong condition fails also without candidates, so it is compiled at once. The first reader takes it. */
-    private final AtomicReference<@Nullable Filter> compiled;
+    private final List<Visit> visits = new ArrayList<>();
     private final CompletableFuture<Optional<Partial>> result;
     /** Made beforehand, as the heap may be full when it gives up. */
     private final Runnable retreat;
 
     // Guarded by this.
-    private @Nullable Sink found;
-    private long matches;
-    private long commit = OutputGate.NO_COMMIT;
+    /** Those that no worker is using. There are only as many as have read at the same time. */
+    private final List<ShortReader> readers = new ArrayList<>();
     private int unread;
     /** Whether it has given up or failed. Volatile: also read without the lock, to save work. */
     private volatile boolean over;
 
-    ShortPass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, Attempt attempt, Lookup lookup) {
-        this.host = host;
-        this.type = type;
-        this.filters = filters;
+    ShortPass(DomainRows asker, List<DomainRows> domains, Plan plan, AccessPath access, Attempt attempt) {
+        this.asker = asker;
         this.plan = plan;
+        this.access = access;
         this.attempt = attempt;
-        this.lookup = lookup;
-        this.compiled = new AtomicReference<>(filters.of(plan.scope().where()));
-        this.result = host.shortResult(type, plan.scope().timeout(), this::missing);
+        domains.forEach(domain -> visits.add(new Visit(domain)));
+        readers.add(newReader()); // a wrong condition fails also without candidates
+        this.result = asker.host().shortResult(asker.type(), plan.scope().timeout(), this::missing);
         this.retreat = () -> result.complete(Optional.empty());
     }
 
+    /** Whether a plan is likely to read few rows of so many partitions. */
+    static boolean suits(Plan plan, AccessPath access, int partitions) {
+        return plan.kind() != Plan.Kind.WALK && !plan.scope().inspecting()
+                && access.route().named() <= MOST_ROWS * partitions
+                && (access.lookup() != null || access.first() != null);
+    }
+
+    private ShortReader newReader() {
+        return new ShortReader(asker.filters(), plan, access, attempt.account(), asker.host().time);
+    }
+
     private String missing() {
-        return isRead() ? "It waits for a commit" : host.results.diagnosis().of(type.mailboxes());
+        return unreadDomain().map(late -> late.host().results.diagnosis().of(late.type().mailboxes()))
+                .orElseGet(() -> asker.host().ingress.gate().storeFailure().orElse("It waits for a commit"));
     }
 
-    private synchronized boolean isRead() {
-        return unread == 0;
+    private synchronized Optional<DomainRows> unreadDomain() {
+        return visits.stream().filter(visit -> visit.partitionsLeft > 0).map(visit -> visit.domain).findFirst();
     }
 
-    /** Reads some partitions, at least one. The result is empty if it has given up. */
-    CompletableFuture<Optional<Partial>> start(List<ShortPassQueue> queues) {
+    /** The result is empty if it has given up. */
+    CompletableFuture<Optional<Partial>> start() {
         synchronized (this) {
-            unread = queues.size();
+            unread = visits.size();
         }
         UserCode.whenDone(result, (_, _) -> end());
         attempt.include(result);
-        if (host.panics.reasonNowOrLater(host.registry.here(type.type()).bits(), result, _ -> giveUp()) != null) {
-            giveUp();
-        } else if (!result.isDone()) {
-            for (ShortPassQueue queue : queues) {
-                queue.add(this);
-            }
-        }
+        visits.forEach(Visit::start);
         return result;
     }
 
-    /** Reads a partition that has handled all earlier messages. Its owner only. */
-    void read(Partition partition) {
+    private synchronized @Nullable ShortReader takeReader() {
+        return readers.isEmpty() ? null : readers.removeLast();
+    }
+
+    private synchronized void putBack(ShortReader reader) {
         if (over) {
-            return;
-        }
-        Sink sink = null;
-        try {
-            int[] candidates = candidates(partition);
-            long matching = 0;
-            if (candidates != null && candidates.length > 0) {
-                sink = Sink.of(filters, plan, attempt.account());
-                matching = read(partition.store(), candidates, sink);
-            }
-            if (candidates != null && matching >= 0) {
-                add(sink, matching);
-                partition.turn().completions().afterTurn(() -> leave(partition));
-                return;
-            }
-        } catch (Throwable _) { // any of them: a query must not panic the system
-            // The pass will meet it again, and knows what to do.
-        }
-        if (sink != null) {
-            sink.heap.clear();
-        }
-        giveUp();
-    }
-
-    /** Their rows; null if this is not the usual case. */
-    private int @Nullable [] candidates(Partition partition) {
-        InstanceStore store = partition.store();
-        if (partition.isPaused() || !partition.turn().paused().isEmpty() || lookup.catchUp(store)) {
-            return null;
-        }
-        long count = lookup.count(store);
-        if (count > MOST_ROWS) {
-            return null;
-        }
-        int[] rows = new int[(int) count];
-        int[] size = {0};
-        if (count > 0) {
-            lookup.find(store, row -> rows[size[0]++] = row);
-        }
-        return Lookup.distinct(Arrays.copyOf(rows, size[0]));
-    }
-
-    /** Returns the number of matches, or -1 if that takes too long. */
-    private long read(InstanceStore store, int[] candidates, Sink sink) {
-        Filter filter = Objects.requireNonNullElseGet(compiled.getAndSet(null), () -> filters.of(plan.scope().where()));
-        Batch batch = new Batch(1);
-        batch.heap = sink.heap;
-        batch.tails = store.tails();
-        int[] offset = new int[1];
-        long start = host.time.nanoTime();
-        long matching = 0;
-        for (int i = 0; i < candidates.length; i++) {
-            if (i > 0 && host.time.nanoTime() - start > LONGEST_READ_NANOS) {
-                return -1;
-            }
-            batch.chunk = store.chunk(candidates[i]);
-            offset[0] = Math.toIntExact(store.offset(candidates[i]));
-            int count = filter.select(batch, offset, 1);
-            sink.accept(batch, offset, count);
-            matching += count;
-        }
-        sink.rowsRead += candidates.length;
-        return matching;
-    }
-
-    private synchronized void add(@Nullable Sink sink, long matching) {
-        matches += matching;
-        if (sink == null) {
-            return;
-        }
-        if (over) {
-            sink.heap.clear();
-        } else if (found == null) {
-            found = sink;
+            reader.sink.heap.clear();
         } else {
-            found.absorb(sink);
+            readers.add(reader);
         }
     }
 
-    /** After the turn, when the partition knows the commit that has its changes. */
-    private void leave(Partition partition) {
-        synchronized (this) {
-            commit = Math.max(commit, partition.turn().watermark().commit());
-            if (--unread > 0 || over) {
-                return;
-            }
-        }
-        offWorker(this::finish);
-    }
-
+    /** Each domain lets the result leave when what was read there is durable. */
     private void finish() {
-        Sink all;
-        long total;
-        long needed;
-        synchronized (this) {
-            if (over) {
-                return;
-            }
-            all = found;
-            found = null;
-            total = matches;
-            needed = commit;
+        AtomicInteger closed = new AtomicInteger(visits.size());
+        for (Visit visit : visits) {
+            UserCode.whenDone(visit.domain.host().results.clearance(visit.commit, plan.scope().staleness()),
+                    (_, failure) -> {
+                        if (failure != null) {
+                            offWorker(() -> visit.abandon(failure));
+                        } else if (closed.decrementAndGet() == 0) {
+                            offWorker(() -> UserCode.complete(result, UserCode.call(this::merge)));
+                        }
+                    });
         }
-        UserCode.Outcome<Optional<Partial>> outcome = UserCode.call(() -> Optional
-                .of(new Partial(total, all != null ? all : Sink.of(filters, plan, attempt.account()), AnswerPage.END)));
-        host.results.release(result, outcome.value(), outcome.failure(), needed, plan.scope().staleness());
+    }
+
+    private synchronized Optional<Partial> merge() {
+        if (over) {
+            return Optional.empty();
+        }
+        ShortReader all = readers.removeLast();
+        while (!readers.isEmpty()) {
+            all.matches += readers.getLast().matches;
+            all.sink.absorb(readers.removeLast().sink);
+        }
+        return Optional.of(new Partial(all.matches, all.sink, AnswerPage.END));
     }
 
     /** Never throws. */
@@ -205,16 +130,10 @@ final class ShortPass {
         }
     }
 
-    /** The system has stopped. */
-    void abandon(Throwable reason) {
-        result.completeExceptionally(reason);
-    }
-
     /** A queue that waits behind a slow handler must not keep its rows. Returns whether this call is the first. */
     private synchronized boolean end() {
-        if (found != null) {
-            found.heap.clear();
-            found = null;
+        while (!readers.isEmpty()) {
+            readers.removeLast().sink.heap.clear();
         }
         boolean first = !over;
         over = true;
@@ -225,10 +144,94 @@ final class ShortPass {
     private void offWorker(Runnable completion) {
         try {
             if (!attempt.joiner.offer(completion)) {
-                host.callbacks.run(completion);
+                asker.host().callbacks.run(completion);
             }
         } catch (OutOfMemoryError _) {
             // Others have filled the heap. The timeout ends the pass.
+        }
+    }
+
+    /** Its work in one domain. */
+    final class Visit {
+
+        private final DomainRows domain;
+        private final List<ShortPassQueue> queues;
+        // Guarded by the pass, until all partitions are read.
+        private int partitionsLeft;
+        private long commit = OutputGate.NO_COMMIT;
+
+        private Visit(DomainRows domain) {
+            this.domain = domain;
+            this.queues = domain.queuesOn(access.route());
+            this.partitionsLeft = queues.size();
+        }
+
+        private void start() {
+            QueryHost host = domain.host();
+            if (queues.isEmpty() || host.panics.reasonNowOrLater(host.registry.here(domain.type().type()).bits(),
+                    result, _ -> giveUp()) != null) {
+                giveUp();
+            } else if (!over) {
+                host.expectShortPass();
+                for (ShortPassQueue queue : queues) {
+                    queue.add(this);
+                }
+                if (!host.isRunning()) { // it may have abandoned its tasks already
+                    giveUp();
+                }
+            }
+        }
+
+        /** Reads a partition that has handled all earlier messages. Its owner only. */
+        void read(Partition partition) {
+            if (over) {
+                return;
+            }
+            try {
+                if (readByAnyReader(partition)) {
+                    partition.turn().completions().afterTurn(() -> leave(partition));
+                    return;
+                }
+            } catch (Throwable _) { // any of them: a query must not panic the system
+                // The pass will meet it again, and knows what to do.
+            }
+            giveUp();
+        }
+
+        private boolean readByAnyReader(Partition partition) {
+            ShortReader idle = takeReader();
+            ShortReader reader = idle != null ? idle : newReader();
+            try {
+                return reader.read(partition,
+                        access.route().namedIn(domain.number(), partition.mailbox().index(), domain.queues().size()));
+            } finally {
+                putBack(reader);
+            }
+        }
+
+        /** After the turn, when the partition knows the commit that has its changes. */
+        private void leave(Partition partition) {
+            synchronized (ShortPass.this) {
+                commit = Math.max(commit, partition.turn().watermark().commit());
+                if (--partitionsLeft > 0 || --unread > 0 || over) {
+                    return;
+                }
+            }
+            try {
+                finish();
+            } catch (OutOfMemoryError _) {
+                giveUp();
+            }
+        }
+
+        /** The domain has stopped, or cannot commit. One that has moved is then asked where it runs. */
+        void abandon(Throwable reason) {
+            Throwable told = domain.failureFor(asker, reason);
+            if (told instanceof DomainCallException) {
+                giveUp();
+            } else {
+                result.completeExceptionally(told);
+            }
         }
     }
 }

@@ -25,9 +25,9 @@ final class ShortPassQueue {
     private final QueryHost host;
     private final Partition partition;
     /** Any thread adds to it. */
-    private final Queue<ShortPass> arrived = new ConcurrentLinkedQueue<>();
+    private final Queue<ShortPass.Visit> arrived = new ConcurrentLinkedQueue<>();
     /** Those whose earlier messages are handled. */
-    private final Queue<ShortPass> due = new ArrayDeque<>();
+    private final Queue<ShortPass.Visit> due = new ArrayDeque<>();
     /** Whether the task is queued. Volatile: set after a pass is added, and cleared before the task looks for any. */
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -37,7 +37,7 @@ final class ShortPassQueue {
     }
 
     /** Any thread. */
-    void add(ShortPass pass) {
+    void add(ShortPass.Visit pass) {
         arrived.add(pass);
         schedule();
     }
@@ -45,13 +45,24 @@ final class ShortPassQueue {
     private void schedule() {
         if (!scheduled.getAndSet(true)) {
             try {
-                // The host abandons the results.
-                partition.mailbox().executeSoon(this::run, _ -> {});
+
+                partition.mailbox().executeSoon(this::run, this::abandon);
             } catch (OutOfMemoryError e) {
                 scheduled.set(false); // the next pass tries again
                 throw e;
             }
         }
+    }
+
+    /** After the workers have left the partition for good. Any thread. */
+    private void abandon(Throwable reason) {
+        List<ShortPass.Visit> left = new ArrayList<>(due);
+        due.clear();
+        scheduled.set(false);
+        for (ShortPass.Visit pass; (pass = arrived.poll()) != null;) {
+            left.add(pass);
+        }
+        left.forEach(pass -> pass.abandon(reason));
     }
 
     private void run() {
@@ -72,7 +83,7 @@ final class ShortPassQueue {
 
     /** The passes are taken before the messages are fetched, so that none misses a message that was sent before it. */
     private void admit() {
-        List<ShortPass> passes = new ArrayList<>();
+        List<ShortPass.Visit> passes = new ArrayList<>();
         while (passes.size() < SLICE_PASSES && !arrived.isEmpty()) {
             passes.add(arrived.remove());
         }
@@ -89,9 +100,9 @@ final class ShortPassQueue {
 
     private final class Marker implements Operation {
 
-        private final List<ShortPass> passes;
+        private final List<ShortPass.Visit> passes;
 
-        Marker(List<ShortPass> passes) {
+        Marker(List<ShortPass.Visit> passes) {
             this.passes = passes;
         }
 

@@ -1,8 +1,8 @@
 package io.kay.scan;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +17,13 @@ record SortKeys(List<FieldPath> fields, List<Boolean> descending) implements Com
     private static final SortKeys BY_ID = NONE.then(QuerySchema.ID, false);
 
     static SortKeys of(QuerySchema schema, List<Ordering<?>> order) {
-        SortKeys keys = NONE;
+        List<FieldPath> fields = new ArrayList<>();
+        List<Boolean> descending = new ArrayList<>();
         for (Ordering<?> key : order) {
-            keys = keys.then(schema.single(key.field()), key.descending());
+            fields.add(schema.grouping(key.field()));
+            descending.add(key.descending());
         }
-        return keys;
+        return new SortKeys(fields, descending);
     }
 
     /** The order in which no two instances are equal. */
@@ -30,8 +32,10 @@ record SortKeys(List<FieldPath> fields, List<Boolean> descending) implements Com
     }
 
     private SortKeys then(FieldPath field, boolean descends) {
-        return new SortKeys(Stream.concat(fields.stream(), Stream.of(field)).toList(),
-                Stream.concat(descending.stream(), Stream.of(descends)).toList());
+        SortKeys longer = new SortKeys(new ArrayList<>(fields), new ArrayList<>(descending));
+        longer.fields.add(field);
+        longer.descending.add(descends);
+        return longer;
     }
 
     int size() {

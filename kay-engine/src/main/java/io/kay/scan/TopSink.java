@@ -45,10 +45,26 @@ final class TopSink extends Sink {
             offer(batch, rows[i]);
         }
         passed += candidates;
-        if (best.size() == limit && passed > Math.min(limit, Batch.ROWS) / 2) { // compiling costs as much as a few rows
+        // Compiling costs as much as a few rows, and an index brings few, one at a time.
+        if (best.size() == limit && passed > (count == 1 ? Batch.ROWS : Math.min(limit, Batch.ROWS)) / 2) {
             beforeLast = filters.beyond(order, best.element(), false);
             passed = 0;
         }
+    }
+
+    SortKeys order() {
+        return order;
+    }
+
+    Filter afterLastPage() {
+        return afterLastPage;
+    }
+
+    /** Whether it is full of rows whose first sort key comes before a value. */
+    boolean refusesAllWith(Object firstKey) {
+        int sign = best.size() < limit ? 0
+                : Values.compare(order.fields().getFirst(), firstKey, best.element().getFirst());
+        return order.descending().getFirst() ? sign < 0 : sign > 0;
     }
 
     private void offer(Batch batch, int row) {

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -14,11 +13,11 @@ import io.kay.Id;
 import io.kay.index.Explanation;
 import io.kay.link.DomainCalls;
 import io.kay.query.Group;
+import io.kay.query.InvalidQueryException;
 import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
 import io.kay.query.Row;
-import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.stale.StaleReads;
@@ -31,16 +30,35 @@ final class TypeQueries implements QuerySource {
     private final ClaimLookup claims;
     private final RegisteredType<?> type;
     private final Filters filters;
-    /** One for each partition, in their order. */
-    private final List<ShortPassQueue> queues;
+    private final Queries ofDomain;
+    private final DomainRows rows;
+    private final Lookups lookups;
+    private final IndexAdvice advisor;
 
-    TypeQueries(QueryHost host, DomainCalls calls, ClaimLookup claims, RegisteredType<?> type) {
+    TypeQueries(Queries ofDomain, DomainCalls calls, ClaimLookup claims, RegisteredType<?> type) {
+        this.ofDomain = ofDomain;
         this.claims = claims;
-        this.host = host;
+        this.host = ofDomain.host();
         this.calls = calls;
         this.type = type;
-        this.filters = new Filters(new QuerySchema(type.definition()), type.definition());
-        this.queues = host.partitions.of(type).stream().map(partition -> new ShortPassQueue(host, partition)).toList();
+        this.rows = new DomainRows(host, type);
+        this.filters = rows.filters();
+        this.lookups = new Lookups(type, filters, host.registry.homes());
+        this.advisor = new IndexAdvice(filters, lookups);
+    }
+
+    DomainRows rows() {
+        return rows;
+    }
+
+    @Override
+    public QuerySource sourceOf(String name) {
+        QuerySource other = ofDomain.named(name);
+        if (other == null) {
+            throw new InvalidQueryException(
+                    type.name() + " refers to " + name + ", which is no actor type of this system; register it", null);
+        }
+        return other;
     }
 
     @Override
@@ -94,9 +112,10 @@ final class TypeQueries implements QuerySource {
     public CompletableFuture<Page> walk(Scope scope, List<String> fields, List<@Nullable Object> after) {
         Plan plan = new Plan(Plan.Kind.WALK, ofCaller(scope), List.of(), fields, after, Integer.MAX_VALUE);
         return start(scope, attempt -> run(attempt, plan).thenApply(part -> {
-            List<Row<?>> rows = new ArrayList<>(part.found().size());
-            part.found().drain(tuple -> rows.add(OrderedRead.row(fields, 0, tuple)));
-            return new Page(rows, part.total(), part.next() == AnswerPage.END ? List.of() : List.of(part.next()));
+            List<Row<?>> found = new ArrayList<>(part.found().size());
+            part.found().drain(tuple -> found.add(OrderedRead.row(fields, 0, tuple)));
+            return new Page(found, part.explanation(),
+                    part.next() == AnswerPage.END ? List.of() : List.of(part.next()));
         }), "select fewer fields");
     }
 
@@ -122,39 +141,6 @@ final class TypeQueries implements QuerySource {
         return new QueryRun<>(host, type, scope.timeout(), work, advice).start();
     }
 
-    /** Tries a {@link ShortPass} first if the plan may read few rows. */
-    CompletableFuture<Partial> runHere(Attempt attempt, Plan plan) {
-        if (plan.kind() == Plan.Kind.WALK || plan.scope().inspecting() || attempt.serial || host.isStarting()) {
-            return pass(attempt, plan);
-        }
-        List<Long> ids = plan.ids(schema()).orElse(null);
-        Lookup lookup = ids == null ? Lookups.of(type, schema(), plan.scope().where())
-                : ids.size() <= ShortPass.MOST_ROWS ? new IdLookup(ids) : null;
-        List<ShortPassQueue> read = lookup == null ? List.of() : ids == null ? queues : queuesOf(ids);
-        if (lookup == null || read.isEmpty()) {
-            return pass(attempt, plan);
-        }
-        return new ShortPass(host, type, filters, plan, attempt, lookup).start(read)
-                .thenCompose(
-                        found -> found.map(CompletableFuture::completedFuture).orElseGet(() -> pass(attempt, plan)));
-    }
-
-    @SuppressWarnings("ReferenceEquality") // a system has each type once
-    private List<ShortPassQueue> queuesOf(List<Long> ids) {
-        List<ShortPassQueue> homes = new ArrayList<>();
-        for (long id : ids) {
-            Mailbox home = host.registry.mailboxOf(id);
-            if (home != null && home.type() == type && !homes.contains(queues.get(home.index()))) {
-                homes.add(queues.get(home.index()));
-            }
-        }
-        return homes;
-    }
-
-    private CompletableFuture<Partial> pass(Attempt attempt, Plan plan) {
-        return new Pass<>(host, type, filters, plan, attempt, new QueryJob(host, type, filters, plan, attempt)).start();
-    }
-
     BackgroundScan newScan() {
         return new BackgroundScan(host, type, filters);
     }
@@ -165,20 +151,13 @@ final class TypeQueries implements QuerySource {
     }
 
     private CompletableFuture<Partial> gather(Attempt attempt, Plan plan) {
-        Optional<List<Long>> ids = plan.ids(schema());
-        List<Integer> domains = new ArrayList<>(domains(plan.scope().domain()));
-        ids.ifPresent(listed -> domains.removeIf(domain -> listed.stream().noneMatch(id -> Id.domain(id) == domain)));
-        if (domains.size() == 1 && domains.getFirst() == host.registry.domain()) {
-            return runHere(attempt, plan);
-        }
-        // A response is on the heap before it can be counted, so those that come at once must be small together.
-        long responseBytes = host.budget.forOneQuery() / 3 / (attempt.serial ? 1 : Math.max(1, domains.size()));
-        QueryProtocol.Terms terms = new QueryProtocol.Terms(attempt.lease.number, attempt.serial,
-                (int) Math.min(responseBytes, DomainCalls.MAX_BYTES));
-        byte[] request = domains.isEmpty() ? new byte[0] : QueryProtocol.request(schema(), plan, terms);
-        return new Gathering(domains, domain -> domain == host.registry.domain() ? runHere(attempt, plan)
-                : new RemotePass(host, calls, type, domain, request, plan.scope().timeout(), attempt,
-                        Sink.of(filters, plan, attempt.account())).start(),
-                attempt.serial, Sink.of(filters, plan, attempt.account())).start();
+        return compile(attempt, plan).run(domains(plan.scope().domain())).thenApply(all -> {
+            advisor.observe(plan, all);
+            return all;
+        });
+    }
+
+    FanOut compile(Attempt attempt, Plan plan) {
+        return new FanOut(rows, calls, attempt, plan, lookups.of(plan));
     }
 }

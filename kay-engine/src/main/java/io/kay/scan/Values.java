@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
 import io.kay.query.FieldPath;
+import io.kay.store.ValueOrder;
 
 /** Compares the values in results, in the same order as filters compare them in rows. */
 final class Values {
@@ -14,18 +14,11 @@ final class Values {
 
     private Values() {}
 
-    @SuppressWarnings("unchecked") // both are of one field
     static int compare(FieldPath field, @Nullable Object one, @Nullable Object other) {
         if (one == null || other == null) {
             return Boolean.compare(one == null, other == null);
         }
-        return switch (field.kind()) {
-            case ID -> Long.compare(((Id<?>) one).bits(), ((Id<?>) other).bits());
-            case FLOAT, DOUBLE ->
-                Double.compare(((Number) one).doubleValue() + 0.0, ((Number) other).doubleValue() + 0.0);
-            case ENUM -> field.value().constants().indexOf(one) - field.value().constants().indexOf(other);
-            default -> ((Comparable<Object>) one).compareTo(other);
-        };
+        return ValueOrder.compare(field.value(), one, other);
     }
 
     /** One of all values that compare as equal. */

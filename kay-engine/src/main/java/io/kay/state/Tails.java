@@ -58,11 +58,15 @@ public abstract class Tails {
     private long call;
     private long calls;
     private boolean rowsUntouched;
+    private boolean reportsWrites;
     private long changes;
 
     protected Tails(StateLayout layout) {
         this.layout = layout;
-        this.growing = layout.growing().toArray(StateField[]::new);
+        this.growing = new StateField[layout.growing().size()];
+        for (int i = 0; i < growing.length; i++) {
+            growing[i] = layout.growing().get(i);
+        }
         int fields = layout.stride() / Integer.BYTES;
         this.undos = new TailUndo[fields];
         this.companionCalls = new long[fields];
@@ -156,6 +160,14 @@ public abstract class Tails {
 
     /** Announces writes to a row, where rows are stored. */
     protected void touchRow(MemorySegment chunk, long row) {}
+
+    /** Sets whether {@link #beforeTailWrite} is called. */
+    public final void reportWrites(boolean reports) {
+        reportsWrites = reports;
+    }
+
+    /** A handler is about to change the growing value at an offset of a row. */
+    protected void beforeTailWrite(MemorySegment chunk, long row, int offset) {}
 
     final long call() {
         return call;
@@ -324,6 +336,9 @@ public abstract class Tails {
 
     private TailUndo undo(MemorySegment chunk, long row, int offset) {
         beforeRowWrite(chunk, row);
+        if (reportsWrites) {
+            beforeTailWrite(chunk, row, offset);
+        }
         TailUndo undo = undos[offset / Integer.BYTES];
         if (undo == null) {
             undo = new TailUndo(this);
@@ -551,7 +566,12 @@ public abstract class Tails {
 
     /** Whether the current handler call has set or removed a companion. */
     public final boolean hasChangedCompanions() {
-        return companionsChanged && Arrays.stream(companionCalls).anyMatch(changedIn -> changedIn == calls);
+        for (int i = 0; companionsChanged && i < companionCalls.length; i++) {
+            if (companionCalls[i] == calls) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A {@code String} value as it was before the last handler call, if that was on this row. A text is always replaced whole. */

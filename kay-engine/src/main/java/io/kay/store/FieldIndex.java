@@ -1,19 +1,16 @@
 package io.kay.store;
 
-import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.state.FieldAccess;
-import io.kay.state.FieldKind;
 import io.kay.state.Rows;
 import io.kay.state.StateField;
 import io.kay.state.Tails;
 
 /**
- * Finds the rows of one partition by the {@link ValueHash} of a field. It is derived from the rows, and in no snapshot.
+ * Finds the rows of one partition by the values of a field. It is derived from the rows, and in no snapshot.
  * Whoever changes the field only marks its row, as a handler writes to a copy and may be rolled back. The index catches
  * up between handlers. Owner only, unless a method says otherwise.
  */
@@ -27,18 +24,17 @@ public final class FieldIndex {
     private static final int LOOKUP_ROWS = 256;
     /** With more rows to index, a query scans instead of waiting. */
     private static final int MANY_ROWS = 16_384;
-    /** So many bytes of a text take about as long as a row. */
-    private static final int ROW_BYTES = 256;
+
     /** Without memory, at most so many queries scan between two attempts. An attempt costs about as much as these. */
     private static final int MOST_SCANS = 64;
 
     private final String type;
     private final StateField field;
-    private final Rows rows;
+
     private final IntSupplier rowCount;
-    private final Tails tails;
-    private final IndexTable table;
-    /** Rows of the table whose hashes may be wrong. Those beyond the table need no mark. */
+
+    private final IndexedRows table;
+    /** Rows of the table whose values may be wrong. Those beyond the table need no mark. */
     private final MarkedRows marked = new MarkedRows();
 
     /** Above 0 while it has no memory: the queries that scan before it tries again. */
@@ -50,13 +46,23 @@ public final class FieldIndex {
     private volatile long shownBytes;
     private volatile boolean shownReady = true;
 
-    FieldIndex(String type, StateField field, Rows rows, IntSupplier rowCount, Tails tails, ChunkStorage storage) {
+    FieldIndex(String type, IndexDefinition index, Rows rows, IntSupplier rowCount, Tails tails, ChunkStorage storage) {
         this.type = type;
-        this.field = field;
-        this.rows = rows;
+        this.field = index.field();
         this.rowCount = rowCount;
-        this.tails = tails;
-        this.table = new IndexTable(storage);
+        IndexedField values = new IndexedField(field, rows, tails);
+        StateField order = index.order();
+        if (order != null) {
+            table = new RowsInOrder(index.isHashed() ? values : null, new IndexedField(order, rows, tails), storage);
+        } else {
+            table = index.isOfList() ? new RowsByElement(values, storage)
+                    : new RowsByValue(values, new IndexTable(storage));
+        }
+    }
+
+    /** Whether it indexes the list at an offset of a row, and knows any rows. */
+    boolean hasListAt(int offset) {
+        return field.offset() == offset && table instanceof RowsByElement && table.size() > 0;
     }
 
     void mark(int row) {
@@ -67,7 +73,7 @@ public final class FieldIndex {
 
     /** The rows that have to be indexed or removed. */
     private int backlog() {
-        return marked.count() + Math.abs(rowCount.getAsInt() - table.size());
+        return marked.count() + table.unfinished() + Math.abs(rowCount.getAsInt() - table.size());
     }
 
     private boolean isReady() {
@@ -100,19 +106,19 @@ public final class FieldIndex {
         return isReady() && !isCurrent();
     }
 
-    /** Whether it has the values that the rows have. {@link #count} and {@link #rows} require that. */
+    /** Whether it has the values that the rows have. {@link #hashed} and {@link #ordered} require that. */
     public boolean isCurrent() {
         return backlog() == 0;
     }
 
-    /** The number of rows with a hash. */
-    public int count(int hash) {
-        return table.count(hash);
+    /** The rows of an index without an order. */
+    public HashedRows hashed() {
+        return (HashedRows) table;
     }
 
-    /** Gives the rows with a hash, in no order. */
-    public void rows(int hash, IntConsumer found) {
-        table.rows(hash, found);
+    /** The rows of an index with one. */
+    public RowsInOrder ordered() {
+        return (RowsInOrder) table;
     }
 
     private void update(int most) {
@@ -134,28 +140,15 @@ public final class FieldIndex {
         }
         while (work < most && marked.count() > 0) {
             int row = marked.take();
-            work++;
-            if (row < table.size()) {
-                table.set(row, hash(row));
-                work += extraWork(row);
-            }
+            work += row < table.size() ? table.update(row) : 1;
         }
-        for (int row = table.size(); work < most && row < count; row++) {
-            table.append(hash(row));
-            work += 1 + extraWork(row);
+        while (work < most && table.unfinished() > 0) {
+            work += table.finishOne();
+        }
+        while (work < most && table.size() < count) {
+            work += table.append();
         }
         marked.fit(table.size());
-    }
-
-    private int hash(int row) {
-        return ValueHash.ofRow(field, tails, rows.chunk(row), rows.offset(row));
-    }
-
-    private int extraWork(int row) {
-        return (field.kind() == FieldKind.TEXT ? field.size()
-                : field.hasTail() ? Math.max(0, FieldAccess.count(tails, rows.chunk(row), rows.offset(row), field))
-                        : 0)
-                / ROW_BYTES;
     }
 
     private void clear() {

@@ -25,6 +25,15 @@ public final class FieldIndexes {
         all[index].mark(row);
     }
 
+    /** The number of the index that must learn of changes to the list at an offset of a row, or -1. */
+    int ofList(int offset) {
+        int index = all.length - 1;
+        while (index >= 0 && !all[index].hasListAt(offset)) {
+            index--;
+        }
+        return index;
+    }
+
     /** A row returns to an earlier state. */
     void markRolledBack(int row) {
         markInAll(row);

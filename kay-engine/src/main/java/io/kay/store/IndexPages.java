@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import io.kay.state.RowAccess;
 
 /**
- * The entries of an {@link IndexTable}, outside the heap. {@link Chunks} double, and so are up to half empty. Here each
+ * The entries of an index, outside the heap. {@link Chunks} double, and so are up to half empty. Here each
  * page adds at most a quarter, and no entry ever moves. One thread at a time.
  */
 final class IndexPages {
@@ -39,6 +39,16 @@ final class IndexPages {
 
     private static long offset(int entry, int shift) {
         return (long) (entry & ((1 << shift) - 1)) * ENTRY_BYTES;
+    }
+
+    /** The page of an entry. Each page begins at a multiple of 64 entries. */
+    MemorySegment pageOf(int entry) {
+        return page(entry, shift(entry));
+    }
+
+    /** Where an entry lies in its page. */
+    static long offsetOf(int entry) {
+        return offset(entry, shift(entry));
     }
 
     /** The int at an offset of an entry. */

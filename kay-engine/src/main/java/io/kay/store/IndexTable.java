@@ -39,6 +39,10 @@ final class IndexTable {
         return entries.bytes();
     }
 
+    int hash(int row) {
+        return entries.get(row, HASH);
+    }
+
     /** The number of rows with a hash. */
     int count(int hash) {
         int leader = leader(hash);

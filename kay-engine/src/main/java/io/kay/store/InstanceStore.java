@@ -86,10 +86,9 @@ public final class InstanceStore implements Rows {
      * An empty store of instances that may have keys and indexes.
      *
      * @param type the name of their type, for the log
-     * @param indexed the names of the fields with an index
      */
     public InstanceStore(ChunkStorage storage, StateLayout layout, int partitionBits, SlotReservations reservations,
-            @Nullable KeyFormat keyFormat, String type, List<String> indexed) {
+            @Nullable KeyFormat keyFormat, String type, List<IndexDefinition> indexed) {
         this.layout = layout;
         this.columnar = layout.columnar();
         this.ahead = columnar ? 0 : Math.min(layout.stride(), CACHE_LINE) - Long.BYTES;
@@ -98,11 +97,12 @@ public final class InstanceStore implements Rows {
         this.slots = new SlotMap(storage);
         this.reservations = reservations;
         this.tails = new TailStore(storage, layout, this);
+        tails.reportWrites(indexed.stream().anyMatch(IndexDefinition::isOfList));
         this.alarms = new AlarmIndex(layout, this);
         this.grows = !layout.growing().isEmpty();
         this.keys = keyFormat == null ? null : new KeyedRows(this, keyFormat, new KeyIndex(storage), partitionBits);
         this.indexes = new FieldIndexes(indexed.stream()
-                .map(name -> new FieldIndex(type, KeyFormat.fields(layout, name).getFirst(), this, this::count, tails,
+                .map(index -> new FieldIndex(type, index, this, this::count, tails,
                         storage))
                 .toList());
     }

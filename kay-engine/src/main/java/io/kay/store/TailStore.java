@@ -120,6 +120,15 @@ final class TailStore extends Tails implements IndexMarks {
         instances.indexes().markWritten(index, instances.rowOfSlot(instances.localSlot(chunk, row)));
     }
 
+    /** A list has no setter that could tell its index. */
+    @Override
+    protected void beforeTailWrite(MemorySegment chunk, long row, int offset) {
+        int index = instances.indexes().ofList(offset);
+        if (index >= 0) {
+            beforeIndexedWrite(index, chunk, row);
+        }
+    }
+
     @Override
     protected int capacity(int ref) {
         return ref == 0 ? 0 : sizeClass(ref).bytes() - SizeClass.HEADER;

@@ -17,7 +17,7 @@
  * <p><b>Unused bytes are zero.</b> Whoever frees or shortens a tail, a text or the body of a timer clears it, after the
  * undo has saved it. What lies behind the last element is not saved, so a chunk that has lost elements is not linked.
  *
- * <p><b>Indexes.</b> An index holds no value, only SipHash hashes, and filters test each candidate. So a collision
+ * <p><b>Indexes.</b> An index holds SipHash hashes or eight bytes of each value, and filters test each candidate. So a collision
  * costs only time, and commits, moves, upgrades and erasure need not know of indexes. An {@code IndexTable} has 16
  * bytes for each row, in pages that add at most a quarter. It counts the rows of each hash, so a query knows at once
  * whether a scan is cheaper. {@code KeyIndex} would not do, as it probes through all equal hashes. Setters, births,

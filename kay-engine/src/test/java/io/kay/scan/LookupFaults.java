@@ -3,6 +3,8 @@ package io.kay.scan;
 import java.util.Arrays;
 import java.util.Set;
 
+import io.kay.store.RowsInOrder;
+
 /** What {@code PlantedIndexFaultsTest} has a query call instead of its own methods. */
 final class LookupFaults {
 
@@ -15,5 +17,9 @@ final class LookupFaults {
     static int[] sorted(int[] rows) {
         Arrays.sort(rows);
         return rows;
+    }
+
+    static boolean noTie(RowsInOrder index, int place, Object value, int neighbour) {
+        return false;
     }
 }

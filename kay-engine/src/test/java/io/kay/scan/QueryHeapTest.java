@@ -267,7 +267,7 @@ class QueryHeapTest {
                     new QuerySource.Scope(Condition.always(), Id.HERE, false, Duration.ofSeconds(30)),
                     List.of(RANK.ascending()), List.of(), List.of(), 0);
             List<?> request = ValueBytes.read(QueryProtocol.request(all(kit.system()).schema(), plan,
-                    new QueryProtocol.Terms(asker.number, false, 1 << 20)));
+                    new QueryProtocol.Terms(asker.number, false, 1 << 20), List.of(0)));
             List<?> ofEarlierVersion = request.subList(0, 10);
 
             assertThat(outcome(kit, request)).isEqualTo("found");

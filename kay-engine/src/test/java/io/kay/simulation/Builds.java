@@ -1,13 +1,16 @@
 package io.kay.simulation;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 import io.kay.Actor;
+import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Spawning;
@@ -158,6 +161,30 @@ final class Builds {
         @Formerly("io.kay.simulation.Builds.FirstPlain.Come")
         record Come(long serial, Deed deed) implements Spawning<SecondPlain> {}
 
+        @Override
+        @Index(orderBy = "price")
+        public abstract String text();
+
+        @Override
+        @Index(orderBy = "text")
+        public abstract long whole();
+
+        @Override
+        @Index(orderBy = "whole")
+        public abstract Colour colour();
+
+        @Override
+        @Index(orderBy = "real")
+        public abstract byte tiny();
+
+        @Override
+        @Index(ordered = true)
+        public abstract double real();
+
+        @Override
+        @Index(orderBy = "uuid")
+        public abstract Id<Specimen> friend();
+
         abstract int grade();
 
         abstract void grade(int value);
@@ -187,6 +214,42 @@ final class Builds {
         @Formerly({"io.kay.simulation.Builds.FirstPlain.Come", "io.kay.simulation.Builds.SecondPlain.Come"})
         record Come(long serial, Deed deed) implements Spawning<ThirdPlain> {}
 
+        @Override
+        @Index(ordered = true)
+        public abstract boolean flag();
+
+        @Override
+        @Index(ordered = true)
+        public abstract char letter();
+
+        @Override
+        @Index(ordered = true)
+        public abstract Instant seen();
+
+        @Override
+        @Index(ordered = true)
+        public abstract Duration span();
+
+        @Override
+        @Index(ordered = true)
+        public abstract LocalDate day();
+
+        @Override
+        @Index(ordered = true)
+        public abstract Spot spot();
+
+        @Override
+        @Index(orderBy = "seen")
+        public abstract KeyAddress<SecondKeyed> owner();
+
+        @Override
+        @Index(orderBy = "code")
+        public abstract Colour colour();
+
+        @Override
+        @Index(ordered = true)
+        public abstract String text();
+
         @Index
         abstract long batch();
 
@@ -210,6 +273,46 @@ final class Builds {
     abstract static class FirstKeyed implements Actor<FirstKeyed>, Specimen {
 
         record Come(@Key long serial, Deed deed) implements KeyedSpawning<FirstKeyed> {}
+
+        @Override
+        @Index(ordered = true)
+        public abstract String text();
+
+        @Override
+        @Index(ordered = true)
+        public abstract long whole();
+
+        @Override
+        @Index(ordered = true)
+        public abstract short small();
+
+        @Override
+        @Index(ordered = true)
+        public abstract byte tiny();
+
+        @Override
+        @Index(ordered = true)
+        public abstract double real();
+
+        @Override
+        @Index(ordered = true)
+        public abstract float single();
+
+        @Override
+        @Index(ordered = true)
+        public abstract BigDecimal price();
+
+        @Override
+        @Index(ordered = true)
+        public abstract Colour colour();
+
+        @Override
+        @Index(ordered = true)
+        public abstract UUID uuid();
+
+        @Override
+        @Index(ordered = true)
+        public abstract Id<Specimen> friend();
 
         abstract @Key long name();
 

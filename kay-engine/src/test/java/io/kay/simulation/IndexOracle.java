@@ -3,6 +3,7 @@ package io.kay.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,9 +14,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.kay.Id;
 import io.kay.index.Explanation;
+import io.kay.query.Condition;
+import io.kay.query.Matches;
+import io.kay.query.Operator;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
 import io.kay.query.QueryCursor;
@@ -33,6 +38,8 @@ final class IndexOracle {
         long indexable;
         long indexed;
         long indexedMatches;
+        /** Listings that an ordered index has ended at their limit. */
+        long endedEarly;
         /** Among other events. */
         long racing;
         long racingIndexed;
@@ -43,7 +50,8 @@ final class IndexOracle {
         @Override
         public String toString() {
             return indexed + " of " + indexable + " comparisons at rest used an index, and found " + indexedMatches
-                    + " instances; so did " + racingIndexed + " of " + racing + " racing queries; " + restarts
+                    + " instances; so did " + racingIndexed + " of " + racing + " racing queries; " + endedEarly
+                    + " listings ended early; " + restarts
                     + " restarts, " + upgrades + " of them upgrades; " + refusedAllocations + " allocations refused";
         }
     }
@@ -77,6 +85,10 @@ final class IndexOracle {
         for (int i = 0; i < 2; i++) {
             checks.add(compare(all, build, Search.random(random, build, living), living));
         }
+        for (int i = 0; i < 3; i++) {
+            checks.add(compare(all, Listing.random(random, build, living)));
+        }
+        checks.add(compareElements(all, random.nextBoolean() ? "labels" : "numbers"));
         // An instance that the index has lost may be one among thousands, so these ask for all.
         Palette field = Search.any(random, build.fields());
         List<Object> values = living.stream().map(row -> Search.value(row, field)).distinct().toList();
@@ -179,5 +191,43 @@ final class IndexOracle {
 
     private static Set<Id<Object>> ids(List<Row<Object>> rows) {
         return rows.stream().map(Row::id).collect(Collectors.toSet());
+    }
+
+    /** Compares a first page, its total, and the page that follows its last row. */
+    private Runnable compare(Query<Object> all, Listing listing) {
+        Query<Object> query = listing.of(all);
+        Matches<Object> scanned = deployment.answer(listing.scanning().of(all).page());
+        Matches<Object> page = deployment.answer(query.page());
+        List<Row<Object>> first = deployment.answer(query.list());
+        List<Row<Object>> both = new ArrayList<>(first);
+        if (!first.isEmpty()) {
+            both.addAll(
+                    deployment
+                            .answer(query.skip(0)
+                                    .listAfter(listing.order(), Stream
+                                            .concat(first.getLast().values().stream(), Stream.of(first.getLast().id()))
+                                            .toList())));
+        }
+        tally.endedEarly += deployment.answer(query.explain()).rowsRead() < scanned.total() ? 1 : 0;
+        return () -> {
+            assertThat(both).as("two pages of %s", listing).isEqualTo(scanned.rows());
+            assertThat(page).as("the counted page of %s", listing).isEqualTo(new Matches<>(first, scanned.total()));
+        };
+    }
+
+    private Runnable compareElements(Query<Object> all, String list) {
+        List<Row<Object>> rows = deployment.answer(all.select(List.of(list)).list());
+        List<?> wanted = rows.stream()
+                .flatMap(row -> ((List<?>) row.get(list)).stream())
+                .distinct()
+                .filter(_ -> random.nextBoolean())
+                .toList();
+        List<Id<Object>> found =
+                deployment.answer(all.where(Condition.of(list + ".value", Operator.IN, wanted.toArray())).ids());
+        return () -> assertThat(found).as("those with %s among their %s", wanted, list)
+                .isEqualTo(rows.stream()
+                        .filter(row -> !Collections.disjoint(wanted, (List<?>) row.get(list)))
+                        .map(Row::id)
+                        .toList());
     }
 }

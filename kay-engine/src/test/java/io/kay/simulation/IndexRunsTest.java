@@ -24,6 +24,7 @@ class IndexRunsTest {
 
         System.out.println(tally);
         assertThat(tally.indexed).as("%s", tally).isGreaterThan(tally.indexable / 2);
+        assertThat(tally.endedEarly).as("%s", tally).isPositive();
         assertThat(tally.racingIndexed).as("%s", tally).isGreaterThanOrEqualTo(tally.racing / 4);
     }
 }

@@ -10,9 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.kay.Alarm;
 import io.kay.Fate;
 import io.kay.Id;
+import io.kay.LongList;
 import io.kay.Message;
 import io.kay.Question;
 import io.kay.RefusedException;
+import io.kay.TextList;
 import io.kay.annotation.ActorTrait;
 import io.kay.annotation.Essential;
 import io.kay.annotation.MaxLength;
@@ -126,6 +128,12 @@ interface Specimen {
 
     void friend(Id<Specimen> value);
 
+    @Index
+    TextList labels();
+
+    @Index
+    LongList numbers();
+
     /** Set by the birth. Some values follow from it, so that few instances share them. */
     long serial();
 
@@ -177,6 +185,8 @@ interface Specimen {
         Palette.COLOUR.write(deed, serial(), value -> colour((Colour) value));
         Palette.UUID.write(deed, serial(), value -> uuid((UUID) value));
         Palette.FRIEND.write(deed, serial(), value -> friend(new Id<>(((Id<?>) value).bits())));
+        Palette.TEXT.write(deed, serial(),
+                value -> changeLists((String) value, (Long) Palette.WHOLE.value(deed.pick(), serial()), turn));
         writeOwn(deed);
         return turn % deed.endsEvery() == 0 ? end(deed.ending(), call) : Fate.LIVE;
     }
@@ -184,6 +194,27 @@ interface Specimen {
     default void note(int pick) {
         deeds(deeds() + 1);
         picks(picks() << PICK_BITS | pick);
+    }
+
+    default void changeLists(String label, long number, long turn) {
+        switch (labels().size() == 0 ? 0 : (int) (turn % 6)) {
+            case 1 -> {
+                labels().set(0, label);
+                numbers().set(0, number);
+            }
+            case 2 -> {
+                labels().removeAt(0);
+                numbers().removeAt(0);
+            }
+            case 3 -> {
+                labels().clear();
+                numbers().clear();
+            }
+            default -> {
+                labels().add(label);
+                numbers().add(number);
+            }
+        }
     }
 
     default Fate end(Ending ending, List<Long> call) {

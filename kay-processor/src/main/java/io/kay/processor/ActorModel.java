@@ -19,13 +19,14 @@ import com.palantir.javapoet.ClassName;
  * @param key what users call an instance by
  * @param handlers spawnings first; an index here is a handler number
  * @param alarms an index here is the number of an alarm
- * @param indexed the names of the properties with an index
+ * @param indexed the properties with an index
  * @param base the class that the flyweight extends: the type, or the one that is generated around a plain class
  * @param reaches for a plain class, what its methods are expected to use, by the names of their generated handlers
  */
 record ActorModel(TypeElement type, String label, int partitions, boolean leavesIdOpen, ExecutableElement constructor,
         List<TypeElement> traits, RowLayout rows, Optional<String> inBrowser, Optional<String> fromBrowser,
-        Optional<KeyModel> key, List<Handler> handlers, List<AlarmModel> alarms, List<String> indexed, TypeElement base,
+        Optional<KeyModel> key, List<Handler> handlers, List<AlarmModel> alarms, List<IndexModel> indexed,
+        TypeElement base,
         Map<String, Reach> reaches) {
 
     ClassName name() {

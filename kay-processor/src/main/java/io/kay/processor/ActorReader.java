@@ -72,7 +72,7 @@ final class ActorReader {
         Optional<KeyModel> key = keys.read(members, state, handled);
         List<AlarmModel> alarms = new ArrayList<>(new AlarmReader(mirrors, diagnostics, sources).read(members, state));
         new RequestReader(mirrors, diagnostics).check(type, handled, alarms);
-        List<String> indexed = new IndexReader(mirrors, diagnostics, sources).read(base, members, state);
+        List<IndexModel> indexed = new IndexReader(mirrors, diagnostics, sources).read(base, members, state);
         if (diagnostics.count() > before) {
             return Optional.empty();
         }

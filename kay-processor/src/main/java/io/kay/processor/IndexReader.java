@@ -2,8 +2,10 @@ package io.kay.processor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-
+import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -50,15 +52,17 @@ final class IndexReader {
                 .toList();
     }
 
-    /** The names of the properties that the actor type itself or a supertype marks. */
-    List<String> read(TypeElement type, Members members, List<Property> state) {
-        List<String> indexed = new ArrayList<>();
-        for (TypeElement declaring : mirrors.hierarchy(type)) {
+    /** The properties that the actor type itself or a supertype marks. The nearest annotation counts. */
+    List<IndexModel> read(TypeElement type, Members members, List<Property> state) {
+        List<IndexModel> indexed = new ArrayList<>();
+        for (TypeElement declaring : mirrors.hierarchy(type).reversed()) {
             for (ExecutableElement getter : marked(declaring)) {
                 String name = getter.getSimpleName().toString();
-                if (Members.isGetter(getter) && !indexed.contains(name)) {
-                    indexed.add(name);
-                    whyNot(type, members, state, name).ifPresent(why -> diagnostics
+                if (Members.isGetter(getter) && indexed.stream().noneMatch(index -> index.property().equals(name))) {
+                    AnnotationMirror index = mirrors.annotation(getter, Names.INDEX).orElseThrow();
+                    indexed.add(new IndexModel(name, Objects.equals(mirrors.value(index, "ordered").getValue(), true),
+                            String.valueOf(mirrors.value(index, "orderBy").getValue())));
+                    whyNot(type, members, state, indexed.getLast()).ifPresent(why -> diagnostics
                             .error(sources.reportable(getter, type), Members.path(getter) + ": " + why));
                 }
             }
@@ -66,7 +70,8 @@ final class IndexReader {
         return indexed;
     }
 
-    private Optional<String> whyNot(TypeElement type, Members members, List<Property> state, String name) {
+    private Optional<String> whyNot(TypeElement type, Members members, List<Property> state, IndexModel index) {
+        String name = index.property();
         if (mirrors.has(type, Names.IN_BROWSER)) {
             return Optional.of(Names.display(type) + " lives in pages, which no query reads; remove @Index");
         }
@@ -75,22 +80,69 @@ final class IndexReader {
                     + "; remove @Index, or leave the getter abstract and declare its setter");
         }
         // State with another mistake is no property, and has been reported.
-        return state.stream().filter(each -> each.name().equals(name)).findFirst().flatMap(IndexReader::whyNot);
+        return state.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .flatMap(property -> whyNot(property, index))
+                .or(() -> whyNoOrder(state, index));
     }
 
-    private static Optional<String> whyNot(Property property) {
+    private static Optional<String> whyNoOrder(List<Property> state, IndexModel index) {
+        if (index.orderBy().isEmpty()) {
+            return Optional.empty();
+        }
+        if (index.ordered()) {
+            return Optional.of("an index has one order; keep either ordered or orderBy");
+        }
+        List<String> fields = state.stream()
+                .filter(each -> !each.isAlarm())
+                .flatMap(each -> comparableFields(each.name(), each.shape()))
+                .toList();
+        return fields.contains(index.orderBy()) ? Optional.empty()
+                : Optional.of("orderBy is \"" + index.orderBy() + "\", which cannot order an index; use one of "
+                        + String.join(", ", fields));
+    }
+
+    /** By their names in queries, where a {@code KeyAddress} stands for its key. */
+    private static Stream<String> comparableFields(String path, Shape shape) {
+        if (shape instanceof Shape.Composite record) {
+            return record.components()
+                    .stream()
+                    .flatMap(part -> comparableFields(record.isKeyAddress() ? path : path + "." + part.name(),
+                            part.shape()));
+        }
+        return isComparable(shape) ? Stream.of(path) : Stream.empty();
+    }
+
+    private static boolean isListOfValues(Shape shape) {
+        return shape instanceof Shape.Growing list && list.kind().name().endsWith("_LIST")
+                && list.element()
+                        .stream()
+                        .allMatch(element -> comparableFields("", element).toList().equals(List.of("")));
+    }
+
+    private static Optional<String> whyNot(Property property, IndexModel index) {
         // A query finds a key without parts by itself. The components of another may have indexes.
-        if (property.isKey() && !(property.shape() instanceof Shape.Composite)) {
+        if (property.isKey() && !index.ordered() && !(property.shape() instanceof Shape.Composite)) {
             return Optional.of("queries find instances by their key without an index; remove @Index");
         }
         if (property.isAlarm()) {
             return Optional.of("an alarm cannot have an index; remove @Index, or keep the time in an Instant too and"
                     + " annotate that");
         }
+        if (isListOfValues(property.shape())) {
+            if (index.hasOrder()) {
+                return Optional.of(
+                        "the index of a list has no order; leave a plain @Index here, and put @Index(ordered = true) on the field to order by");
+            }
+            return property.maxLength() > 0
+                    ? Optional.of("a list with @MaxLength cannot have an index; remove one of the two annotations")
+                    : Optional.empty();
+        }
         return isComparable(property.shape()) ? Optional.empty()
-                : Optional.of("an index needs one value that queries can compare, not a list, map, byte[], Answer or"
-                        + " External; remove @Index, or keep the value to look up in a field or an actor type of its"
-                        + " own");
+                : Optional.of(
+                        "an index needs values that queries can compare, not a list of records, a map, byte[], Answer or"
+                                + " External; remove @Index, or keep the value to look up in a field or an actor type of its own");
     }
 
     private static boolean isComparable(Shape shape) {

@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import java.util.ArrayList;
 import java.util.List;
 import javax.lang.model.element.Modifier;
 
@@ -17,15 +18,19 @@ final class IndexWriter {
     private static final ClassName MARKS = ClassName.get("io.kay.index", "IndexMarks");
 
     /** The paths of the indexed fields; a place here is the number of an index. */
-    private final List<String> fields;
+    private final List<String> fields = new ArrayList<>();
+    /** For each, the path of the field that orders it, or an empty text. */
+    private final List<String> orders = new ArrayList<>();
 
     IndexWriter(ActorModel actor) {
-        this.fields = actor.rows()
-                .fields()
-                .keySet()
-                .stream()
-                .filter(path -> actor.indexed().contains(property(path)))
-                .toList();
+        for (String path : actor.rows().fields().keySet()) {
+            for (IndexModel index : actor.indexed()) {
+                if (index.property().equals(property(path))) {
+                    fields.add(path);
+                    orders.add(index.orderOf(path));
+                }
+            }
+        }
     }
 
     private static String property(String path) {
@@ -40,17 +45,25 @@ final class IndexWriter {
         if (fields.isEmpty()) {
             return;
         }
+        definition.addSuperinterface(INDEXED_TYPE);
+        addList(definition, "indexedFields", "INDEXED", fields);
+        if (!orders.stream().allMatch(String::isEmpty)) {
+            addList(definition, "indexOrders", "INDEX_ORDERS", orders);
+        }
+    }
+
+    private static void addList(TypeSpec.Builder definition, String method, String constant, List<String> paths) {
         ParameterizedTypeName names = ParameterizedTypeName.get(List.class, String.class);
-        definition.addSuperinterface(INDEXED_TYPE)
-                .addField(FieldSpec.builder(names, "INDEXED", Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
+        definition
+                .addField(FieldSpec.builder(names, constant, Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
                         .initializer(
-                                LayoutCode.listOf(fields.stream().map(path -> CodeBlock.of("$S", path)).toList(), ", "))
+                                LayoutCode.listOf(paths.stream().map(path -> CodeBlock.of("$S", path)).toList(), ", "))
                         .build())
-                .addMethod(MethodSpec.methodBuilder("indexedFields")
+                .addMethod(MethodSpec.methodBuilder(method)
                         .addAnnotation(Override.class)
                         .addModifiers(Modifier.PUBLIC)
                         .returns(names)
-                        .addStatement("return INDEXED")
+                        .addStatement("return $L", constant)
                         .build());
     }
 
@@ -74,7 +87,8 @@ final class IndexWriter {
     CodeBlock mark(Property property) {
         CodeBlock.Builder marks = CodeBlock.builder();
         for (int index = 0; index < fields.size(); index++) {
-            if (property(fields.get(index)).equals(property.name())) {
+            if (property(fields.get(index)).equals(property.name())
+                    || property(orders.get(index)).equals(property.name())) {
                 marks.addStatement("this.indexMarks.beforeIndexedWrite($L, chunk, row)", index);
             }
         }

@@ -5,9 +5,10 @@ import org.junit.jupiter.api.Test;
 /** Where {@code @Index} may stand. */
 class IndexReaderTest extends RefusalTest {
 
-    private static final String NOT_ONE_VALUE = ": an index needs one value that queries can compare, not a list, map,"
-            + " byte[], Answer or External; remove @Index, or keep the value to look up in a field or an actor type of"
-            + " its own";
+    private static final String NOT_ONE_VALUE =
+            ": an index needs values that queries can compare, not a list of records, a map,"
+                    + " byte[], Answer or External; remove @Index, or keep the value to look up in a field or an actor type of"
+                    + " its own";
 
     @Test
     void stateOfTheTypeItsTraitsAndItsSuperclass() {
@@ -51,7 +52,7 @@ class IndexReaderTest extends RefusalTest {
                 @ActorType abstract class Car implements Actor<Car>, Coloured {
                     @Override public int colour() { return 1; }
                     @Key @Index abstract String plate(); // here
-                    @Index abstract TextList tags(); // here
+                    @Index abstract LongTextMap tags(); // here
                     @Index abstract byte[] photo(); // here
                     abstract void photo(byte[] value);
                     @Index abstract Alarm wash(); // here
@@ -75,5 +76,24 @@ class IndexReaderTest extends RefusalTest {
                     abstract void speed(int value);
                 }
                 """, "Car.speed: Car lives in pages, which no query reads; remove @Index");
+    }
+
+    @Test
+    void ordersThatCannotWork() {
+        assertRefused("""
+                import io.kay.index.Index;
+                @ActorType abstract class Car implements Actor<Car> {
+                    @Key @Index(ordered = true) abstract String plate();
+                    @Index(orderBy = "plat") abstract int speed(); // here
+                    abstract void speed(int value);
+                    @Index(ordered = true, orderBy = "plate") abstract int age(); // here
+                    abstract void age(int value);
+                    @Index(orderBy = "age") abstract TextList tags(); // here
+                    @Index @MaxLength(4) abstract IntList tyres(); // here
+                }
+                """, "Car.speed: orderBy is \"plat\", which cannot order an index; use one of plate, speed, age",
+                "Car.age: an index has one order; keep either ordered or orderBy",
+                "Car.tags: the index of a list has no order; leave a plain @Index here, and put @Index(ordered = true) on the field to order by",
+                "Car.tyres: a list with @MaxLength cannot have an index; remove one of the two annotations");
     }
 }

@@ -74,7 +74,7 @@ final class DerivedQuery<A> {
         this.names = names;
         this.tree = names.parse(isFindAllById(method) ? "findAllByIdIn" : method.getName());
         this.parameters = List.of(method.getParameterTypes());
-        this.ordered = sorted(Query.from(actors), tree.getSort());
+        this.ordered = sorted(Query.from(actors).calledBy(repository.getSimpleName() + "." + name), tree.getSort());
         this.declaredStaleness = KayRepositories.staleness(method, repository);
         if (tree.isDistinct()) {
             throw new IllegalArgumentException("Distinct is not supported, and no instance comes twice; remove it, or"

@@ -21,14 +21,15 @@ final class Publishers {
     /** Reads at most one page ahead of the demand. */
     static <A> Object flux(Supplier<CompletableFuture<Query<A>>> query, RowMapper mapper) {
         return Mono.fromFuture(query, true)
-                .map(Query::cursor)
-                .flatMapMany(cursor -> Flux.<QueryCursor<A>>generate(pages -> {
+                .flatMapMany(bound -> Flux.<QueryCursor<A>, QueryCursor<A>>generate(bound::cursor, (cursor, pages) -> {
                     if (cursor.hasNext()) {
                         pages.next(cursor);
                     } else {
                         pages.complete();
                     }
-                }))
-                .concatMap(cursor -> Mono.fromFuture(cursor.next(), true).flatMapIterable(mapper::read), 0);
+                    return cursor;
+                })
+                        .concatMap(cursor -> Mono.fromFuture(mapper.readNext(bound, cursor), true)
+                                .flatMapIterable(page -> page), 0));
     }
 }

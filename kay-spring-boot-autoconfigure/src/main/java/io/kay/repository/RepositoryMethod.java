@@ -30,6 +30,7 @@ import org.springframework.util.ClassUtils;
 import io.kay.query.Matches;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
+import io.kay.query.QueryCursor;
 import io.kay.query.QuerySchema;
 
 /** Runs a derived query, and gives its result the type that the method returns. Any thread. */
@@ -86,7 +87,12 @@ final class RepositoryMethod<A> {
         } else if (returned.getName().equals(FLUX)) {
             return Publishers.flux(call::streamed, call.mapper());
         } else if (returned == Stream.class) {
-            return await(call.streamed()).stream().map(call.mapper().reader());
+            Query<A> query = await(call.streamed());
+            QueryCursor<A> cursor = query.cursor();
+            return Stream.iterate(Optional.of(List.of()), Optional::isPresent,
+                    _ -> cursor.hasNext() ? Optional.of(await(call.mapper().readNext(query, cursor)))
+                            : Optional.empty())
+                    .flatMap(page -> page.orElseThrow().stream());
         }
         return FUTURES.contains(returned) ? call.run() : await(call.run());
     }
@@ -151,8 +157,22 @@ final class RepositoryMethod<A> {
             } else if (result == Window.class) {
                 return window(query);
             }
-            return MANY.contains(result) ? rows(query).page().thenApply(this::many)
-                    : rows(query).limit(Math.min(limit, 2)).page().thenApply(this::one);
+            return matches(rows(query)).thenCompose(found -> mapper().read(query, found.rows())
+                    .thenApply(content -> MANY.contains(result) ? many(content, found.total())
+                            : one(content, found.total())));
+        }
+
+        /** Counting would keep an ordered index from stopping at the limit, so only those count that tell the number. */
+        private CompletableFuture<Matches<A>> matches(Query<A> query) {
+            if (result == Page.class) {
+                return query.page();
+            } else if (!MANY.contains(result) && limit > 1) {
+                return query.limit(2).page();
+            }
+            return query.limit(result == Slice.class && limit < Long.MAX_VALUE ? limit + 1 : limit)
+                    .list()
+                    .thenApply(rows -> new Matches<>(rows.subList(0, (int) Math.min(limit, rows.size())),
+                            skip + rows.size()));
         }
 
         /** {@code Top} and {@code Limit} are the size of each window, and do not end the scrolling. */
@@ -163,9 +183,8 @@ final class RepositoryMethod<A> {
                     .at(position);
         }
 
-        private Object many(Matches<A> found) {
-            List<Object> content = mapper().read(found.rows());
-            long total = Math.min(found.total(), most);
+        private Object many(List<Object> content, long matches) {
+            long total = Math.min(matches, most);
             if (result == Page.class) {
                 return new PageImpl<>(content, pageable, total);
             } else if (result == Slice.class) {
@@ -176,12 +195,12 @@ final class RepositoryMethod<A> {
             return result == Set.class ? new LinkedHashSet<>(content) : content;
         }
 
-        private @Nullable Object one(Matches<A> found) {
-            if (found.rows().size() > 1) {
-                throw Ambiguity.of(found.total() + " instances of " + derived.schema().type() + " match, but the method"
+        private @Nullable Object one(List<Object> content, long matches) {
+            if (content.size() > 1) {
+                throw Ambiguity.of(matches + " instances of " + derived.schema().type() + " match, but the method"
                         + " returns one; return a List, or use findFirstBy");
             }
-            Optional<Object> only = found.rows().stream().findFirst().map(mapper().reader());
+            Optional<Object> only = content.stream().findFirst();
             return result == Optional.class ? only : only.orElse(null);
         }
     }

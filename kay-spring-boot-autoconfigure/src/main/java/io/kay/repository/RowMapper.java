@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.springframework.data.projection.ProjectionInformation;
@@ -16,20 +16,29 @@ import org.springframework.data.projection.SpelAwareProxyProjectionFactory;
 
 import io.kay.Id;
 import io.kay.query.Projection;
+import io.kay.query.Query;
+import io.kay.query.QueryCursor;
 import io.kay.query.QuerySchema;
 import io.kay.query.Row;
 
 /** What a repository makes of rows, and which fields it needs for that. */
-record RowMapper(List<String> fields, Function<Row<?>, Object> reader) {
+record RowMapper(List<String> fields, Reader reader) {
+
+    /** It may have to fetch what the rows refer to. */
+    private interface Reader {
+
+        CompletableFuture<? extends List<?>> read(Query<?> query, List<? extends Row<?>> rows);
+    }
 
     static RowMapper of(QuerySchema schema, Class<?> type) {
         if (type == Id.class) {
-            return new RowMapper(List.of(), Row::id);
+            return new RowMapper(List.of(),
+                    (_, rows) -> CompletableFuture.completedFuture(rows.stream().map(Row::id).toList()));
         } else if (type == Row.class) {
-            return new RowMapper(schema.stored(), row -> row);
+            return new RowMapper(schema.stored(), (_, rows) -> CompletableFuture.completedFuture(rows));
         } else if (type.isRecord()) {
             Projection<?> projection = Projection.of(schema, type);
-            return new RowMapper(projection.fields(), projection::read);
+            return new RowMapper(projection.fields(), projection::readAll);
         } else if (type.isInterface()) {
             return ofGetters(schema, type);
         }
@@ -49,11 +58,17 @@ record RowMapper(List<String> fields, Function<Row<?>, Object> reader) {
         Map<String, Projection<Object>> parts = new LinkedHashMap<>();
         getters.forEach(getter -> parts.put(getter.getName(),
                 Projection.of(schema, getter.getName(), getter.getReadMethod().getGenericReturnType())));
-        return new RowMapper(parts.values().stream().flatMap(part -> part.fields().stream()).toList(), row -> {
-            Map<String, Object> values = new HashMap<>();
-            parts.forEach((name, part) -> values.put(name, part.read(row)));
-            return proxies.createProjection(type, values);
-        });
+        return new RowMapper(parts.values().stream().flatMap(part -> part.fields().stream()).toList(),
+                (query, rows) -> {
+                    Map<String, CompletableFuture<List<Object>>> columns = new HashMap<>();
+                    parts.forEach((name, part) -> columns.put(name, part.readAll(query, rows)));
+                    return CompletableFuture.allOf(columns.values().toArray(CompletableFuture<?>[]::new))
+                            .thenApply(_ -> IntStream.range(0, rows.size()).mapToObj(row -> {
+                                Map<String, Object> values = new HashMap<>();
+                                columns.forEach((name, column) -> values.put(name, column.resultNow().get(row)));
+                                return proxies.createProjection(type, values);
+                            }).toList());
+                });
     }
 
     private static IllegalArgumentException unsupported(QuerySchema schema, Class<?> type) {
@@ -61,7 +76,12 @@ record RowMapper(List<String> fields, Function<Row<?>, Object> reader) {
                 + " record or an interface of getters with some of " + String.join(", ", schema.stored()));
     }
 
-    List<Object> read(List<? extends Row<?>> rows) {
-        return rows.stream().map(reader).collect(Collectors.toCollection(ArrayList::new));
+    CompletableFuture<List<Object>> read(Query<?> query, List<? extends Row<?>> rows) {
+        return reader.read(query, rows).thenApply(ArrayList::new);
+    }
+
+    /** The results of the next page of a query's cursor. */
+    <A> CompletableFuture<List<Object>> readNext(Query<A> query, QueryCursor<A> cursor) {
+        return cursor.next().thenCompose(rows -> read(query, rows));
     }
 }

@@ -46,8 +46,8 @@ final class Windows<A> {
     private CompletableFuture<Object> atOffset(OffsetScrollPosition position) {
         return query.skip(position.isInitial() ? 0 : position.getOffset() + 1)
                 .list()
-                .thenApply(found -> Window.from(mapper.read(within(found)), position.positionFunction(),
-                        found.size() > size));
+                .thenCompose(found -> mapper.read(query, within(found))
+                        .thenApply(content -> Window.from(content, position.positionFunction(), found.size() > size)));
     }
 
     private CompletableFuture<Object> atKeys(KeysetScrollPosition position) {
@@ -62,10 +62,12 @@ final class Windows<A> {
         boolean backward = position.scrollsBackward();
         return query.select(Stream.concat(query.selected().stream(), keyset.fields().stream()).toList())
                 .listAfter(keyset.order(backward), keyset.after(position))
-                .thenApply(found -> {
+                .thenCompose(found -> {
                     List<Row<A>> rows = backward ? within(found).reversed() : within(found);
-                    return Window.from(mapper.read(rows.stream().map(this::withoutKeys).toList()),
-                            index -> keyset.positionOf(rows.get(index), position.getDirection()), found.size() > size);
+                    return mapper.read(query, rows.stream().map(this::withoutKeys).toList())
+                            .thenApply(content -> Window.from(content,
+                                    index -> keyset.positionOf(rows.get(index), position.getDirection()),
+                                    found.size() > size));
                 });
     }
 

@@ -78,7 +78,7 @@ class PopulationTests extends InBrowser {
         browser.activate("plate");
         browser.sees(card("Instances"), "plate ↓", " 49 49 0 ");
         browser.activate("Next");
-        browser.sees(card("Instances"), "21 to 40 of 50");
+        browser.sees(card("Instances"), "21 to 40 of 50 · read ", " by a scan");
 
         browser.open(browser.address());
 

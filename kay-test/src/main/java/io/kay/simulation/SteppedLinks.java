@@ -69,6 +69,12 @@ public final class SteppedLinks {
             public CompletableFuture<byte[]> callBriefly(int to, String service, byte[] request, Duration timeout) {
                 return callWhenLinked(to, service, request);
             }
+
+            @Override
+            public Domains domains() {
+                return domains;
+            }
+
         });
         streams.endpoint().onDeparture(to -> {
             SteppedConnection connection = connections.get(domains.location(to).machine());

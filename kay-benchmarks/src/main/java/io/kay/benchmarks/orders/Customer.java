@@ -27,14 +27,13 @@ public class Customer {
 
     public record Charge(long cents, Answer<Boolean> answer) implements Message<Customer> {}
 
-    public record Account(String first, String address, long balance, int lastOrder) {}
+    public record Account(String first, String address, long balance) {}
 
     private static final int MOST_DATA = 500;
 
     private World world;
     @Key private Code code;
-    /** An index has one field, so this has the warehouse, the district and the last name. */
-    @Index private String listed = "";
+    @Index(orderBy = "code.district") private String name = "";
     private String first = "";
     private String address = "";
     private boolean badCredit;
@@ -43,40 +42,42 @@ public class Customer {
     private long paid;
     private int payments;
     private int deliveries;
-    private int lastOrder;
-    private String data = "";
 
-    static String listing(int warehouse, int district, String name) {
-        return warehouse + "/" + district + "/" + name;
-    }
+    private String data = "";
 
     @Spawn
     public void open(String name, String first, String address, boolean badCredit, int discount, String data) {
-        listed = listing(code.warehouse, code.district, name);
+        this.name = name;
         this.first = first;
         this.address = address;
         this.badCredit = badCredit;
         this.discount = discount;
         this.data = data;
-        lastOrder = code.number;
+
         book(new Payment.Entry(new District.Code(code.warehouse, code.district), code, Population.FIRST_PAYMENT,
                 first));
     }
 
-    public void order(Id<Order> order, int number) {
-        lastOrder = Math.max(lastOrder, number);
+    public void order(Id<Order> order) {
         world.send(Order.class, order, one -> one.discount(discount));
     }
 
     @Receive
     void pay(Pay pay) {
-        book(pay.entry);
+        world.answer(pay.answer, settle(pay.entry));
+    }
+
+    public int discount() {
+        return discount;
+    }
+
+    public Account settle(Payment.Entry entry) {
+        book(entry);
         if (badCredit) {
-            String longer =
-                    pay.entry.at().warehouse() + " " + pay.entry.at().number() + " " + pay.entry.cents() + " " + data;
+            String longer = entry.at().warehouse() + " " + entry.at().number() + " " + entry.cents() + " " + data;
             data = longer.substring(0, Math.min(MOST_DATA, longer.length()));
         }
-        world.answer(pay.answer, show());
+        return show();
     }
 
     private void book(Payment.Entry entry) {
@@ -88,13 +89,17 @@ public class Customer {
 
     @Receive
     void charge(Charge charge) {
-        balance += charge.cents;
-        deliveries++;
+        bill(charge.cents);
         world.answer(charge.answer, true);
     }
 
+    public void bill(long cents) {
+        balance += cents;
+        deliveries++;
+    }
+
     public Account show() {
-        return new Account(first, address, balance, lastOrder);
+        return new Account(first, address, balance);
     }
 
     public List<Term> audit() {

@@ -81,6 +81,35 @@ public class District {
         }
     }
 
+    // The same three as transactions
+
+    public long sell(int customer, List<Wanted> all) {
+        long total = 0;
+        List<Order.Line> lines = new ArrayList<>();
+        for (Wanted wanted : all) {
+            int cents = wanted.quantity() * catalog.price(wanted.item());
+            String info = world.of(Stock.class, new Stock.Code(wanted.warehouse(), wanted.item()))
+                    .remove(wanted.quantity(), code.number, wanted.warehouse() != code.warehouse);
+            lines.add(new Order.Line(wanted.warehouse(), wanted.item(), wanted.quantity(), cents, info));
+            total += cents;
+        }
+        int discount = world.of(Customer.class, new Customer.Code(code.warehouse, code.number, customer)).discount();
+        var _ = world.call(new Order.Open(order(nextOrder++), customer, lines, 0));
+        return total * (10_000 + tax) * (10_000 - discount) / 100_000_000;
+    }
+
+    public Customer.Account collect(Customer.Code customer, int cents) {
+        paid += cents;
+        String warehouse = world.of(Warehouse.class, code.warehouse).collect(cents);
+        return world.of(Customer.class, customer).settle(new Payment.Entry(code, customer, cents, warehouse).via(name));
+    }
+
+    public void ship(int carrier) {
+        if (oldestOpen < nextOrder) {
+            world.existing(Order.class, order(oldestOpen++)).ship(carrier);
+        }
+    }
+
     private Order.Code order(int number) {
         return new Order.Code(code.warehouse, code.number, number);
     }

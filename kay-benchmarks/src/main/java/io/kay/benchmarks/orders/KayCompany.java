@@ -17,17 +17,16 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 import io.kay.ActorSystem;
-import io.kay.Actors;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.RefusedException;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
 
-/** The company as actors. Each change is one question. Reads are questions too, and a query finds a customer by name. */
+/** The company as actors. Each change is one question that starts a chain of messages, and most reads are queries. */
 @EnableAutoConfiguration
 @Import(Catalog.class)
-final class KayCompany implements Company {
+class KayCompany implements Company {
 
     private static final int BIRTHS_AT_ONCE = 5000;
 
@@ -82,7 +81,7 @@ final class KayCompany implements Company {
     }
 
     /** Makes all calls before it waits for the first. */
-    private static <T> List<T> all(IntStream numbers, IntFunction<CompletableFuture<T>> call) {
+    static <T> List<T> all(IntStream numbers, IntFunction<CompletableFuture<T>> call) {
         return numbers.mapToObj(call).toList().stream().map(CompletableFuture::join).toList();
     }
 
@@ -110,12 +109,19 @@ final class KayCompany implements Company {
 
     @Override
     public int orderStatus(Who customer) {
-        int last = system.actors(Customer.class).of(find(customer)).show().lastOrder();
-        return system.actors(Order.class)
-                .of(new Order.Code(customer.warehouse(), customer.district(), last))
-                .show()
-                .lines()
-                .size();
+        Customer.Code code = find(customer);
+        CompletableFuture<Customer.Account> account = system.actors(Customer.class).ask(code, Customer::show);
+        return orders(code.warehouse(), code.district()).where(Order__Fields.CUSTOMER.is(code.number()))
+                .orderBy(Order__Fields.CODE_NUMBER.descending())
+                .limit(1)
+                .list(Order.Status.class)
+                .thenCombine(account, (last, _) -> last.getFirst().lines().size())
+                .join();
+    }
+
+    private Query<Order> orders(int warehouse, int district) {
+        return Query.from(system.actors(Order.class))
+                .where(Order__Fields.CODE_WAREHOUSE.is(warehouse).and(Order__Fields.CODE_DISTRICT.is(district)));
     }
 
     @Override
@@ -127,25 +133,29 @@ final class KayCompany implements Company {
     @Override
     public long stockLevel(int warehouse, int district, int threshold) {
         int next = system.actors(District.class).of(district(warehouse, district)).nextOrder();
-        Actors<Order> orders = system.actors(Order.class);
-        Actors<Stock> stock = system.actors(Stock.class);
-        IntStream items = all(IntStream.range(Math.max(1, next - 20), next),
-                number -> orders.ask(new Order.Code(warehouse, district, number), Order::show))
+        List<Integer> items = orders(warehouse, district)
+                .where(Order__Fields.CODE_NUMBER.in(IntStream.range(next - 20, next).boxed().toList()))
+                .list(Order.Status.class)
+                .join()
                 .stream()
                 .flatMap(order -> order.lines().stream())
-                .mapToInt(Order.Line::item)
-                .distinct();
-        return all(items, item -> stock.ask(new Stock.Code(warehouse, item), Stock::quantity)).stream()
-                .filter(left -> left < threshold)
-                .count();
+                .map(Order.Line::item)
+                .toList();
+        return Query.from(system.actors(Stock.class))
+                .where(Stock__Fields.CODE_WAREHOUSE.is(warehouse).and(Stock__Fields.CODE_ITEM.in(items)))
+                .where(Stock__Fields.QUANTITY.lessThan(threshold))
+                .count()
+                .join();
     }
 
-    private Customer.Code find(Who who) {
+    final Customer.Code find(Who who) {
         if (who.number() > 0) {
             return new Customer.Code(who.warehouse(), who.district(), who.number());
         }
         List<Listed> found = Query.from(system.actors(Customer.class))
-                .where(Customer__Fields.LISTED.is(Customer.listing(who.warehouse(), who.district(), who.name())))
+                .where(Customer__Fields.CODE_WAREHOUSE.is(who.warehouse())
+                        .and(Customer__Fields.CODE_DISTRICT.is(who.district())))
+                .where(Customer__Fields.NAME.is(who.name()))
                 .orderBy(Customer__Fields.FIRST.ascending())
                 .list(Listed.class)
                 .join();

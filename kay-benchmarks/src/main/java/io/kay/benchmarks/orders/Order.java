@@ -17,6 +17,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.benchmarks.orders.Audit.Sum;
 import io.kay.benchmarks.orders.Audit.Term;
+import io.kay.index.Index;
 import io.kay.placement.ShardKey;
 
 /** An order with its lines. It answers its client when the customer and the stock of each line have reported. */
@@ -39,7 +40,7 @@ public class Order {
     private World world;
     private Id<Order> id;
     @Key private Code code;
-    private int customer;
+    @Index(orderBy = "code.number") private int customer;
     private Instant entered;
     /** It is 0 while the order is open. */
     private int carrier;
@@ -62,7 +63,7 @@ public class Order {
     void fill(Fill fill) {
         client = fill.answer;
         awaited = lines.size() + 1;
-        world.send(Customer.class, buyer(), one -> one.order(id, code.number));
+        world.send(Customer.class, buyer(), one -> one.order(id));
         for (int i = 0; i < lines.size(); i++) {
             int position = i;
             Line line = lines.get(i);
@@ -97,16 +98,18 @@ public class Order {
         world.send(new KeyAddress<>(Customer.class, buyer()), new Customer.Charge(cents(), deliver.answer));
     }
 
+    public void ship(int by) {
+        carrier = by;
+        delivered = world.now();
+        world.of(Customer.class, buyer()).bill(cents());
+    }
+
     private Customer.Code buyer() {
         return new Customer.Code(code.warehouse, code.district, customer);
     }
 
     private long cents() {
         return lines.stream().mapToLong(Line::cents).sum();
-    }
-
-    public Status show() {
-        return new Status(entered, carrier, delivered, lines);
     }
 
     public List<Term> audit(int firstOrders) {

@@ -38,15 +38,16 @@ public class Stock {
     }
 
     public void take(Id<Order> order, int position, int wanted, int district, boolean remote) {
+        String info = remove(wanted, district, remote);
+        world.send(Order.class, order, one -> one.taken(position, info));
+    }
+
+    public String remove(int wanted, int district, boolean remote) {
         quantity += (quantity >= wanted + 10 ? 0 : 91) - wanted;
         taken += wanted;
         orders++;
         remoteOrders += remote ? 1 : 0;
-        world.send(Order.class, order, one -> one.taken(position, infos.get(district - 1)));
-    }
-
-    public int quantity() {
-        return quantity;
+        return infos.get(district - 1);
     }
 
     public List<Term> audit() {

@@ -41,6 +41,11 @@ public class Warehouse {
                 new District.Pay(new Payment.Entry(to, pay.customer, pay.cents, name), answer));
     }
 
+    public String collect(int cents) {
+        paid += cents;
+        return name;
+    }
+
     public List<Term> audit() {
         return List.of(new Term(Sum.WAREHOUSE_PAID, number, 0, paid));
     }

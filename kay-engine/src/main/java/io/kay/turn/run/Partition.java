@@ -15,7 +15,6 @@ import io.kay.door.Durability;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
 import io.kay.inbox.RetainedBlock;
-import io.kay.index.IndexedType;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -32,6 +31,7 @@ import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 import io.kay.store.ChunkSink;
+import io.kay.store.IndexDefinition;
 import io.kay.store.InstanceStore;
 import io.kay.store.Leftovers;
 import io.kay.store.StoreImage;
@@ -117,7 +117,7 @@ public final class Partition implements Asker {
         this.durability = services.sender().durability();
         BlockPool blocks = routing.blocks();
         RegisteredType<?> type = mailbox.type();
-        List<String> indexed = IndexedType.fieldsOf(type.definition());
+        List<IndexDefinition> indexed = IndexDefinition.of(type.definition());
         this.store = new InstanceStore(services.storage(), type.definition().layout(),
                 Integer.numberOfTrailingZeros(type.mailboxes().size()), type.reservations(), type.keyFormat(),
                 type.name(), indexed);

@@ -118,7 +118,7 @@ public final class Cells {
         @Key
         abstract String key();
 
-        @Index
+        @Index(ordered = true)
         abstract long value();
 
         abstract void value(long value);
@@ -133,6 +133,7 @@ public final class Cells {
 
         abstract void mail(String value);
 
+        @Index
         abstract LongList log();
 
         abstract Alarm wake();

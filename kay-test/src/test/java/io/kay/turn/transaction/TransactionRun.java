@@ -37,6 +37,7 @@ import io.kay.extension.Publisher;
 import io.kay.failure.FailurePolicy;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
+import io.kay.query.Ordering;
 import io.kay.query.Query;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.CrashingDomains.Domain;
@@ -438,6 +439,20 @@ final class TransactionRun implements AutoCloseable {
                     .as("by the index")
                     .isEqualTo(expected.rows().values().stream().filter(other -> other.value() == row.value()).count());
         }
+        assertThat(await(Query.from(cells).orderBy(new Ordering<>("value", false)).limit(3).list()))
+                .as("by the order of the index")
+                .map(row -> row.get("value"))
+                .isEqualTo(expected.rows().values().stream().map(Serial.Row::value).sorted().limit(3).toList());
+        expected.rows()
+                .values()
+                .stream()
+                .flatMap(row -> row.log().stream())
+                .distinct()
+                .limit(20)
+                .forEach(entry -> assertThat(
+                        await(Query.from(cells).where(Condition.of("log", Operator.CONTAINS, entry)).count()))
+                        .as("by the index of a list")
+                        .isEqualTo(expected.rows().values().stream().filter(row -> row.log().contains(entry)).count()));
         for (String name : Script.VALUES.subList(1, Script.VALUES.size())) {
             assertThat(await(Query.from(cells).where(Condition.of("name", Operator.IN, name)).count()))
                     .as("by the claim")

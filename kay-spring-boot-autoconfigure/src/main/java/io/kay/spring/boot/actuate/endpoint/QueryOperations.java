@@ -18,9 +18,9 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
 import io.kay.Id;
 import io.kay.index.Explanation;
 import io.kay.query.Group;
-import io.kay.query.Matches;
 import io.kay.query.Query;
 import io.kay.query.QueryCursor;
+import io.kay.query.QuerySource;
 import io.kay.query.Row;
 import io.kay.query.Summary;
 import io.kay.text.QueryText;
@@ -56,13 +56,13 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
         Query<?> query = rows(0).skip(parameters.number("offset", 0, MAX_OFFSET, 0))
                 .limit(parameters.number("limit", 0, KayEndpoint.MAX_LIMIT, KayEndpoint.DEFAULT_LIMIT));
         Map<Integer, Set<String>> masks = requireShown(compared(query));
-        Explanation explanation = parameters.flag("explain", false) ? await(query.explain(), 0) : null;
-        Matches<?> matches = await(query.page(), 0);
-        return new Found(target.type(), matches.total(), matches.rows()
+        boolean explains = parameters.flag("explain", false);
+        QuerySource.Page matches = await(query.explainedPage(), 0);
+        return new Found(target.type(), matches.read().matches(), matches.rows()
                 .stream()
                 .map(row -> new InstanceDescriptor(row.id().toString(),
                         new Row<>(row.id(), row.fields(), sanitize(instances.sanitizer(), row, masks)).state()))
-                .toList(), explanation);
+                .toList(), explains ? matches.read() : null);
     }
 
     Groups groups() {

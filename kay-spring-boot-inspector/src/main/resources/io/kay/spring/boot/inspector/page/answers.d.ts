@@ -23,7 +23,7 @@ export interface Type {
     partitions: { number: number; counters: Counters }[];
 }
 export interface Instance { id: string; state: State }
-export interface Found { count: number; instances: Instance[] }
+export interface Found { count: number; instances: Instance[]; explanation?: { usedIndex: boolean; rowsRead: number } }
 export interface Groups {
     total: number;
     groups: { key: unknown; count: number; sum?: unknown; mean?: unknown; min?: unknown; max?: unknown }[];

@@ -28,7 +28,11 @@ const query = () => ({ where: parameter("where"), order: parameter("order") });
 
 /** @param {Type} type @returns {Live<Found>} */
 const found = ({ name }) => poll(path([...within(), "types", name, "find"],
-    { ...query(), limit: ROWS, offset: offset(), shared: "true" }), querySeconds(name));
+    { ...query(), limit: ROWS, offset: offset(), shared: "true", explain: "true" }), querySeconds(name));
+
+/** @param {Found} result */
+const effort = ({ explanation }) => (explanation
+    ? ` · read ${format.count(explanation.rowsRead)} ${explanation.usedIndex ? "by key or index" : "by a scan"}` : "");
 
 /** @param {string} where */
 export const linkToMatches = where => linkWith({ where, rows: "", offset: "" });
@@ -161,7 +165,7 @@ export function matchesCard(type) {
         table("Instances", instances, [instanceColumn(type), ...shown.map(fieldColumn), ...machine],
             "No instance matches."));
     const label = shown.length < all.length ? `Columns: ${shown.length} of ${all.length}` : "Columns";
-    return card("Instances", data?.instances.length ? `${offset() + 1} to ${end} of ${format.count(data.count)}` : "",
+    return card("Instances", data?.instances.length ? `${offset() + 1} to ${end} of ${format.count(data.count)}${effort(data)}` : "",
         [opened.has("columns") ? columnChoice(type) : nothing, rows],
         html`${all.length ? opener("columns", label) : nothing}${access().data?.values ? exportLinks(type) : nothing}
             <button ?disabled=${offset() === 0} @click=${() => choose({ offset: offset() - ROWS })}>Previous</button>

@@ -1,0 +1,123 @@
+package io.kay.query;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.KeyAddress;
+import io.kay.dispatch.KeyDefinition;
+
+/** The instances that a field refers to, as a result shows them. Immutable. */
+final class Referent<R> {
+
+    /** The most instances of one query. Keys with several parts take a condition each. */
+    private static final int BATCH = 512;
+
+    private final QuerySchema target;
+    /** Null if the field has ids. */
+    private final @Nullable KeyDefinition key;
+    /** Reads the address, or the list of them, in a row that refers. */
+    private final Projection<Object> addresses;
+    /** Reads the id or the key in a row that is referred to. */
+    private final Projection<Object> identity;
+    private final Projection<R> shown;
+
+    Referent(QuerySchema target, boolean byKey, Projection<Object> addresses, Projection<R> shown) {
+        this.target = target;
+        this.key = byKey ? target.definition.key() : null;
+        this.addresses = addresses;
+        this.identity = key == null ? Projection.of(target, QuerySchema.INSTANCE_ID, Id.class)
+                : Projection.of(target, key.name(), key.type());
+        this.shown = shown;
+    }
+
+    /** The type of a field, or of a component of one, as the actor's class declares it; {@code Object} for other names. */
+    static Type declaredType(Class<?> actor, String path) {
+        Type type = actor;
+        for (String name : path.split("\\.", -1)) {
+            type = members(Projection.raw(type), name).findFirst().orElse(Object.class);
+        }
+        return type;
+    }
+
+    private static Stream<Type> members(@Nullable Class<?> type, String name) {
+        if (type == null) {
+            return Stream.empty();
+        }
+        Stream<Type> fields = Stream.of(type.getDeclaredFields())
+                .filter(field -> field.getName().equals(name))
+                .map(field -> field.getGenericType());
+        Stream<Type> getters = Stream.of(type.getDeclaredMethods())
+                .filter(method -> method.getName().equals(name) && method.getParameterCount() == 0
+                        && Modifier.isAbstract(method.getModifiers()))
+                .map(Method::getGenericReturnType);
+        return Stream
+                .of(fields, getters, members(type.getSuperclass(), name),
+                        Stream.of(type.getInterfaces()).flatMap(trait -> members(trait, name)))
+                .flatMap(each -> each);
+    }
+
+    /** For each row what its field refers to: a result or null, or a list of those that exist. */
+    CompletableFuture<List<@Nullable Object>> fetch(Query<?> referring, List<? extends Row<?>> rows) {
+        List<Object> values = rows.stream().map(addresses::read).toList();
+        List<Object> wanted = values.stream().flatMap(Referent::identities).distinct().toList();
+        Query<Object> all = referring.ofType(target.type())
+                .select(Stream.concat(identity.fields().stream(), shown.fields().stream()).toList());
+        Map<Object, R> found = new HashMap<>();
+        CompletableFuture<?> fetched = fetch(all, wanted, 0, found);
+        for (int from = BATCH; from < wanted.size(); from += BATCH) {
+            int start = from;
+            fetched = fetched.thenCompose(_ -> fetch(all, wanted, start, found));
+        }
+        return fetched.thenApply(_ -> {
+            List<@Nullable Object> results = new ArrayList<>();
+            for (Object value : values) {
+                List<R> existing = identities(value).filter(found::containsKey)
+                        .map(each -> Objects.requireNonNull(found.get(each)))
+                        .toList();
+                results.add(value instanceof Collection ? existing : existing.isEmpty() ? null : existing.getFirst());
+            }
+            return results;
+        });
+    }
+
+    private static Stream<Object> identities(Object value) {
+        return value instanceof Collection<?> many ? many.stream().flatMap(Referent::identities)
+                : Stream.of(value instanceof KeyAddress<?> address ? address.key() : value);
+    }
+
+    private CompletableFuture<Void> fetch(Query<Object> all, List<Object> wanted, int from, Map<Object, R> found) {
+        return all.where(among(wanted.subList(from, Math.min(from + BATCH, wanted.size()))))
+                .list()
+                .thenCompose(rows -> shown.readAll(all, rows).thenAccept(results -> {
+                    for (int i = 0; i < rows.size(); i++) {
+                        found.put(identity.read(rows.get(i)), results.get(i));
+                    }
+                }));
+    }
+
+    private Condition<Object> among(List<Object> wanted) {
+        List<String> fields = identity.fields();
+        List<Object[]> parts = wanted.stream().map(one -> key == null ? new Object[] {one} : key.parts(one)).toList();
+        if (fields.size() == 1) {
+            return Condition.of(fields.getFirst(), Operator.IN, parts.stream().map(one -> one[0]).toArray());
+        }
+        return new Condition.AnyOf<>(parts.stream()
+                .map(one -> IntStream.range(0, one.length)
+                        .mapToObj(i -> Condition.of(fields.get(i), Operator.IN, one[i]))
+                        .reduce(Condition.always(), Condition::and))
+                .toList());
+    }
+}

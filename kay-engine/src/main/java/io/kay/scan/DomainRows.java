@@ -1,0 +1,47 @@
+package io.kay.scan;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import io.kay.ActorSystemStoppedException;
+import io.kay.KayException;
+import io.kay.query.QuerySchema;
+import io.kay.route.RegisteredType;
+
+/**
+ * The rows of one actor type in one domain of this process. Any thread.
+ *
+ * @param queues one for each partition, in their order
+ */
+record DomainRows(QueryHost host, RegisteredType<?> type, Filters filters, List<ShortPassQueue> queues) {
+
+    DomainRows(QueryHost host, RegisteredType<?> type) {
+        this(host, type, new Filters(new QuerySchema(type.definition()), type.definition()),
+                host.partitions.of(type).stream().map(partition -> new ShortPassQueue(host, partition)).toList());
+    }
+
+    int number() {
+        return host.registry.domain();
+    }
+
+    List<ShortPassQueue> queuesOn(Route route) {
+        return route.named() == 0 ? queues
+                : IntStream.range(0, queues.size())
+                        .filter(index -> route.reaches(number(), index, queues.size()))
+                        .mapToObj(queues::get)
+                        .toList();
+    }
+
+    CompletableFuture<Partial> pass(Attempt attempt, Plan plan, AccessPath access) {
+        return new Pass<>(host, type, filters, plan, access, attempt, new QueryJob(host, type, filters, plan, attempt))
+                .start();
+    }
+
+    /** A failure of this domain looks the same to another one, whether they share a process or not. */
+    Throwable failureFor(DomainRows asker, Throwable failure) {
+        return asker.number() == number()
+                || !(failure instanceof KayException || failure instanceof ActorSystemStoppedException) ? failure
+                        : QueryProtocol.failure(number(), ValueBytes.read(QueryProtocol.response(failure)));
+    }
+}

@@ -1,0 +1,102 @@
+package io.kay.scan;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.link.DomainCallException;
+import io.kay.link.DomainCalls;
+
+/**
+ * Brings one plan to its domains. Those of this process share its compiled form, and each other machine gets one call. A
+ * domain that has moved meanwhile gets a call of its own. Any thread.
+ */
+record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, AccessPath access) {
+
+    /** Runs the plan in those of some domains that can have matches. */
+    CompletableFuture<Partial> run(List<Integer> domains) {
+        List<DomainRows> near = new ArrayList<>();
+        Map<Object, List<Integer>> byMachine = new LinkedHashMap<>();
+        for (int domain : domains) {
+            if (!access.route().reaches(domain)) {
+                continue;
+            }
+            DomainRows rows = near(domain);
+            if (rows != null) {
+                near.add(rows);
+            } else {
+                String machine = calls.machineOf(domain);
+                byMachine
+                        .computeIfAbsent(attempt.serial || machine.isEmpty() ? (Object) domain : machine,
+                                _ -> new ArrayList<>())
+                        .add(domain);
+            }
+        }
+        List<Gathering.Part> parts = new ArrayList<>();
+        byMachine.values().forEach(together -> parts.add(() -> call(together, domains.size())));
+        if (!near.isEmpty()) {
+            parts.addFirst(() -> runHere(near, domains.size()));
+        }
+        return gather(parts);
+    }
+
+    /** Null unless the domain runs in this process, with the same class for the type. */
+    @Nullable
+    DomainRows near(int domain) {
+        if (domain == asker.number()) {
+            return asker;
+        }
+        DomainRows rows = calls.serviceHere(domain, QueryProtocol.SERVICE) instanceof Queries other
+                ? other.rowsOf(asker.type().name())
+                : null;
+        return rows != null && rows.type().type() == asker.type().type() && rows.host().isRunning()
+                && asker.host().isRunning() && asker.host().whyNotOthers() == null ? rows : null;
+    }
+
+    private CompletableFuture<Partial> runHere(List<DomainRows> near, int all) {
+        if (attempt.serial || asker.host().isStarting()
+                || !ShortPass.suits(plan, access, near.size() * asker.queues().size())) {
+            return passes(near, all);
+        }
+        return new ShortPass(asker, near, plan, access, attempt).start()
+                .thenCompose(found -> found.map(CompletableFuture::completedFuture).orElseGet(() -> passes(near, all)));
+    }
+
+    private CompletableFuture<Partial> passes(List<DomainRows> near, int all) {
+        return gather(near.stream().<Gathering.Part>map(rows -> () -> pass(rows, all)).toList());
+    }
+
+    private CompletableFuture<Partial> pass(DomainRows rows, int all) {
+        return rows.pass(attempt, plan, access).exceptionallyCompose(failure -> {
+            Throwable told = rows.failureFor(asker, QueryRun.unwrapped(failure));
+            return told instanceof DomainCallException ? call(List.of(rows.number()), all)
+                    : CompletableFuture.failedFuture(told);
+        });
+    }
+
+    private CompletableFuture<Partial> call(List<Integer> domains, int all) {
+        // A response is on the heap before it can be counted, so those that come at once must be small together.
+        long responseBytes = asker.host().budget.forOneQuery() / 3 * domains.size() / (attempt.serial ? 1 : all);
+        byte[] request = QueryProtocol.request(asker.filters().schema(), plan,
+                new QueryProtocol.Terms(attempt.lease.number, attempt.serial,
+                        (int) Math.min(responseBytes, DomainCalls.MAX_BYTES)),
+                domains);
+        return new RemotePass(asker.host(), calls, asker.type(), domains, request, plan.scope().timeout(), attempt,
+                newSink()).start()
+                .exceptionallyCompose(failure -> QueryRun.unwrapped(failure) instanceof DomainCallException
+                        ? gather(domains.stream().<Gathering.Part>map(one -> () -> call(List.of(one), all)).toList())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<Partial> gather(List<Gathering.Part> parts) {
+        return parts.size() == 1 ? parts.getFirst().start() : new Gathering(parts, attempt.serial, newSink()).start();
+    }
+
+    private Sink newSink() {
+        return Sink.of(asker.filters(), plan, attempt.account());
+    }
+}

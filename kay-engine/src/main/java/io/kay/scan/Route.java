@@ -1,0 +1,107 @@
+package io.kay.scan;
+
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.route.KeyHomes;
+
+/** The domains and partitions that can have matches of a condition. Immutable. */
+sealed interface Route {
+
+    Route EVERYWHERE = new Everywhere();
+
+    boolean reaches(int domain);
+
+    /** For a domain that it reaches. The number of its partitions is a power of two. */
+    default boolean reaches(int domain, int partition, int partitions) {
+        return true;
+    }
+
+    /** The instances that it names in one partition; null if it does not name instances. */
+    default @Nullable Lookup namedIn(int domain, int partition, int partitions) {
+        return null;
+    }
+
+    /** How many instances it names. */
+    default int named() {
+        return 0;
+    }
+
+    /** A key, with the hash that chooses its partition and the one that chooses its domain. */
+    record Target(MemorySegment key, long hash, long shardHash) {}
+
+    record Everywhere() implements Route {
+
+        @Override
+        public boolean reaches(int domain) {
+            return true;
+        }
+    }
+
+    record ToShards(KeyHomes homes, List<Long> hashes) implements Route {
+
+        @Override
+        public boolean reaches(int domain) {
+            return hashes.stream().anyMatch(hash -> homes.mayHave(domain, hash));
+        }
+    }
+
+    record ToKeys(KeyHomes homes, List<Target> keys) implements Route {
+
+        @Override
+        public boolean reaches(int domain) {
+            return reaches(domain, 0, 1);
+        }
+
+        @Override
+        public boolean reaches(int domain, int partition, int partitions) {
+            return in(domain, partition, partitions).findAny().isPresent();
+        }
+
+        @Override
+        public Lookup namedIn(int domain, int partition, int partitions) {
+            return new Lookup.ByKey(in(domain, partition, partitions).toList());
+        }
+
+        @Override
+        public int named() {
+            return keys.size();
+        }
+
+        private Stream<Target> in(int domain, int partition, int partitions) {
+            return keys.stream()
+                    .filter(key -> (key.hash & (partitions - 1)) == partition && homes.mayHave(domain, key.shardHash));
+        }
+    }
+
+    record ToIds(List<Long> ids) implements Route {
+
+        @Override
+        public boolean reaches(int domain) {
+            return reaches(domain, 0, 1);
+        }
+
+        @Override
+        public boolean reaches(int domain, int partition, int partitions) {
+            return in(domain, partition, partitions).findAny().isPresent();
+        }
+
+        @Override
+        public Lookup namedIn(int domain, int partition, int partitions) {
+            return new IdLookup(in(domain, partition, partitions).toList());
+        }
+
+        @Override
+        public int named() {
+            return ids.size();
+        }
+
+        private Stream<Long> in(int domain, int partition, int partitions) {
+            return ids.stream().filter(id -> Id.domain(id) == domain && (Id.slot(id) & (partitions - 1)) == partition);
+        }
+    }
+}

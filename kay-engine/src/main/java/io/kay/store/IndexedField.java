@@ -1,0 +1,35 @@
+package io.kay.store;
+
+import java.util.Objects;
+
+import io.kay.state.FieldAccess;
+import io.kay.state.FieldKind;
+import io.kay.state.Rows;
+import io.kay.state.StateField;
+import io.kay.state.StateReader;
+import io.kay.state.Tails;
+
+/** Reads one field of the rows of a partition for an index. Owner only. */
+record IndexedField(StateField field, Rows rows, Tails tails) {
+
+    /** So many bytes of a text take about as long as a row. */
+    private static final int ROW_BYTES = 256;
+
+    Object value(int row) {
+        return Objects.requireNonNull(FieldAccess.value(tails, rows.chunk(row), rows.offset(row), field));
+    }
+
+    int hash(int row) {
+        return ValueHash.ofRow(field, tails, rows.chunk(row), rows.offset(row));
+    }
+
+    long id(int row) {
+        return StateReader.id(rows.chunk(row), rows.offset(row));
+    }
+
+    /** How long it takes to index a row, where a short value takes 1. */
+    int work(int row) {
+        return 1 + (field.kind() == FieldKind.TEXT ? field.size()
+                : field.hasTail() ? Math.max(0, tails.count(rows.chunk(row), rows.offset(row), field)) : 0) / ROW_BYTES;
+    }
+}

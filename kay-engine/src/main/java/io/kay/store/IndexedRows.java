@@ -1,0 +1,33 @@
+package io.kay.store;
+
+/**
+ * What a {@link FieldIndex} knows of the rows from 0 up. A method that reads a row returns its
+ * {@linkplain IndexedField#work work}. After an {@link OutOfMemoryError}, only {@link #clear} may be called. Owner only.
+ */
+interface IndexedRows {
+
+    /** The number of rows. */
+    int size();
+
+    long bytes();
+
+    /** Adds the next row. All rows that have changed must be {@linkplain #update updated} first. */
+    int append();
+
+    /** Learns that a row may have changed. */
+    int update(int row);
+
+    /** The number of updates that are only begun. */
+    default int unfinished() {
+        return 0;
+    }
+
+    /** Finishes one of them. All rows that have changed must be updated first. */
+    default int finishOne() {
+        throw new IllegalStateException("Each update is finished at once");
+    }
+
+    void removeLast();
+
+    void clear();
+}

@@ -265,16 +265,16 @@ public final class Query<A> {
         return derived(groups(List.of(), List.of()), all -> all.getFirst().count());
     }
 
-    /** {/**
-    * {@return whether it uses an index, and how many instances it reads} With an order and a limit, it runs the query as
-    * {@link #ids()} does, and otherwise as {@link #count()} does.
-    */
+    /**
+     * {@return whether it uses an index, and how many instances it reads} With an order and a limit, it runs the query as
+     * {@link #ids()} does, and otherwise as {@link #count()} does.
+     */
     public CompletableFuture<Explanation> explain() {
         return order.isEmpty() || limit > CURSOR_WINDOW ? source.explain(scope)
                 : derived(source.range(scope, List.of(), order, List.of(), skip, limit, true), QuerySource.Page::read);
     }
 
-    /** {/** {@return the rows, and the number of all matches} With a condition, it has to read all of those. */
+    /** {@return the rows, and the number of all matches} With a condition, it has to read all of those. */
     public CompletableFuture<Matches<A>> page() {
         return derived(explainedPage(), page -> new Matches<>(rowsOf(page), page.read().matches()));
     }

@@ -12,7 +12,7 @@ import io.kay.store.InstanceStore;
  */
 record AccessPath(Route route, @Nullable Lookup lookup, @Nullable FirstRows first) {
 
-    static final AccessPath SCAN = new AccessPath(Route.EVERYWHERE, null, null);
+    static final AccessPath SCAN = new AccessPath(new Route.Everywhere(), null, null);
 
     /** As {@link Lookup#catchUp}, for both. */
     boolean catchUp(InstanceStore store) {

@@ -31,7 +31,7 @@ public final class ClaimLookup {
 
     /** Returns the same plan if no claim can serve it. */
     CompletableFuture<Plan> narrow(Plan plan, Filters filters) {
-        if (plan.kind() != Plan.Kind.WALK && !plan.scope().inspecting()
+        if (!plan.scope().inspecting()
                 && plan.scope().where() instanceof Condition.AllOf<?> all) {
             for (Condition<?> part : all.parts()) {
                 List<UUID> digests =

@@ -41,7 +41,7 @@ final class KeyConditions {
             return new Route.ToKeys(homes, keys);
         }
         List<Object> shards = shardPart == Sharding.WHOLE ? null : parts.valuesOf(fields.get(shardPart).name());
-        return shards == null ? Route.EVERYWHERE
+        return shards == null ? new Route.Everywhere()
                 : new Route.ToShards(homes, shards.stream().map(KeyFormat::hashOfValue).toList());
     }
 

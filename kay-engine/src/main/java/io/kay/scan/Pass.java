@@ -80,7 +80,8 @@ final class Pass<S extends BatchSink, R> {
         this.plan = plan;
         this.attempt = attempt;
         this.job = job;
-        this.ids = access.route() instanceof Route.ToIds listed ? listed.ids() : null;
+        boolean walks = plan.kind() == Plan.Kind.WALK;
+        this.ids = !walks && access.route() instanceof Route.ToIds listed ? listed.ids() : null;
         for (long id : Objects.requireNonNullElse(ids, List.<Long>of())) {
             Partition home = host.partitions.of(id);
             if (home != null) {
@@ -89,17 +90,18 @@ final class Pass<S extends BatchSink, R> {
         }
         this.access = access;
         List<Partition> all = host.partitions.of(type);
-        boolean walks = plan.kind() == Plan.Kind.WALK;
+
         this.from = walks && !plan.after().isEmpty()
                 ? SlotCursor.decode((Long) Objects.requireNonNull(plan.after().getFirst()), all.size())
                 : SlotCursor.START;
-        this.partitions = walks ? List.of(all.get(from.partition()))
-                : all.stream()
-                        .filter(partition -> ids == null
-                                ? access.route()
-                                        .reaches(host.registry.domain(), partition.mailbox().index(), all.size())
-                                : idsByPartition.containsKey(partition))
-                        .toList();
+        this.partitions = all.stream()
+                .skip(from.partition())
+                .filter(partition -> ids == null
+                        ? access.route()
+                                .reaches(host.registry.domain(), partition.mailbox().index(), all.size())
+                        : idsByPartition.containsKey(partition))
+                .limit(walks ? 1 : all.size())
+                .toList();
         this.result = job.newResult(() -> finished.get() == partitions.size() ? "It waits for a commit"
                 : host.results.diagnosis().of(type.mailboxes()));
     }
@@ -334,7 +336,8 @@ final class Pass<S extends BatchSink, R> {
             int[] candidates = lookup == null ? null : lookup.rows(store, paused.ids());
             found.scanned |= candidates == null;
             if (plan.kind() == Plan.Kind.WALK) {
-                return new RowSource.Walk(store, from.slot(), host.budget.pageBytes(), candidates);
+                return new RowSource.Walk(store, partition.mailbox().index() == from.partition() ? from.slot() : 0,
+                        host.budget.pageBytes(), candidates);
             }
             if (candidates != null) {
                 return RowSource.Listed.inRows(store, candidates);
@@ -411,7 +414,7 @@ final class Pass<S extends BatchSink, R> {
         private void leave(Partition partition, RowSource read) {
             read.close();
             if (read instanceof RowSource.Walk walk) {
-                next = walk.after(from.partition(), type.mailboxes().size());
+                next = walk.after(partition.mailbox().index(), type.mailboxes().size());
             }
             partition.turn().completions().afterTurn(() -> {
                 commit.accumulateAndGet(partition.turn().watermark().commit(), Math::max);

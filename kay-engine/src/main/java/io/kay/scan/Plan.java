@@ -37,7 +37,7 @@ record Plan(Kind kind, Scope scope, List<Ordering<?>> keys, List<String> fields,
 
     /** The only instances that can match, if the condition lists them. */
     Optional<List<Long>> ids(QuerySchema schema) {
-        if (kind != Kind.WALK && scope.where() instanceof AllOf<?> all) {
+        if (scope.where() instanceof AllOf<?> all) {
             for (Condition<?> part : all.parts()) {
                 if (part instanceof Comparison<?> comparison && comparison.operator() == Operator.IN
                         && schema.path(comparison.field()).stored().equals(QuerySchema.ID.stored())) {

@@ -12,8 +12,6 @@ import io.kay.route.KeyHomes;
 /** The domains and partitions that can have matches of a condition. Immutable. */
 sealed interface Route {
 
-    Route EVERYWHERE = new Everywhere();
-
     boolean reaches(int domain);
 
     /** For a domain that it reaches. The number of its partitions is a power of two. */

@@ -58,21 +58,21 @@ final class RowsByElement implements IndexedRows, HashedRows {
     @Override
     public int update(int row) {
         List<?> elements = (List<?>) list.value(row);
-        int posting = NONE;
+        int previous = NONE;
         for (Object element : elements) {
             int hash = ValueHash.of(list.field(), element);
-            int next = after(row, posting);
-            if (next == NONE) {
-                next = postings.size();
-                links.ensure(next);
+            int posting = after(row, previous);
+            if (posting == NONE) {
+                posting = postings.size();
+                links.ensure(posting);
                 postings.append(hash);
-                insert(row, posting, next, NONE);
+                insert(row, previous, posting, NONE);
             } else {
-                postings.set(next, hash);
+                postings.set(posting, hash);
             }
-            posting = next;
+            previous = posting;
         }
-        removeAfter(row, posting);
+        removeAfter(row, previous);
         return list.work(row) + elements.size() / 2;
     }
 

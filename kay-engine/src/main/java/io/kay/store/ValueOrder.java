@@ -49,7 +49,10 @@ public final class ValueOrder {
             case ENUM -> field.constants().indexOf(value);
             case ID -> ((Id<?>) value).bits();
             case LOCAL_DATE -> ((LocalDate) value).toEpochDay();
-            case INSTANT -> nanos(((Instant) value).getEpochSecond(), ((Instant) value).getNano());
+            case INSTANT -> {
+                Instant time = (Instant) value;
+                yield nanos(time.getEpochSecond(), time.getNano());
+            }
             case DURATION -> nanos(((Duration) value).toSeconds(), ((Duration) value).toNanosPart());
             case UUID -> ((UUID) value).getMostSignificantBits();
             default -> firstChars((String) value);

@@ -190,4 +190,17 @@ class ShortPassTest {
 
         assertThatThrownBy(query.count()::join).hasCauseInstanceOf(ActorSystemStoppedException.class);
     }
+
+    @Test
+    void aQueryByKeyDoesNotVisitOtherPartitions() {
+        try (ActorTestKit kit = ActorTestKit.of(Member.class).settings(builder -> builder.partitions(32)).inOrder()) {
+            List<Id<Member>> ids = join(kit, 10);
+            long before = turns(kit);
+
+            assertThat(where(kit, NUMBER.is(3L)).ids().join()).containsExactly(ids.get(3));
+            assertThat(where(kit, NUMBER.in(List.of(4L, 5L))).stream().map(row -> row.id()))
+                    .containsExactlyInAnyOrder(ids.get(4), ids.get(5));
+            assertThat(turns(kit) - before).isLessThan(16);
+        }
+    }
 }

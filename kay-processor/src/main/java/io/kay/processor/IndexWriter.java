@@ -52,6 +52,7 @@ final class IndexWriter {
         }
     }
 
+    // private static final List<String> INDEXED = List.of(…);
     private static void addList(TypeSpec.Builder definition, String method, String constant, List<String> paths) {
         ParameterizedTypeName names = ParameterizedTypeName.get(List.class, String.class);
         definition

@@ -52,7 +52,7 @@ class IndexReaderTest extends RefusalTest {
                 @ActorType abstract class Car implements Actor<Car>, Coloured {
                     @Override public int colour() { return 1; }
                     @Key @Index abstract String plate(); // here
-                    @Index abstract LongTextMap tags(); // here
+                    @Index abstract TextMap<Long> tags(); // here
                     @Index abstract byte[] photo(); // here
                     abstract void photo(byte[] value);
                     @Index abstract Alarm wash(); // here

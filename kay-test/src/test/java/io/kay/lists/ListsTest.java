@@ -164,6 +164,7 @@ class ListsTest {
         assertThat(all.where(numbered(near).condition().or(numbered((near + 10) % POSTS).condition())).stream())
                 .hasSize(2);
         assertThat(all.where(CODE_BLOG.is(near % 10)).count().join()).isEqualTo(POSTS / 10);
+        assertThat(all.where(Post__Fields.ID.in(numbered(near).ids().join())).stream()).hasSize(1);
         assertThat(everywhere).isNotDone();
         kit.network().heal();
     }

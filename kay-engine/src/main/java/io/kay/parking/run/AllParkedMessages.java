@@ -32,6 +32,7 @@ import io.kay.parking.run.ParkedProtocol.Request;
 import io.kay.parking.run.ParkedProtocol.Verb;
 import io.kay.reply.Results;
 import io.kay.route.Registry;
+import io.kay.turn.Bytes;
 
 /** Reads the parked messages of each domain page by page, and applies filters here, where their code is. Any thread. */
 final class AllParkedMessages implements ParkedMessages {
@@ -269,7 +270,7 @@ final class AllParkedMessages implements ParkedMessages {
                         : Objects.requireNonNull(calls).call(domain, ParkedProtocol.SERVICE, request.bytes(), TIMEOUT),
                 (response, failure) -> callbacks.run(() -> UserCode.complete(result, UserCode.call(() -> {
                     if (response != null) {
-                        return Bytes.read(response, in -> {
+                        return Bytes.parse(response, in -> {
                             String problem = in.readUTF();
                             if (!problem.isEmpty()) {
                                 throw failed(domain, request, problem);

@@ -15,6 +15,7 @@ import io.kay.message.TraceContext;
 import io.kay.redact.HiddenFields;
 import io.kay.state.RowView;
 import io.kay.storage.image.ShownValues;
+import io.kay.turn.Bytes;
 
 /**
  * What people want to know about the last failure of a message. It needs no layout, so it outlives all upgrades.
@@ -84,7 +85,7 @@ record Evidence(long micros, String causeClass, String causeMessage, String trac
 
     @SuppressWarnings("unchecked") // written as maps by name
     static Evidence read(byte[] bytes) {
-        return Bytes.read(bytes, in -> new Evidence(in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(),
+        return Bytes.parse(bytes, in -> new Evidence(in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(),
                 (SequencedMap<String, Object>) ShownValues.read(in),
                 (SequencedMap<String, Object>) ShownValues.read(in)));
     }

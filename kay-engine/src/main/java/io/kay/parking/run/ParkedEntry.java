@@ -15,6 +15,7 @@ import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.state.RowAlarm;
+import io.kay.turn.Bytes;
 
 /**
  * A parked message as it travels to whoever lists it. Classes go by name, as the other machine may have another build.
@@ -71,24 +72,24 @@ record ParkedEntry(long number, long nextRetry, int attempts, boolean automatic,
         out.writeByte(contents.size());
         for (Content content : contents) {
             out.writeUTF(content.className);
-            Bytes.writeArray(out, content.schema.getBytes(StandardCharsets.UTF_8));
-            Bytes.writeArray(out, content.payload);
+            Bytes.write(out, content.schema.getBytes(StandardCharsets.UTF_8));
+            Bytes.write(out, content.payload);
         }
-        Bytes.writeArray(out, evidence);
+        Bytes.write(out, evidence);
         out.writeLong(digest);
     }
 
     static ParkedEntry read(DataInputStream in) throws IOException {
         return new ParkedEntry(in.readLong(), in.readLong(), in.readInt(), in.readBoolean(), in.readUTF(),
                 in.readLong(), in.readBoolean() ? Optional.of(in.readUTF()) : Optional.empty(), contents(in),
-                Bytes.readArray(in), in.readLong());
+                Bytes.read(in), in.readLong());
     }
 
     private static List<Content> contents(DataInputStream in) throws IOException {
         List<Content> contents = new ArrayList<>(2);
         for (int left = in.readByte(); left > 0; left--) {
-            contents.add(new Content(in.readUTF(), new String(Bytes.readArray(in), StandardCharsets.UTF_8),
-                    Bytes.readArray(in)));
+            contents.add(new Content(in.readUTF(), new String(Bytes.read(in), StandardCharsets.UTF_8),
+                    Bytes.read(in)));
         }
         return contents;
     }

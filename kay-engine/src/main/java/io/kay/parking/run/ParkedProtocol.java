@@ -9,6 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.kay.turn.Bytes;
+
 /**
  * The calls by which any domain reaches the parked messages of another. A request is the name of a {@link Verb} and
  * numbers. A response begins with a text that says what has failed, which is empty if nothing has.
@@ -41,7 +43,7 @@ final class ParkedProtocol {
         }
 
         static Request read(byte[] request) {
-            return Bytes.read(request, in -> {
+            return Bytes.parse(request, in -> {
                 Verb verb = Verb.valueOf(in.readUTF());
                 long[] numbers = new long[in.available() / Long.BYTES];
                 ByteBuffer.wrap(in.readAllBytes()).asLongBuffer().get(numbers);
@@ -66,7 +68,7 @@ final class ParkedProtocol {
             while (in.readBoolean()) {
                 ParkedEntry entry = ParkedEntry.read(in);
                 page.entries.add(entry);
-                page.stackTraces.putIfAbsent(entry.digest(), new String(Bytes.readArray(in), StandardCharsets.UTF_8));
+                page.stackTraces.putIfAbsent(entry.digest(), new String(Bytes.read(in), StandardCharsets.UTF_8));
             }
             return page;
         }

@@ -24,6 +24,7 @@ import io.kay.parking.ParkedMessage;
 import io.kay.reply.Results;
 import io.kay.route.Mailbox;
 import io.kay.route.Registry;
+import io.kay.turn.Bytes;
 import io.kay.turn.TurnState;
 import io.kay.turn.run.Partition;
 
@@ -122,7 +123,7 @@ final class ParkedService implements DomainCalls.Service {
             ParkedEntry entry = ParkedEntry.of(rows, next.next(), registry);
             out.writeBoolean(true);
             entry.write(out);
-            Bytes.writeArray(out, digests.add(entry.digest()) ? rows.stackTrace(entry.digest()) : StackTraces.NONE);
+            Bytes.write(out, digests.add(entry.digest()) ? rows.stackTrace(entry.digest()) : StackTraces.NONE);
         }
         out.writeBoolean(false);
     }

@@ -55,7 +55,7 @@ final class LogBudget {
         }
     }
 
-    /** A complete snapshot contains what was {    /** This run continues the log of an earlier one. */
+    /** This run continues the log of an earlier one. */
     void inherit(LogSize earlier) {
         kept = earlier;
         look();

@@ -370,7 +370,9 @@ public final class Requests {
             }
             return answer;
         } catch (RefusedException | LimitExceededException | NoSuchInstanceException | KeyTakenException e) {
-            throw rememberRefusal(row, type, request, e);
+            RuntimeException thrown = unlessSuspended(e);
+            rememberRefusal(row, type, request, thrown);
+            throw thrown;
         }
     }
 
@@ -392,23 +394,28 @@ public final class Requests {
             }
             return fate;
         } catch (RefusedException | LimitExceededException | NoSuchInstanceException | KeyTakenException e) {
-            throw rememberRefusal(row, type, request, e);
+            RuntimeException thrown = unlessSuspended(e);
+            rememberRefusal(row, type, request, thrown);
+            throw thrown;
         }
     }
 
     /** Undoes the handler first, and then puts the record out of reach of the caller's undo. */
-    private RuntimeException rememberRefusal(int row, MessageType type, @Nullable Request request,
-            RuntimeException caught) {
-        if (!(turn.threw(caught) instanceof RuntimeException thrown)) {
-            throw Suspended.SIGNAL;
-        }
+    private void rememberRefusal(int row, MessageType type, @Nullable Request request, RuntimeException thrown) {
         if (request != null && Ending.Thrown.of(thrown, type).refuses()) {
             turn.undo(row);
             tables.beginChange(row);
             remember(row, type, request, KeptOutcome.of(type, Ending.refusal(thrown)).bytes());
             tables.beginChange(row);
         }
-        return thrown;
+    }
+
+    /** A transaction may have to wait for votes before its refusal counts. */
+    private RuntimeException unlessSuspended(RuntimeException caught) {
+        if (turn.threw(caught) instanceof RuntimeException thrown) {
+            return thrown;
+        }
+        throw Suspended.SIGNAL;
     }
 
     /** A journal recognizes calls by the sizes of the instance's values, so these must stay as in earlier releases. */

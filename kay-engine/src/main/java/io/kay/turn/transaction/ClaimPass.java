@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.lifecycle.LogLimit;
 import io.kay.store.InstanceStore;
 import io.kay.transaction.Unique;
+import io.kay.turn.Bytes;
 
 /**
  * Claims the values that one partition has stored without their rule, each instance in a transaction of its own. Then it

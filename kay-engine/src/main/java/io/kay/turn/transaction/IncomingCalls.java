@@ -13,6 +13,7 @@ import io.kay.state.KeyFormat;
 import io.kay.store.InstanceStore;
 import io.kay.store.Watermark;
 import io.kay.turn.BirthWaitlist;
+import io.kay.turn.Bytes;
 
 /** Takes each call to one partition from its arrival, through its lock and its runs, to its return. Owner only. */
 final class IncomingCalls {

@@ -19,6 +19,7 @@ import io.kay.route.KeyedRecipient;
 import io.kay.route.OtherDomains;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.turn.Bytes;
 
 /**
  * What a call asks of whom: a question, a birth, both, or an audit.

@@ -2,6 +2,8 @@ package io.kay.turn.transaction;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.turn.Bytes;
+
 /** What the thread of a lambda and the partition that coordinates its transaction tell each other. */
 final class LambdaProtocol {
 

@@ -24,6 +24,7 @@ import io.kay.route.KeySchema;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.state.KeyFormat;
+import io.kay.turn.Bytes;
 import io.kay.turn.transaction.Note.Call;
 import io.kay.turn.transaction.Note.Commit;
 

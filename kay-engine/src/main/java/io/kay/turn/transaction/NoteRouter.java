@@ -23,6 +23,7 @@ import io.kay.link.DomainCallException;
 import io.kay.link.DomainCalls;
 import io.kay.route.Mailbox;
 import io.kay.route.Registry;
+import io.kay.turn.Bytes;
 
 /**
  * Brings notes to their partitions. Those for other domains go by {@link DomainCalls}, as the frames of a stream would

@@ -28,6 +28,7 @@ import io.kay.route.Registry;
 import io.kay.state.KeyFormat;
 import io.kay.store.InstanceStore;
 import io.kay.turn.BirthWaitlist;
+import io.kay.turn.Bytes;
 import io.kay.turn.NamedRecipients;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.TransactionHooks;

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
+import io.kay.turn.Bytes;
+
 /**
  * What an attempt has done so far. Only one of its calls runs at a time, so each call and answer passes this on. Immutable.
  *

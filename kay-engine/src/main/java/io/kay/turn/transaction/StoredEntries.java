@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.commit.Edits;
+import io.kay.turn.Bytes;
 
 /** What commits and snapshots contain of the transactions of one partition. Owner only, or at a cut. */
 final class StoredEntries {

@@ -15,6 +15,7 @@ import io.kay.link.DomainCalls;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.turn.Bytes;
 
 /** Knows which rules are in force: all domains have claimed the values that they had stored without the rule. Any thread. */
 public final class UniqueRules {

@@ -20,6 +20,7 @@ import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
 import io.kay.state.StateBefore;
 import io.kay.state.StateLayout;
+import io.kay.turn.Bytes;
 
 /** The changes and sends of callees that are yet to be installed. Owner only. */
 public final class WriteSet {

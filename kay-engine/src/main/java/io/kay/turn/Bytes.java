@@ -1,4 +1,4 @@
-package io.kay.turn.transaction;
+package io.kay.turn;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,23 +11,23 @@ import java.io.UncheckedIOException;
 import io.kay.panic.RollbackFormat;
 
 /** Writes and reads arrays by data streams. */
-final class Bytes {
+public final class Bytes {
 
-    static final byte[] NONE = {};
+    public static final byte[] NONE = {};
 
-    interface Writer {
+    public interface Writer {
 
         void write(DataOutputStream out) throws IOException;
     }
 
-    interface Reader<T> {
+    public interface Reader<T> {
 
         T read(DataInputStream in) throws IOException;
     }
 
     private Bytes() {}
 
-    static byte[] of(Writer writer) {
+    public static byte[] of(Writer writer) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try {
             writer.write(new DataOutputStream(bytes));
@@ -37,7 +37,7 @@ final class Bytes {
         return bytes.toByteArray();
     }
 
-    static <T> T parse(byte[] bytes, Reader<T> reader) {
+    public static <T> T parse(byte[] bytes, Reader<T> reader) {
         try {
             return reader.read(new DataInputStream(new ByteArrayInputStream(bytes)));
         } catch (IOException e) {
@@ -45,12 +45,12 @@ final class Bytes {
         }
     }
 
-    static void write(DataOutputStream out, byte[] bytes) throws IOException {
+    public static void write(DataOutputStream out, byte[] bytes) throws IOException {
         out.writeInt(bytes.length);
         out.write(bytes);
     }
 
-    static byte[] read(DataInputStream in) throws IOException {
+    public static byte[] read(DataInputStream in) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > in.available()) {
             throw new EOFException(length + " bytes are announced, but " + in.available() + " follow");

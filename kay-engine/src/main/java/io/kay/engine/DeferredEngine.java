@@ -48,6 +48,8 @@ import io.kay.remote.ClaimedDomain;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.WatchedQuestion;
+import io.kay.transaction.Transactions;
+import io.kay.turn.transaction.DomainTransactions;
 
 /**
  * A system that claims its state only when it starts, or when a call needs that state. So a process whose start fails
@@ -352,6 +354,16 @@ final class DeferredEngine extends Engine {
     @Override
     public List<ParkingLot> parkingLots() {
         return current().parkingLots();
+    }
+
+    @Override
+    public Transactions transactions() {
+        return new SystemTransactions(() -> this);
+    }
+
+    @Override
+    public List<DomainTransactions> domainTransactions() {
+        return current().domainTransactions();
     }
 
     @Override

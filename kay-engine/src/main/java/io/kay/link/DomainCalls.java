@@ -24,6 +24,17 @@ public final class DomainCalls {
         CompletableFuture<byte[]> answer(byte[] request);
     }
 
+    /** Knows where domains run. */
+    public interface Locator {
+
+        /** As {@link DomainCalls#machineOf}. */
+        String machineOf(int domain);
+
+        /** Null unless the domain runs on this machine. */
+        @Nullable
+        DomainCalls callsHere(int domain);
+    }
+
     /** Brings a call to the machine that runs its domain. */
     public interface Carrier {
 
@@ -36,7 +47,7 @@ public final class DomainCalls {
         }
 
         /** Where the domains run; null if the carrier does not know. */
-        default @Nullable Domains domains() {
+        default @Nullable Locator domains() {
             return null;
         }
     }
@@ -80,18 +91,18 @@ public final class DomainCalls {
 
     /** The name of the machine that runs a domain; empty if none is known. */
     public String machineOf(int domain) {
-        Domains domains = domains();
-        return domains == null ? "" : domains.location(domain).machine();
+        Locator domains = domains();
+        return domains == null ? "" : domains.machineOf(domain);
     }
 
     /** The service of a domain of this machine, which a caller may use without bytes. Null for any other domain. */
     public @Nullable Service serviceHere(int domain, String name) {
-        Domains domains = domains();
-        DomainStreams streams = domains != null && domains.isHere(domain) ? domains.streams(domain) : null;
-        return streams == null ? null : streams.endpoint().calls().services.get(name);
+        Locator domains = domains();
+        DomainCalls other = domains == null ? null : domains.callsHere(domain);
+        return other == null ? null : other.services.get(name);
     }
 
-    private @Nullable Domains domains() {
+    private @Nullable Locator domains() {
         Carrier links = carrier;
         return links == null ? null : links.domains();
     }

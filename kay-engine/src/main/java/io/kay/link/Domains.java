@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Where domains run, and the streams of those that run here. Any thread. */
-public final class Domains {
+public final class Domains implements DomainCalls.Locator {
 
     /** Where a domain runs that is in no topology. */
     private static final Location NOWHERE = new Location("", Integer.MIN_VALUE, 0);
@@ -101,12 +101,22 @@ public final class Domains {
         return here.get(domain);
     }
 
+    @Override
+    public String machineOf(int domain) {
+        return location(domain).machine();
+    }
+
+    @Override
+    public @Nullable DomainCalls callsHere(int domain) {
+        DomainStreams streams = here.get(domain);
+        return streams == null || !isHere(domain) ? null : streams.endpoint().calls();
+    }
+
     /** Hands a request to a service of a domain of this machine. Never throws. */
     public CompletableFuture<byte[]> answer(int domain, String service, byte[] request) {
-        DomainStreams streams = here.get(domain);
-        return streams == null || !isHere(domain)
-                ? CompletableFuture.failedFuture(DomainCallException.notRunning(domain))
-                : streams.endpoint().calls().answer(machine, service, request);
+        DomainCalls calls = callsHere(domain);
+        return calls == null ? CompletableFuture.failedFuture(DomainCallException.notRunning(domain))
+                : calls.answer(machine, service, request);
     }
 
     public Collection<DomainStreams> all() {

@@ -276,7 +276,7 @@ class CallsTest {
     void aHandlerThatWouldWaitSendsNothing() {
         shelf = _ -> wallets.of("bob").add(1);
 
-        assertThatThrownBy(ann::leak).cause().hasMessageContaining("use world.send");
+        assertThatThrownBy(ann::leak).cause().hasMessageContaining("use world.of, world.send");
         assertThat(kay.find(wallets.key("bob"))).isEmpty();
     }
 

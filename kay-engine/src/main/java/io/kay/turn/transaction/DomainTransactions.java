@@ -33,7 +33,8 @@ public final class DomainTransactions {
 
     final LongAdder restarted = new LongAdder();
     final LongAdder locked = new LongAdder();
-    private final boolean simulated;
+    /** Volatile: set while a front is built, read by any caller. */
+    private volatile boolean supported;
     private final AtomicLong reserved = new AtomicLong();
 
     /**
@@ -49,16 +50,21 @@ public final class DomainTransactions {
         this.calls = calls;
         this.lifeCycle = lifeCycle;
         this.options = options;
-        this.simulated = time.isVirtual();
+        this.supported = !options.inCluster || options.commits || time.isVirtual();
         this.router = new NoteRouter(routing.registry(), time, calls);
         this.rules = new UniqueRules(routing.registry(), calls, options.inCluster);
     }
 
     /** Refuses a set-up in which a crash could leave half of a transaction. Simulated machines without commits never crash. */
     void requireSupported() {
-        if (options.inCluster && !options.commits && !simulated && routing.registry().holdsInstances()) {
+        if (!supported) {
             throw needsCommits();
         }
+    }
+
+    /** A front needs no commits of its own, as other domains coordinate its transactions. */
+    public void useAsFront() {
+        supported = true;
     }
 
     public static IllegalStateException needsCommits() {

@@ -176,7 +176,7 @@ public final class LambdaTransactions {
                 return Id.domain(attempt.root());
             }
             List<Integer> all = registry.homes().all();
-            return registry.holdsInstances() || all.isEmpty() ? registry.domain()
+            return all.isEmpty() || all.contains(registry.domain()) ? registry.domain()
                     : all.get(Math.floorMod(births.getAndIncrement(), all.size()));
         }
 

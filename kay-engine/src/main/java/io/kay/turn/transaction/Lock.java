@@ -60,7 +60,8 @@ final class Lock {
     Waiter next() {
         Waiter call = calls.peek();
         Waiter job = jobsRest ? null : jobs.peek();
-        return job == null || (call != null && call.age() < job.age()) ? call : job;
+        // A call that an earlier attempt has left behind is as old as its root. Behind that, it would wound each new attempt.
+        return job == null || (call != null && call.age() <= job.age()) ? call : job;
     }
 
     int waiters() {

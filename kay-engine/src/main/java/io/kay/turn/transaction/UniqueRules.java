@@ -80,7 +80,7 @@ public final class UniqueRules {
     /** If that is not known, it asks the other domains, so that a later call may know. */
     public boolean isInForce(UniqueRule rule) {
         State state = state(rule);
-        if (state.unclaimedPartitions.get() > 0 && registry.holdsInstances()) {
+        if (state.unclaimedPartitions.get() > 0) {
             return false;
         }
         if (inCluster && !state.everywhere) {

@@ -439,7 +439,8 @@ final class TransactionRun implements AutoCloseable {
                     .as("by the index")
                     .isEqualTo(expected.rows().values().stream().filter(other -> other.value() == row.value()).count());
         }
-        assertThat(await(Query.from(cells).orderBy(new Ordering<>("value", false)).limit(3).list()))
+        assertThat(await(
+                Query.from(cells).select(List.of("value")).orderBy(new Ordering<>("value", false)).limit(3).list()))
                 .as("by the order of the index")
                 .map(row -> row.get("value"))
                 .isEqualTo(expected.rows().values().stream().map(Serial.Row::value).sorted().limit(3).toList());

@@ -28,4 +28,19 @@ class TransactionRunsTest {
         }
         assertThat(missing).isEmpty();
     }
+
+    @Test
+    void aCallOfAnEarlierAttemptGetsTheLockBeforeItsOwnRoot() {
+        record Waiter(String name, long age) implements Lock.Waiter {
+            @Override
+            public boolean tryRun() {
+                return false;
+            }
+        }
+        Lock lock = new Lock(1);
+        lock.jobs.add(new Waiter("root", 7));
+        lock.calls.add(new Waiter("call", 7));
+
+        assertThat(lock.next()).isEqualTo(new Waiter("call", 7));
+    }
 }

@@ -11,10 +11,7 @@ import java.lang.annotation.Target;
  * of several, then reads only the instances that have it. Its result is the same as without the index. In a plain class, it goes on a field.
  *
  * <pre>{@code
- * @Index private String email;
- * @Index private Set<String> tags;
- * @Index(ordered = true) private Instant placed;
- * @Index(orderBy = "placed") private long customer;
+ * @Index abstract String email();
  * }</pre>
  *
  * <p>An index is not stored, but built from the instances after each start. So it can be added or removed in any
@@ -22,13 +19,10 @@ import java.lang.annotation.Target;
  *
  * <h2>Which queries use it</h2>
  *
- * <p>An index serves {@code =}, {@code in}, {@code is null} of an id, and {@code contains} of a list or set. With
- * {@link #ordered} or {@link #orderBy}, it also serves ranges and patterns that begin with a fixed text. An {@code and}
+ * <p>An index serves {@code =}, {@code in}, {@code is null} of an id, and {@code contains} of a list or set.
+ * An {@link OrderedIndex} also serves ranges and orders. An {@code and}
  * needs one such part, and takes the one with the fewest instances. An {@code or} needs one in each part. Comparisons
  * that ignore case and {@code not} use no index.
- *
- * <p>An order that begins with the ordered field ends at its limit, if that is at most 2,048 with the skipped rows. A
- * query that has a condition and counts its matches reads all of them.
  *
  * <p>In these cases, a query scans a partition after all, and {@link Explanation#usedIndex} is false:
  * <ul>
@@ -47,7 +41,7 @@ import java.lang.annotation.Target;
  *
  * <p>Numbers, texts, enums, booleans, UUIDs, ids, {@code KeyAddress}es, dates, instants and durations can, also in a
  * trait or superclass. Each component of a record gets an index of its own. The key needs no index, unless it is a
- * record: then an index lets queries find instances by its components. A key may also be {@link #ordered}. A list or set of such values can have an
+ * record: then an index lets queries find instances by its components. A key may also have an {@link OrderedIndex}. A list or set of such values can have an
  * index without an order, unless it has {@code @MaxLength}. The compiler refuses an index on lists of records, maps,
  * {@code byte[]}, alarms, and in types that live in a browser's page.
  *
@@ -63,11 +57,4 @@ import java.lang.annotation.Target;
 @Documented
 @Target({ElementType.METHOD, ElementType.FIELD})
 @Retention(RetentionPolicy.CLASS)
-public @interface Index {
-
-    /** {@return whether it also serves ranges, prefixes and orders of this field} */
-    boolean ordered() default false;
-
-    /** {@return another field, whose ranges and orders it serves among the instances with one value of this field} */
-    String orderBy() default "";
-}
+public @interface Index {}

@@ -340,11 +340,21 @@ public final class Query<A> {
      * <p>A record or interface in the place of an {@code Id} or a {@code KeyAddress} takes the fields of that instance. They
     * are read afterwards, by one query for up to 512 instances. It is null if there is no such instance.
     *
-    * @param <R> a record, or an interface with getters such as {@code getName()} or {@code name()}
-    * @param record its class
-    */
-    public <R> CompletableFuture<List<R>> list(Class<R> record) {
-        return derived(project(scope, record), QueryPage::content);
+    * @param <R> the record
+     * @param record its class
+     */
+    public <R extends Record> CompletableFuture<List<R>> list(Class<R> record) {
+        return listAs(record);
+    }
+
+    /**
+     * {@return the same as {@link #list(Class)}, also for an interface}
+     *
+     * @param <R> a record, or an interface with getters such as {@code getName()} or {@code name()}
+     * @param type its class
+     */
+    public <R> CompletableFuture<List<R>> listAs(Class<R> type) {
+        return derived(project(scope, type), QueryPage::content);
     }
 
     /** {@return the keys of its order} */

@@ -97,8 +97,8 @@ final class IndexAdvice {
         if (present != null && (order == null || present.order() != null)) {
             return null;
         }
-        String members =
-                order == null ? "" : order.equals(field) ? "(ordered = true)" : "(orderBy = \"" + order.name() + "\")";
-        return "@Index" + members + " on " + filters.schema().type() + "." + field.stored().name().split("\\.", 2)[0];
+        String annotation = order == null ? "@Index"
+                : order.equals(field) ? "@OrderedIndex" : "@OrderedIndex(by = \"" + order.name() + "\")";
+        return annotation + " on " + filters.schema().type() + "." + field.stored().name().split("\\.", 2)[0];
     }
 }

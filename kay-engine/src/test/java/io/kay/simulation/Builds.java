@@ -21,6 +21,7 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.index.Index;
+import io.kay.index.OrderedIndex;
 import io.kay.simulation.Specimen.Deed;
 import io.kay.upgrade.Backfill;
 
@@ -162,27 +163,27 @@ final class Builds {
         record Come(long serial, Deed deed) implements Spawning<SecondPlain> {}
 
         @Override
-        @Index(orderBy = "price")
+        @OrderedIndex(by = "price")
         public abstract String text();
 
         @Override
-        @Index(orderBy = "text")
+        @OrderedIndex(by = "text")
         public abstract long whole();
 
         @Override
-        @Index(orderBy = "whole")
+        @OrderedIndex(by = "whole")
         public abstract Colour colour();
 
         @Override
-        @Index(orderBy = "real")
+        @OrderedIndex(by = "real")
         public abstract byte tiny();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract double real();
 
         @Override
-        @Index(orderBy = "uuid")
+        @OrderedIndex(by = "uuid")
         public abstract Id<Specimen> friend();
 
         abstract int grade();
@@ -215,39 +216,39 @@ final class Builds {
         record Come(long serial, Deed deed) implements Spawning<ThirdPlain> {}
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract boolean flag();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract char letter();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract Instant seen();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract Duration span();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract LocalDate day();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract Spot spot();
 
         @Override
-        @Index(orderBy = "seen")
+        @OrderedIndex(by = "seen")
         public abstract KeyAddress<SecondKeyed> owner();
 
         @Override
-        @Index(orderBy = "code")
+        @OrderedIndex(by = "code")
         public abstract Colour colour();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract String text();
 
         @Index
@@ -275,43 +276,43 @@ final class Builds {
         record Come(@Key long serial, Deed deed) implements KeyedSpawning<FirstKeyed> {}
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract String text();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract long whole();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract short small();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract byte tiny();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract double real();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract float single();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract BigDecimal price();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract Colour colour();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract UUID uuid();
 
         @Override
-        @Index(ordered = true)
+        @OrderedIndex
         public abstract Id<Specimen> friend();
 
         abstract @Key long name();

@@ -22,7 +22,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.index.Index;
+import io.kay.index.OrderedIndex;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.Ordering;
@@ -35,11 +35,11 @@ class OrderedIndexTest {
     @ActorType
     public static class Sample {
 
-        @Index(ordered = true) private long whole;
-        @Index(ordered = true) private double ratio;
-        @Index(ordered = true) private BigDecimal price;
-        @Index(ordered = true) private Instant seen;
-        @Index(ordered = true) private String name;
+        @OrderedIndex private long whole;
+        @OrderedIndex private double ratio;
+        @OrderedIndex private BigDecimal price;
+        @OrderedIndex private Instant seen;
+        @OrderedIndex private String name;
 
         @Spawn
         public void take(long number, double real, BigDecimal decimal, Instant time, String text) {

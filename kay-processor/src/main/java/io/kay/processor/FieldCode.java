@@ -12,7 +12,7 @@ import io.kay.processor.PlainField.Kind;
 record FieldCode(PlainField field, String actor) {
 
     /** Those that an accessor takes over from its field. */
-    static final String[] ANNOTATIONS = {"Backfill", "Formerly", "Hidden", "Index", "Key", "MaxLength"};
+    static final String[] ANNOTATIONS = {"Backfill", "Formerly", "Hidden", "Index", "Key", "MaxLength", "OrderedIndex"};
 
     private static final String LIST_VIEW = """
 

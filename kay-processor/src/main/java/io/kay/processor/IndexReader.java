@@ -2,10 +2,8 @@ package io.kay.processor;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -48,7 +46,7 @@ final class IndexReader {
     private List<ExecutableElement> marked(TypeElement type) {
         return ElementFilter.methodsIn(type.getEnclosedElements())
                 .stream()
-                .filter(method -> mirrors.has(method, Names.INDEX))
+                .filter(method -> mirrors.has(method, Names.INDEX) || mirrors.has(method, Names.ORDERED_INDEX))
                 .toList();
     }
 
@@ -59,11 +57,12 @@ final class IndexReader {
             for (ExecutableElement getter : marked(declaring)) {
                 String name = getter.getSimpleName().toString();
                 if (Members.isGetter(getter) && indexed.stream().noneMatch(index -> index.property().equals(name))) {
-                    AnnotationMirror index = mirrors.annotation(getter, Names.INDEX).orElseThrow();
-                    indexed.add(new IndexModel(name, Objects.equals(mirrors.value(index, "ordered").getValue(), true),
-                            String.valueOf(mirrors.value(index, "orderBy").getValue())));
+                    Optional<String> by = mirrors.annotation(getter, Names.ORDERED_INDEX)
+                            .map(index -> String.valueOf(mirrors.value(index, "by").getValue()));
+                    indexed.add(new IndexModel(name, by.filter(String::isEmpty).isPresent(), by.orElse("")));
                     whyNot(type, members, state, indexed.getLast()).ifPresent(why -> diagnostics
-                            .error(sources.reportable(getter, type), Members.path(getter) + ": " + why));
+                            .error(sources.reportable(getter, type), Members.path(getter) + ": "
+                                    + (by.isPresent() ? why.replace("remove @Index", "remove @OrderedIndex") : why)));
                 }
             }
         }
@@ -91,15 +90,13 @@ final class IndexReader {
         if (index.orderBy().isEmpty()) {
             return Optional.empty();
         }
-        if (index.ordered()) {
-            return Optional.of("an index has one order; keep either ordered or orderBy");
-        }
+
         List<String> fields = state.stream()
                 .filter(each -> !each.isAlarm())
                 .flatMap(each -> comparableFields(each.name(), each.shape()))
                 .toList();
         return fields.contains(index.orderBy()) ? Optional.empty()
-                : Optional.of("orderBy is \"" + index.orderBy() + "\", which cannot order an index; use one of "
+                : Optional.of("by is \"" + index.orderBy() + "\", which cannot order an index; use one of "
                         + String.join(", ", fields));
     }
 
@@ -133,7 +130,7 @@ final class IndexReader {
         if (isListOfValues(property.shape())) {
             if (index.hasOrder()) {
                 return Optional.of(
-                        "the index of a list has no order; leave a plain @Index here, and put @Index(ordered = true) on the field to order by");
+                        "the index of a list has no order; leave a plain @Index here, and put @OrderedIndex on the field to order by");
             }
             return property.maxLength() > 0
                     ? Optional.of("a list with @MaxLength cannot have an index; remove one of the two annotations")

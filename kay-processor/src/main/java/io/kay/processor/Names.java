@@ -32,6 +32,7 @@ final class Names {
     static final ClassName HIDDEN = ClassName.get("io.kay.hidden", "Hidden");
     static final ClassName IN_BROWSER = ClassName.get("io.kay.annotation", "InBrowser");
     static final ClassName INDEX = ClassName.get("io.kay.index", "Index");
+    static final ClassName ORDERED_INDEX = ClassName.get("io.kay.index", "OrderedIndex");
     static final ClassName KEY = ClassName.get("io.kay.annotation", "Key");
     static final ClassName LATEST = ClassName.get("io.kay.annotation", "Latest");
     static final ClassName MAX_LENGTH = ClassName.get("io.kay.annotation", "MaxLength");

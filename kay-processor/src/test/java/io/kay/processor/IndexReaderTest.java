@@ -81,19 +81,19 @@ class IndexReaderTest extends RefusalTest {
     @Test
     void ordersThatCannotWork() {
         assertRefused("""
-                import io.kay.index.Index;
+                import io.kay.index.*;
                 @ActorType abstract class Car implements Actor<Car> {
-                    @Key @Index(ordered = true) abstract String plate();
-                    @Index(orderBy = "plat") abstract int speed(); // here
+                    @Key @OrderedIndex abstract String plate();
+                    @OrderedIndex(by = "plat") abstract int speed(); // here
                     abstract void speed(int value);
-                    @Index(ordered = true, orderBy = "plate") abstract int age(); // here
+                    abstract int age();
                     abstract void age(int value);
-                    @Index(orderBy = "age") abstract TextList tags(); // here
+                    @OrderedIndex(by = "age") abstract TextList tags(); // here
                     @Index @MaxLength(4) abstract IntList tyres(); // here
                 }
-                """, "Car.speed: orderBy is \"plat\", which cannot order an index; use one of plate, speed, age",
-                "Car.age: an index has one order; keep either ordered or orderBy",
-                "Car.tags: the index of a list has no order; leave a plain @Index here, and put @Index(ordered = true) on the field to order by",
+                """, "Car.speed: by is \"plat\", which cannot order an index; use one of plate, speed, age",
+
+                "Car.tags: the index of a list has no order; leave a plain @Index here, and put @OrderedIndex on the field to order by",
                 "Car.tyres: a list with @MaxLength cannot have an index; remove one of the two annotations");
     }
 }

@@ -88,15 +88,15 @@ class ListsGuideTest {
 
     @Test
     void withoutThemTheLogNamesEachOnce(CapturedOutput log) throws Exception {
-        run("@Index(\\(.*\\))?");
+        run("@(Ordered)?Index(\\(.*\\))?");
 
         String reads = " keeps reading many instances for few, now 10,001 for ";
         assertThat(log).containsOnlyOnce("More.findByTagsContaining" + reads + "1. Put @Index on Article.tags")
                 .containsOnlyOnce("More.findTop20ByOrderByPublishedDesc" + reads
-                        + "20. Put @Index(ordered = true) on Article.published")
+                        + "20. Put @OrderedIndex on Article.published")
                 .containsOnlyOnce("More.findTop20ByAuthorOrderByPublishedDesc" + reads
-                        + "20. Put @Index(orderBy = \"published\") on Article.author")
-                .containsOnlyOnce("More.findFirstByOrderByPublished" + reads + "2. Put @Index(ordered = true)")
-                .containsOnlyOnce("More.findByOrderByPublished" + reads + "6. Put @Index(ordered = true)");
+                        + "20. Put @OrderedIndex(by = \"published\") on Article.author")
+                .containsOnlyOnce("More.findFirstByOrderByPublished" + reads + "2. Put @OrderedIndex")
+                .containsOnlyOnce("More.findByOrderByPublished" + reads + "6. Put @OrderedIndex");
     }
 }

@@ -145,12 +145,12 @@ class ListsTest {
 
     @Test
     void aResultMayBeAnInterface() {
-        Card card = numbered(6).list(Card.class).join().getFirst();
+        Card card = numbered(6).listAs(Card.class).join().getFirst();
 
         assertThat(card.line(" by ")).isEqualTo("3 by Ann");
-        assertThat(numbered(6).list(Card.class).join()).containsExactly(card);
-        assertThat(numbered(7).list(Card.class).join()).doesNotContain(card);
-        assertThatThrownBy(() -> all.list(String.class))
+        assertThat(numbered(6).listAs(Card.class).join()).containsExactly(card);
+        assertThat(numbered(7).listAs(Card.class).join()).doesNotContain(card);
+        assertThatThrownBy(() -> all.listAs(String.class))
                 .hasMessageStartingWith("A result cannot be a String; use a record or an interface");
     }
 

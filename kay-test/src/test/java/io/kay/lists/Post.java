@@ -8,6 +8,7 @@ import io.kay.KeyAddress;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.index.Index;
+import io.kay.index.OrderedIndex;
 import io.kay.placement.ShardKey;
 
 @ActorType
@@ -18,9 +19,9 @@ public class Post {
     public enum Mood { SAD, GLAD }
 
     @Key private Code code;
-    @Index(ordered = true) private String title;
-    @Index(ordered = true) private int day;
-    @Index(orderBy = "day") private KeyAddress<Writer> author;
+    @OrderedIndex private String title;
+    @OrderedIndex private int day;
+    @OrderedIndex(by = "day") private KeyAddress<Writer> author;
     @Index private Set<String> tags;
     @Index private List<Mood> moods;
     @Index private List<KeyAddress<Writer>> readers;

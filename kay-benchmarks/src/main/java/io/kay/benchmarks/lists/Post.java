@@ -7,6 +7,7 @@ import java.util.List;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.index.Index;
+import io.kay.index.OrderedIndex;
 
 /** An article. Those of one author or tag are spread evenly over all. */
 @ActorType
@@ -18,8 +19,8 @@ public class Post {
 
     @Key private int number;
     @Index private String slug;
-    @Index(ordered = true) private Instant published;
-    @Index(orderBy = "published") private int author;
+    @OrderedIndex private Instant published;
+    @OrderedIndex(by = "published") private int author;
     @Index private List<String> tags;
 
     static String slugOf(int number) {

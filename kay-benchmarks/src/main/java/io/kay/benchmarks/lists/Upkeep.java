@@ -12,7 +12,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.benchmarks.kay.Kay;
 import io.kay.engine.Engine;
-import io.kay.index.Index;
+import io.kay.index.OrderedIndex;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.Query;
@@ -28,7 +28,7 @@ final class Upkeep {
 
         @Key private int number;
         private long plain;
-        @Index(ordered = true) private long points;
+        @OrderedIndex private long points;
 
         public void write(boolean indexed, long value) {
             if (indexed) {

@@ -13,7 +13,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.benchmarks.orders.Audit.Sum;
 import io.kay.benchmarks.orders.Audit.Term;
-import io.kay.index.Index;
+import io.kay.index.OrderedIndex;
 import io.kay.placement.ShardKey;
 
 /** The last step of payments and deliveries, so it answers their clients. */
@@ -33,7 +33,7 @@ public class Customer {
 
     private World world;
     @Key private Code code;
-    @Index(orderBy = "code.district") private String name = "";
+    @OrderedIndex(by = "code.district") private String name = "";
     private String first = "";
     private String address = "";
     private boolean badCredit;

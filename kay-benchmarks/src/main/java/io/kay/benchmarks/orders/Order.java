@@ -17,7 +17,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.benchmarks.orders.Audit.Sum;
 import io.kay.benchmarks.orders.Audit.Term;
-import io.kay.index.Index;
+import io.kay.index.OrderedIndex;
 import io.kay.placement.ShardKey;
 
 /** An order with its lines. It answers its client when the customer and the stock of each line have reported. */
@@ -40,7 +40,7 @@ public class Order {
     private World world;
     private Id<Order> id;
     @Key private Code code;
-    @Index(orderBy = "code.number") private int customer;
+    @OrderedIndex(by = "code.number") private int customer;
     private Instant entered;
     /** It is 0 while the order is open. */
     private int carrier;

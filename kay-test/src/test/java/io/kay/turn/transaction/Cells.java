@@ -32,6 +32,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.index.Index;
+import io.kay.index.OrderedIndex;
 import io.kay.transaction.Unique;
 
 /** The actor types of the seeded runs. A cell plays {@link Script}s, and exists in two versions with different rows. */
@@ -118,7 +119,7 @@ public final class Cells {
         @Key
         abstract String key();
 
-        @Index(ordered = true)
+        @OrderedIndex
         abstract long value();
 
         abstract void value(long value);

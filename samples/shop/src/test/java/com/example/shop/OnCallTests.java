@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.example.shop.Deployment.Pod;
 import com.example.shop.ShopProcess.Outcome;
@@ -80,7 +81,7 @@ class OnCallTests {
     }
 
     private void deploy() throws Exception {
-        String wallet = Files.readString(Path.of("src/main/java/com/example/shop/Wallet.java"))
+        String wallet = Files.readString(ChangeOfStyleTests.withMessages("Wallet.java"))
                 .replace("private long balance;", """
                         private long balance;
                         @io.kay.hidden.Hidden private String pin = "%s";
@@ -91,7 +92,12 @@ class OnCallTests {
                             throw new IllegalStateException("No tax rate for " + customer + " with " + pin);
                         }
                         """.formatted(outage()));
-        ShopProcess.compile(folder.resolve("classes"), Files.writeString(folder.resolve("Wallet.java"), wallet));
+        Path changed = Files.writeString(folder.resolve("Wallet.java"), wallet);
+        // Only a checkout by messages can get stuck. A transaction would fail, and change nothing.
+        try (Stream<Path> sources = Files.list(Path.of("src/test/messages"))) {
+            ShopProcess.compile(folder.resolve("classes"),
+                    sources.map(file -> file.endsWith("Wallet.java") ? changed : file).toArray(Path[]::new));
+        }
         database.start();
         shop = new Deployment(folder, database.url());
         shop.update(folder.resolve("classes"), "--shop.hold=1h", "--kay.failures.types.Wallet.keep-order=true",

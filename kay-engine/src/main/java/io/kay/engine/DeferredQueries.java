@@ -3,6 +3,7 @@ package io.kay.engine;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import io.kay.query.Group;
 import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
+import io.kay.query.Row;
 import io.kay.route.RegisteredType;
 
 /** The rows of one type in a system that claims its state when the first query runs. Any thread. */
@@ -76,5 +78,10 @@ final class DeferredQueries implements QuerySource {
     @Override
     public QuerySource sourceOf(String name) {
         return rows().sourceOf(name);
+    }
+
+    @Override
+    public Consumer<List<? extends Row<?>>> newSizeCheck() {
+        return rows().newSizeCheck();
     }
 }

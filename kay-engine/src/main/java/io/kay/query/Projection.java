@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -102,9 +103,14 @@ public final class Projection<R> {
      * @param rows with all {@link #fields}
      */
     public CompletableFuture<List<R>> readAll(Query<?> query, List<? extends Row<?>> rows) {
+        return readAll(query, rows, query.newSizeCheck());
+    }
+
+    CompletableFuture<List<R>> readAll(Query<?> query, List<? extends Row<?>> rows,
+            Consumer<List<? extends Row<?>>> sizeCheck) {
         CompletableFuture<List<? extends Row<?>>> whole = null;
         for (Map.Entry<String, Referent<?>> referent : referents.entrySet()) {
-            CompletableFuture<List<@Nullable Object>> fetched = referent.getValue().fetch(query, rows);
+            CompletableFuture<List<@Nullable Object>> fetched = referent.getValue().fetch(query, rows, sizeCheck);
             whole = whole == null ? fetched.thenApply(values -> with(rows, referent.getKey(), values))
                     : whole.thenCombine(fetched, (before, values) -> with(before, referent.getKey(), values));
         }

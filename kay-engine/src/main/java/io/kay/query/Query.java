@@ -11,6 +11,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -313,6 +314,10 @@ public final class Query<A> {
     Query<Object> ofType(String name) {
         return new Query<>(source.sourceOf(name), scope.matching(Condition.always()).in(Id.EVERYWHERE), List.of(),
                 List.of(), 0, Long.MAX_VALUE);
+    }
+
+    Consumer<List<? extends Row<?>>> newSizeCheck() {
+        return source.newSizeCheck();
     }
 
     /** As {@code thenApply}, but a result that is cancelled or times out also ends the query, which frees its heap. */

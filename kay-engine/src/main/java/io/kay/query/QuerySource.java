@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,9 @@ public interface QuerySource {
      * @param name that of the type
      */
     QuerySource sourceOf(String name);
+
+    /** {@return a check of the rows that one result refers to, which throws once they are too large together} */
+    Consumer<List<? extends Row<?>>> newSizeCheck();
 
     /**
      * {@return the numbers of the domains that are meant}

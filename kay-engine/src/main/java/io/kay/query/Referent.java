@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,16 +71,17 @@ final class Referent<R> {
     }
 
     /** For each row what its field refers to: a result or null, or a list of those that exist. */
-    CompletableFuture<List<@Nullable Object>> fetch(Query<?> referring, List<? extends Row<?>> rows) {
+    CompletableFuture<List<@Nullable Object>> fetch(Query<?> referring, List<? extends Row<?>> rows,
+            Consumer<List<? extends Row<?>>> sizeCheck) {
         List<Object> values = rows.stream().map(addresses::read).toList();
         List<Object> wanted = values.stream().flatMap(Referent::identities).distinct().toList();
         Query<Object> all = referring.ofType(target.type())
                 .select(Stream.concat(identity.fields().stream(), shown.fields().stream()).toList());
         Map<Object, R> found = new HashMap<>();
-        CompletableFuture<?> fetched = fetch(all, wanted, 0, found);
+        CompletableFuture<?> fetched = fetch(all, wanted, 0, found, sizeCheck);
         for (int from = BATCH; from < wanted.size(); from += BATCH) {
             int start = from;
-            fetched = fetched.thenCompose(_ -> fetch(all, wanted, start, found));
+            fetched = fetched.thenCompose(_ -> fetch(all, wanted, start, found, sizeCheck));
         }
         return fetched.thenApply(_ -> {
             List<@Nullable Object> results = new ArrayList<>();
@@ -98,14 +100,18 @@ final class Referent<R> {
                 : Stream.of(value instanceof KeyAddress<?> address ? address.key() : value);
     }
 
-    private CompletableFuture<Void> fetch(Query<Object> all, List<Object> wanted, int from, Map<Object, R> found) {
+    private CompletableFuture<Void> fetch(Query<Object> all, List<Object> wanted, int from, Map<Object, R> found,
+            Consumer<List<? extends Row<?>>> sizeCheck) {
         return all.where(among(wanted.subList(from, Math.min(from + BATCH, wanted.size()))))
                 .list()
-                .thenCompose(rows -> shown.readAll(all, rows).thenAccept(results -> {
-                    for (int i = 0; i < rows.size(); i++) {
-                        found.put(identity.read(rows.get(i)), results.get(i));
-                    }
-                }));
+                .thenCompose(rows -> {
+                    sizeCheck.accept(rows);
+                    return shown.readAll(all, rows, sizeCheck).thenAccept(results -> {
+                        for (int i = 0; i < rows.size(); i++) {
+                            found.put(identity.read(rows.get(i)), results.get(i));
+                        }
+                    });
+                });
     }
 
     private Condition<Object> among(List<Object> wanted) {

@@ -25,10 +25,11 @@ public final class Queries implements DomainCalls.Service {
 
     private final QueryHost host;
     private final DomainCalls calls;
-    private final ClaimLookup claims;
+    /** Null if claims cannot be asked, as the system is read-only. */
+    private final @Nullable ClaimLookup claims;
     private final Map<String, TypeQueries> types = new ConcurrentHashMap<>();
 
-    public Queries(QueryHost host, DomainCalls calls, ClaimLookup claims) {
+    public Queries(QueryHost host, DomainCalls calls, @Nullable ClaimLookup claims) {
         this.claims = claims;
         this.host = host;
         this.calls = calls;

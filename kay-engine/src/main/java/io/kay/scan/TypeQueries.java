@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,8 @@ final class TypeQueries implements QuerySource {
 
     private final QueryHost host;
     private final DomainCalls calls;
-    private final ClaimLookup claims;
+    /** Null if claims cannot be asked, as the system is read-only. */
+    private final @Nullable ClaimLookup claims;
     private final RegisteredType<?> type;
     private final Filters filters;
     private final Queries ofDomain;
@@ -35,7 +38,7 @@ final class TypeQueries implements QuerySource {
     private final Lookups lookups;
     private final IndexAdvice advisor;
 
-    TypeQueries(Queries ofDomain, DomainCalls calls, ClaimLookup claims, RegisteredType<?> type) {
+    TypeQueries(Queries ofDomain, DomainCalls calls, @Nullable ClaimLookup claims, RegisteredType<?> type) {
         this.ofDomain = ofDomain;
         this.claims = claims;
         this.host = ofDomain.host();
@@ -146,7 +149,7 @@ final class TypeQueries implements QuerySource {
     }
 
     private CompletableFuture<Partial> run(Attempt attempt, Plan plan) {
-        return filters.rules().isEmpty() || host.isStarting() ? gather(attempt, plan)
+        return claims == null || filters.rules().isEmpty() || host.isStarting() ? gather(attempt, plan)
                 : claims.narrow(plan, filters).thenCompose(narrowed -> gather(attempt, narrowed));
     }
 
@@ -159,5 +162,18 @@ final class TypeQueries implements QuerySource {
 
     FanOut compile(Attempt attempt, Plan plan) {
         return new FanOut(rows, calls, attempt, plan, lookups.of(plan));
+    }
+
+    @Override
+    public Consumer<List<? extends Row<?>>> newSizeCheck() {
+        AtomicLong bytes = new AtomicLong();
+        return batch -> {
+            if (bytes.addAndGet(batch.stream().mapToLong(row -> HeapSize.of(row.values())).sum())
+                    > host.budget.forOneQuery()) {
+                throw host.refusal("The instances that a result of " + type.name()
+                        + " refers to need more heap than one query has (-D"
+                        + HeapBudget.PROPERTY + "); select fewer of their fields, or fewer rows");
+            }
+        };
     }
 }

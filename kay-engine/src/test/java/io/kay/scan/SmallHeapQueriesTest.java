@@ -5,6 +5,7 @@ import static io.kay.scan.Article__Fields.RANK;
 import static io.kay.scan.Article__Fields.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.SuppressWarnings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,8 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.ActorSystem;
+import io.kay.Actors;
 import io.kay.Id;
 import io.kay.ResumeAction;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -41,6 +45,27 @@ class SmallHeapQueriesTest {
     private static volatile @Nullable Thread filler;
 
     @TempDir Path directory;
+
+    @ActorType
+    public static class Bookmark {
+
+        @SuppressWarnings("UnusedVariable") private Id<Article> article;
+
+        @Spawn
+        public void set(Id<Article> marked) {
+            article = marked;
+        }
+    }
+
+    record Content(String text) {}
+
+    record Marked(Content article) {}
+
+    @Test
+    void aResultThatRefersToMoreThanTheHeapIsRefused() throws Exception {
+        assertThat(run("references", "-XX:+ExitOnOutOfMemoryError")).containsSubsequence("few 2000",
+                "all InvalidQueryException", "rank 7");
+    }
 
     @Test
     void anyPageAndEightGroupingsAtOnceAreAnsweredOrRefusedAndAsksGoOn() throws Exception {
@@ -81,6 +106,7 @@ class SmallHeapQueriesTest {
 
     public static void main(String[] scenario) {
         ActorSystem system = new ActorSystemBuilder().actorType(Article.class)
+                .actorType(Bookmark.class)
                 .workers(2)
                 .askTimeout(TIMEOUT)
                 .threads(task -> {
@@ -96,6 +122,7 @@ class SmallHeapQueriesTest {
         var _ = all.count().join();
         switch (scenario[0]) {
             case "many" -> many(system, all, asked);
+            case "references" -> references(system.actors(Bookmark.class), all);
             case "unbounded" -> {
                 ballast = IntStream.range(0, 700).mapToObj(_ -> new byte[100_000]).toArray();
                 System.out.println(told("list", all.list().thenApply(List::size)).join());
@@ -171,5 +198,12 @@ class SmallHeapQueriesTest {
                 size /= 4;
             }
         }
+    }
+
+    private static void references(Actors<Bookmark> bookmarks, Query<Article> articles) {
+        articles.ids().join().forEach(article -> bookmarks.spawn(bookmarks.birth(bookmark -> bookmark.set(article))));
+        Query<Bookmark> all = Query.from(bookmarks).within(TIMEOUT);
+        System.out.println(told("few", all.limit(2000).list(Marked.class).thenApply(List::size)).join());
+        System.out.println(told("all", all.list(Marked.class).thenApply(List::size)).join());
     }
 }

@@ -45,9 +45,10 @@ module io.kay.engine {
 
     // For kay's other modules
     exports io.kay.commit to io.kay.cluster, io.kay.test;
+    exports io.kay.copy to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.door to io.kay.test;
     exports io.kay.door.outside to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
-    exports io.kay.extension to io.kay.bookings, io.kay.events, io.kay.spring.boot.autoconfigure,
+    exports io.kay.extension to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.spring.boot.autoconfigure,
             io.kay.spring.boot.starter.test, io.kay.test;
     exports io.kay.guard to io.kay.bookings, io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.imports, io.kay.jdbc,
             io.kay.spring.boot.autoconfigure, io.kay.test;
@@ -56,7 +57,8 @@ module io.kay.engine {
     exports io.kay.inspect.diagnosis to io.kay.spring.boot.autoconfigure;
     exports io.kay.journal to io.kay.jdbc;
     exports io.kay.parking.run to io.kay.spring.boot.autoconfigure, io.kay.test;
-    exports io.kay.redact to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.spring.boot.autoconfigure,
+    exports io.kay.redact
+            to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.jdbc, io.kay.spring.boot.autoconfigure,
             io.kay.test;
     exports io.kay.reply to io.kay.bookings, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.sample to io.kay.spring.boot.autoconfigure;

@@ -1,18 +1,23 @@
 package io.kay.cluster;
 
+import java.lang.SuppressWarnings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 import io.kay.api.Internal;
+import io.kay.cluster.hosting.CopyHost;
 import io.kay.cluster.hosting.DeferredPodHost;
 import io.kay.cluster.hosting.Host;
 import io.kay.cluster.hosting.MachineHost;
 import io.kay.cluster.hosting.PodHost;
+import io.kay.copy.StateCopy;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.link.Incoming;
 import io.kay.link.LinkView;
@@ -227,5 +232,13 @@ public final class ClusteredSystem implements AutoCloseable {
     @Override
     public void close() {
         host.close();
+    }
+
+    /** Opens all domains of a copy read-only, without joining anybody. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public static ClusteredSystem ofCopy(StateCopy copy, Collection<GuestType> guestTypes,
+            IntFunction<ActorSystemBuilder> builders) {
+        return new ClusteredSystem(CopyHost.MACHINE, new CopyHost(copy, guestTypes, builders));
     }
 }

@@ -37,6 +37,9 @@ public abstract class SingleCalls extends Dispatcher {
     /** Precedes {@link #beforeCall} for a subclass that needs the message, if that still lies in a block. */
     protected void beforePayload(int handler, Block block, int offset) {}
 
+    /** The handler has returned. What this throws counts as thrown by it. */
+    protected void returned(World world, boolean dies) {}
+
     /** The handler has returned or thrown. */
     protected void afterCall() {}
 
@@ -56,6 +59,7 @@ public abstract class SingleCalls extends Dispatcher {
         begin(handler);
         try {
             handlers.spawn(handler, block, offset, world);
+            returned(world, false);
         } finally {
             afterCall();
         }
@@ -70,6 +74,7 @@ public abstract class SingleCalls extends Dispatcher {
             begin(handler);
             try {
                 int end = handlers.receive(handler, block, payloads, rows, store, i, i + 1, world);
+                returned(world, end == i);
                 if (end <= i) { // its row dies, or the worker is wanted
                     return end;
                 }
@@ -87,7 +92,9 @@ public abstract class SingleCalls extends Dispatcher {
     public @Nullable Object answer(int handler, Object question, World world) {
         begin(handler, question);
         try {
-            return handlers.answer(handler, question, world);
+            Object answer = handlers.answer(handler, question, world);
+            returned(world, false);
+            return answer;
         } finally {
             afterCall();
         }
@@ -97,7 +104,9 @@ public abstract class SingleCalls extends Dispatcher {
     public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
         begin(handler, question);
         try {
-            return handlers.answerLater(handler, question, answer, world);
+            Fate fate = handlers.answerLater(handler, question, answer, world);
+            returned(world, fate == Fate.DIE);
+            return fate;
         } finally {
             afterCall();
         }
@@ -110,7 +119,9 @@ public abstract class SingleCalls extends Dispatcher {
             at(chunk, each);
             begin(handler, message);
             try {
-                if (handlers.broadcast(handler, message, chunk, each, 1, world) == 0) {
+                boolean dies = handlers.broadcast(handler, message, chunk, each, 1, world) == 0;
+                returned(world, dies);
+                if (dies) {
                     return i;
                 }
             } finally {
@@ -129,6 +140,7 @@ public abstract class SingleCalls extends Dispatcher {
             begin(handler, question);
             try {
                 handlers.collect(handler, question, chunk, each, 1, world, answers);
+                returned(world, false);
             } finally {
                 afterCall();
             }
@@ -139,7 +151,9 @@ public abstract class SingleCalls extends Dispatcher {
     public Fate alarm(int alarm, World world) {
         begin(type.handled().size() + alarm);
         try {
-            return handlers.alarm(alarm, world);
+            Fate fate = handlers.alarm(alarm, world);
+            returned(world, fate == Fate.DIE);
+            return fate;
         } finally {
             afterCall();
         }

@@ -24,9 +24,11 @@ import io.kay.Id;
 import io.kay.JournalSettings;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
+import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
 import io.kay.commits.CommitSync;
+import io.kay.copy.StateCopy;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
@@ -758,7 +760,7 @@ public final class ActorSystemBuilder {
      * @throws io.kay.SnapshotException if the snapshot cannot be restored
      */
     public Engine buildUnclaimed() {
-        return store == null || claimed != null ? build() : previewOf(store);
+        return store == null || claimed != null || isReadOnly() ? build() : previewOf(store);
     }
 
     private DeferredEngine previewOf(DomainStore from) {
@@ -800,7 +802,9 @@ public final class ActorSystemBuilder {
     public Front buildFront() {
         requireUsableDomain();
         requireUsableCommits();
-        commit.requireUsableOnPods();
+        if (!isReadOnly()) {
+            commit.requireUsableOnPods();
+        }
         if (pod != null) {
             pod.threads().start(name + "-worker-shared", threads, Math.max(cores, workers));
         }
@@ -824,6 +828,9 @@ public final class ActorSystemBuilder {
     }
 
     private void requireUsableCommits() {
+        if (isReadOnly()) {
+            return;
+        }
         commit.requireCommits(commits, snapshots != null);
         StuckSetup.requireCommits(stuck, commits, execution);
         publishing.requireCommits(commits, execution);
@@ -858,10 +865,13 @@ public final class ActorSystemBuilder {
                 new Settings.Observers(List.copyOf(deadLetters), List.copyOf(panicListeners), tracing),
                 commits && !dryRun, commit,
                 new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun, identity != null && hasStore()),
-                publishing);
+                publishing, isReadOnly());
     }
 
     private Engine buildWhole(boolean dryRun) {
+        if (store instanceof StateCopy copy) {
+            return buildOn(copy);
+        }
         requireUsableDomain();
         requireUsableCommits();
         Settings settings = settings(dryRun);
@@ -956,5 +966,26 @@ public final class ActorSystemBuilder {
                 engine.stop(Duration.ZERO); // no one else can stop it, and it holds memory and a directory
             }
         }
+    }
+
+    private boolean isReadOnly() {
+        return store instanceof StateCopy;
+    }
+
+    /** The domain of a cluster is settled later, together with the others. */
+    private Engine buildOn(StateCopy copy) {
+        if (identity == null) {
+            if (copy.domains().size() > 1) {
+                throw new SnapshotException("The state has the domains " + copy.domains()
+                        + ". Set kay.cluster.enabled=true to open them all; a read-only start joins no cluster");
+            }
+            domain = copy.domains().first();
+        }
+        Engine engine = new Engine(
+                new RemoteStart(execution, types, snapshots).readCopy(settings(true), copy.prefetch(domain)));
+        if (identity == null) {
+            Copies.settle(List.of(engine));
+        }
+        return engine;
     }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.JournalSettings;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
+import io.kay.copy.NoHandlers;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.door.Backpressure;
@@ -30,6 +31,7 @@ import io.kay.durability.JournalToCommits;
 import io.kay.durability.Journaled;
 import io.kay.durability.LossWindow;
 import io.kay.durability.Peers;
+import io.kay.durability.ReadOnly;
 import io.kay.durability.Relayed;
 import io.kay.durability.Volatile;
 import io.kay.guest.GuestHost;
@@ -209,7 +211,8 @@ final class Assembly {
         Optional<Journaled> journaled = Optional.ofNullable(persistence)
                 .map(Persistence::journalSettings)
                 .map(journal -> new Journaled(journal, peers, workers, sending.inboxWait()));
-        durability = front ? new Relayed(peers, gate) : durability(persistence, journaled);
+        durability = settings.readOnly() ? new ReadOnly()
+                : front ? new Relayed(peers, gate) : durability(persistence, journaled);
         parking.need().ifPresent(need -> need.require(durability::obstacleTo)); // stored state may need it, too
         ingress =
                 new Ingress(
@@ -264,7 +267,7 @@ final class Assembly {
         hire();
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
                 execution, new Courtesy(workers, pendingAsks, execution), queryBudget), calls,
-                new ClaimLookup(transactions.rules(), asks));
+                settings.readOnly() ? null : new ClaimLookup(transactions.rules(), asks));
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution, durability);
         PanicRetries.serve(partitions, resolver, callbacks);
@@ -397,8 +400,13 @@ final class Assembly {
 
     /** Creates the actor objects, which needs their constructor arguments. */
     void createActors() {
+        if (settings.readOnly()) {
+            partitions.all().forEach(partition -> partition.turn().begin(new NoHandlers()));
+            return;
+        }
         partitions.all()
                 .forEach(partition -> partition
-                        .begin(stuck.watch(partition, parking.dispatcher(partition, dependencies))));
+                        .begin(stuck.watch(partition,
+                                settings.publishing().record(partition, parking.dispatcher(partition, dependencies)))));
     }
 }

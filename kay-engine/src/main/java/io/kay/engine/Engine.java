@@ -135,6 +135,9 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
         parts.stored.start(this::startWorkers);
         if (parts.lifeCycle.run(parts.execution.now())) {
             parts.execution.started(domain(), name());
+            if (parts.settings.readOnly()) {
+                return;
+            }
             parts.stored.replayed();
             parts.timers.start();
             parts.parking.start(parts.panics, parts.resolver);

@@ -278,6 +278,12 @@ public final class Front extends Engine {
 
     @Override
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
+        if (parts().settings.readOnly()) { // it has no streams
+            return shown().stream()
+                    .map(domain -> domain.inspection.find(key))
+                    .reduce(CompletableFuture.completedFuture(Optional.empty()),
+                            (one, next) -> one.thenCombine(next, (a, b) -> a.or(() -> b)));
+        }
         return route(key, key, asks -> asks.find(parts().registry.recipient(key)));
     }
 

@@ -3,16 +3,19 @@ package io.kay.engine;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.Dispatcher;
 import io.kay.extension.DryRunCheck;
 import io.kay.extension.EventSink;
 import io.kay.state.StateReader;
 import io.kay.store.InstanceStore;
+import io.kay.turn.RecordedCalls;
 import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
@@ -62,5 +65,12 @@ record PublishingSetup(@Nullable EventSink sink, List<DryRunCheck> checks) {
                         + type.type().getSimpleName() + " with @OnFailure(FailurePolicy.UNDO)");
             }
         }
+    }
+
+    Dispatcher record(Partition partition, Dispatcher handlers) {
+        return Optional.ofNullable(sink)
+                .flatMap(events -> events.recorderOf(partition.type().type()))
+                .<Dispatcher>map(recorder -> new RecordedCalls(partition.turn(), handlers, recorder))
+                .orElse(handlers);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
@@ -76,5 +77,19 @@ final class RemoteStart {
         try (Engine unstarted = new Engine(build(settings, found))) {
             return journaled ? Optional.empty() : Optional.of(unstarted.parts().partitions.keyFilter());
         }
+    }
+
+    /** A read-only system. */
+    Assembly readCopy(Settings settings, Path copy) {
+        Persistence found = Persistence.open(in(copy, SnapshotSettings.Verification.START).onShutdown(false), null,
+                path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of());
+        if (found.needsReplay()) {
+            found.log().close();
+            found.close();
+            throw new SnapshotException(
+                    "A part of the state is in a journal, which only handlers can replay. Stop the application"
+                            + " first, or switch it to commits");
+        }
+        return build(settings, found);
     }
 }

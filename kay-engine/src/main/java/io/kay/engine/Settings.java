@@ -22,7 +22,7 @@ import io.kay.store.MemoryBudget;
 /** The settings a system was built with. See {@link ActorSystemBuilder} for the meaning of each. */
 record Settings(String name, Place place, Scheduling scheduling, Memory memory, Sending sending, Failures failures,
         Observers observers, boolean commits, CommitSettings commit, UpgradeSettings upgrade,
-        PublishingSetup publishing) {
+        PublishingSetup publishing, boolean readOnly) {
 
     record Scheduling(int workers, int partitions, int turnMessages, Duration slowHandler, ThreadFactory threads) {}
 

@@ -1,6 +1,7 @@
 package io.kay.extension;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,11 @@ public interface EventSink {
 
     /** Called within the handler, on its thread. What this throws is a failure of the handler. */
     void accept(Object event, Publisher from);
+
+    /** Who hears of all calls of an actor class. Without anybody, they cost nothing. */
+    default Optional<CallRecorder> recorderOf(Class<?> type) {
+        return Optional.empty();
+    }
 
     /** The sink for an event of an actor type, which must not be null. */
     static EventSink required(@Nullable EventSink sink, Class<?> type, Object event) {

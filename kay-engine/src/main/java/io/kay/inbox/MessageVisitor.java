@@ -1,6 +1,9 @@
 package io.kay.inbox;
 
+import java.lang.foreign.MemorySegment;
+
 import io.kay.message.Block;
+import io.kay.message.Envelope;
 
 /** Looks at queued messages without taking them. */
 @FunctionalInterface
@@ -14,4 +17,12 @@ public interface MessageVisitor {
      * @return whether to continue
      */
     boolean visit(Block block, int offset);
+
+    /** Visits each message in some bytes, whatever the visitor answers. */
+    default void visitAll(byte[] letters) {
+        Block block = new Block(MemorySegment.ofArray(letters));
+        for (int at = 0; at < letters.length; at += Envelope.length(block, at)) {
+            var _ = visit(block, at);
+        }
+    }
 }

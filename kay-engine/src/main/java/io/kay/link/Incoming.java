@@ -213,8 +213,12 @@ public final class Incoming {
     }
 
     private boolean isReceived(Messages frame) {
-        return isForgotten(frame.run())
-                || frame.number() + frame.block().messages() <= before(frame.run()).received;
+        return hasReceived(frame.run(), frame.number() + frame.block().messages());
+    }
+
+    /** Whether all messages of a run have arrived that have a lower number. */
+    public synchronized boolean hasReceived(long from, long end) {
+        return isForgotten(from) || end <= before(from).received;
     }
 
     private boolean deliver(Openings by, Messages frame, PeerMessages theirs) {

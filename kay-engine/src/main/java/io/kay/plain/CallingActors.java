@@ -111,7 +111,8 @@ public abstract class CallingActors<A> implements Actors<A> {
         return checked(plain().question(call));
     }
 
-    private <M> M checked(M message) {
+    /** Returns a message unless it breaks a constraint of its method. */
+    public final <M> M checked(M message) {
         check.accept(message);
         return message;
     }

@@ -244,4 +244,24 @@ public final class StateReader {
     private static long number(byte[] key) {
         return MemorySegment.ofArray(key).get(RowAccess.LONG, 0);
     }
+
+    /** Reads single fields of a row, as {@link #read} gives them. */
+    public static Function<StateField, Object> fields(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
+        return fields(layout.copy(chunk, row), field -> tails.content(chunk, row, field));
+    }
+
+    /** As {@link #fields}, for the state before the last handler call, of whose row a copy is given. */
+    public static Function<StateField, Object> fieldsBefore(byte[] before, MemorySegment chunk, long row, Tails tails) {
+        return fields(before, field -> tails.contentBefore(chunk, row, field));
+    }
+
+    private static Function<StateField, Object> fields(byte[] copy, Function<StateField, byte[]> tails) {
+        MemorySegment row = MemorySegment.ofArray(copy);
+        return field -> switch (field.kind()) {
+            case TEXT -> RowAccess.getText(row, field.offset());
+            case FieldKind kind when kind.hasTail() ->
+                growing(field, field.hasTail() ? tails.apply(field) : ListWords.content(row, field));
+            default -> value(field, row, field.offset(), (long) field.offset() + Long.BYTES);
+        };
+    }
 }

@@ -532,12 +532,24 @@ public abstract class Tails {
 
     /** The first bytes of a growing value as it was before the last handler call, if that was on this row. */
     final RowView.Beginning beginningBefore(MemorySegment chunk, long row, StateField field) {
+        TailUndo.Image undo = lastUndo(chunk, row, field);
+        return undo == null ? beginning(chunk, row, field)
+                : new RowView.Beginning(rewound(chunk, row, field, undo, StateReader.shownBytes(field)), undo.used());
+    }
+
+    /** All of a growing value before the current or last handler call. */
+    final byte[] contentBefore(MemorySegment chunk, long row, StateField field) {
+        TailUndo.Image undo = lastUndo(chunk, row, field);
+        return undo == null ? content(chunk, row, field) : rewound(chunk, row, field, undo, Integer.MAX_VALUE);
+    }
+
+    private TailUndo.@Nullable Image lastUndo(MemorySegment chunk, long row, StateField field) {
         TailUndo of = undos[field.offset() / Integer.BYTES];
-        TailUndo.Image undo = of == null || !of.isOf(calls, chunk, row) ? null : of.image();
-        if (undo == null) {
-            return beginning(chunk, row, field);
-        }
-        byte[] first = new byte[Math.min(undo.used(), StateReader.shownBytes(field))];
+        return of == null || !of.isOf(calls, chunk, row) ? null : of.image();
+    }
+
+    private byte[] rewound(MemorySegment chunk, long row, StateField field, TailUndo.Image undo, int mostBytes) {
+        byte[] first = new byte[Math.min(undo.used(), mostBytes)];
         int inPlace = Math.min(first.length, undo.savedFrom());
         if (inPlace > 0) {
             int ref = ref(chunk, row, field.offset());
@@ -545,7 +557,7 @@ public abstract class Tails {
         }
         undo.copySaved(MemorySegment.ofArray(first), inPlace, inPlace, first.length - inPlace);
         undo.applyLog(MemorySegment.ofArray(first), 0, first.length);
-        return new RowView.Beginning(first, undo.used());
+        return first;
     }
 
     /** Whether the last handler call was on this row and has written to a growing value. */
@@ -576,14 +588,8 @@ public abstract class Tails {
 
     /** A {@code String} value as it was before the last handler call, if that was on this row. A text is always replaced whole. */
     public final String stringBefore(MemorySegment chunk, long row, StateField field) {
-        TailUndo of = undos[field.offset() / Integer.BYTES];
-        TailUndo.Image undo = of == null || !of.isOf(calls, chunk, row) ? null : of.image();
-        if (undo == null) {
-            return getString(chunk, row, field.offset());
-        }
-        byte[] content = new byte[undo.used()];
-        undo.copySaved(MemorySegment.ofArray(content), 0, 0, content.length);
-        return TextBytes.decode(content);
+        return isChanged(chunk, row, field) ? TextBytes.decode(contentBefore(chunk, row, field))
+                : getString(chunk, row, field.offset());
     }
 
     // Values with a setter

@@ -572,4 +572,9 @@ public final class InstanceStore implements Rows {
     private int localSlot(long id) {
         return Id.slot(id) >>> partitionBits;
     }
+
+    /** For a copy, in which a death has no consequences. */
+    public void stopReportingRemovals() {
+        beforeRemoval = null;
+    }
 }

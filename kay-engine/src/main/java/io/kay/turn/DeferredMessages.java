@@ -213,4 +213,9 @@ public final class DeferredMessages {
     public long count() {
         return byId.values().stream().mapToLong(PackedMessages::messages).sum();
     }
+
+    /** Visits the messages of all paused instances. */
+    public void walkAll(MessageVisitor visitor) {
+        byId.values().forEach(waiting -> waiting.walk(visitor));
+    }
 }

@@ -49,9 +49,11 @@ final class LocalSettings {
 
     private final List<String> names;
     private final String statements;
+    private final boolean writes;
     private String server = "";
 
-    LocalSettings(String applicationName, int majorVersion) {
+    LocalSettings(String applicationName, int majorVersion, boolean writes) {
+        this.writes = writes;
         Map<String, String> values = new TreeMap<>(FIXED);
         values.put("application_name", applicationName);
         if (majorVersion >= 14) {
@@ -81,7 +83,7 @@ final class LocalSettings {
      * either between two transactions, without ending the connection.
      */
     void requireSamePrimary(ResultSet row) throws SQLException {
-        if (row.getString(1).equals("on")) {
+        if (writes && row.getString(1).equals("on")) {
             throw new SQLException("The server is a standby or read-only, but kay needs the primary", "25006");
         }
         String started = row.getString(2);

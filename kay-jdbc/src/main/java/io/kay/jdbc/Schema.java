@@ -38,9 +38,7 @@ final class Schema {
         requireSynchronousCommit();
         requireEncodable();
         requireGranted(sql.login(), new Blockers(sql).missingRights());
-        List<String> found = sql.query("select relname from pg_class where relnamespace = to_regnamespace(?)"
-                + " and relname = any(?::text[])", row -> row.getString(1), sql.schema(),
-                TABLES.toArray(String[]::new));
+        List<String> found = tables();
         if (found.isEmpty()) {
             create();
         } else {
@@ -194,5 +192,23 @@ final class Schema {
 
     private SnapshotException refusal(String text) {
         return new SnapshotException("The schema " + sql.schema() + " " + text);
+    }
+
+    private List<String> tables() throws SQLException {
+        return sql.query("select relname from pg_class where relnamespace = to_regnamespace(?)"
+                + " and relname = any(?::text[])", row -> row.getString(1), sql.schema(),
+                TABLES.toArray(String[]::new));
+    }
+
+    /** The checks for one who only reads. */
+    void requireState() throws SQLException {
+        List<String> found = tables();
+        if (!found.isEmpty()) {
+            requireVersion(found);
+            requireApplication();
+        }
+        if (found.isEmpty() || domains(sql).isEmpty()) {
+            throw refusal("has no state. Check spring.datasource.url and kay.store.jdbc.schema");
+        }
     }
 }

@@ -40,6 +40,8 @@ final class Sql {
 
     /** The purpose of the one connection whose long transaction is no sign of a frozen process. */
     static final String IMPORT = "import";
+    /** The purpose of a connection that only reads. */
+    static final String COPY = "copy";
     static final String NO_RIGHT = "42501";
     /** Begins a statement about sessions. They belong to the login, and a role that it switches to cannot see them. */
     static final String AS_LOGIN = "set local role none; ";
@@ -96,9 +98,10 @@ final class Sql {
             throws SQLException {
         Sql sql = null;
         try {
-            requireUsable(connection);
+            boolean writes = !purpose.equals(COPY);
+            requireUsable(connection, writes);
             sql = new Sql(connection, silence(settings),
-                    new LocalSettings("kay:" + purpose, connection.getMetaData().getDatabaseMajorVersion()));
+                    new LocalSettings("kay:" + purpose, connection.getMetaData().getDatabaseMajorVersion(), writes));
             sql.prepare(choice);
             return sql;
         } catch (SQLException | RuntimeException e) {
@@ -115,13 +118,13 @@ final class Sql {
         }
     }
 
-    private static void requireUsable(Connection connection) throws SQLException {
+    private static void requireUsable(Connection connection, boolean writes) throws SQLException {
         if (!connection.isWrapperFor(PGConnection.class)) {
             throw new SnapshotException("kay.store.type=jdbc needs PostgreSQL, but the DataSource leads to "
                     + connection.getMetaData().getDatabaseProductName() + ". Set spring.datasource.url, or name"
                     + " another bean in kay.store.jdbc.data-source");
         }
-        if (connection.isReadOnly()) {
+        if (writes && connection.isReadOnly()) {
             throw new SnapshotException("The DataSource gives read-only connections. Remove readOnly from the URL and"
                     + " the pool, or name another bean in kay.store.jdbc.data-source");
         }

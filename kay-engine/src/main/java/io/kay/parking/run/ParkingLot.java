@@ -2,16 +2,19 @@ package io.kay.parking.run;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
+import io.kay.inbox.MessageVisitor;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
 import io.kay.parking.ParkedMessages;
 import io.kay.reply.Results;
+import io.kay.route.EncodedMessage;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.storage.migration.StoredMessages;
@@ -123,5 +126,21 @@ public final class ParkingLot {
     public static ParkedMessages all(@Nullable ParkingLot own, Registry registry, DomainCalls calls, Results results,
             Callbacks callbacks) {
         return new AllParkedMessages(registry, calls, own == null ? null : own.built().service, results, callbacks);
+    }
+
+    /** Visits the parked messages. Before the start. */
+    public void forEach(MessageVisitor visitor) {
+        ParkedRows rows = built().rows;
+        for (int row = 0; row < rows.count(); row++) {
+            visitor.visitAll(rows.letterBytes(row));
+        }
+    }
+
+    /** The failed message that another one carries here, if it is of that kind. */
+    public static Optional<byte[]> letterIn(EncodedMessage message) {
+        return message.type().codec().type() == ParkedBirth.class
+                ? Optional.of(((ParkedBirth) message.type().untyped().read(EncodedMessage.open(message.payload()), 0))
+                        .letter())
+                : Optional.empty();
     }
 }

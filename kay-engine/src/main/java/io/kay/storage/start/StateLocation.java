@@ -171,4 +171,9 @@ public final class StateLocation {
                     e);
         }
     }
+
+    /** The other domains that the label of a folder names, without those that were given up. */
+    public static Set<Integer> livingBeside(Path folder) {
+        return isLabelled(folder) ? DomainLabel.read(folder).living() : Set.of();
+    }
 }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 import io.kay.Id;
 import io.kay.Instance;
@@ -14,6 +16,7 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.door.Durability;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.InboxReader;
+import io.kay.inbox.MessageVisitor;
 import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
@@ -562,6 +565,30 @@ public final class Partition implements Asker {
     /** Gives the current snapshot one more chunk of the image. Returns whether there was one. */
     public boolean saveNext() {
         return store.saveNext() || ownTimers.saveNext() || requests.saveNext();
+    }
+
+    /**
+     * Completes the committed transactions of a copy, and removes all other work. Before the first turn.
+     *
+     * @param sent gets what those transactions send
+     * @param queued gets the messages that have waited here
+     */
+    public void settle(Set<Object> decisions, MessageVisitor sent, MessageVisitor queued,
+            Consumer<BroadcastPassImage> unfinished) {
+        passes.takeInterrupted(unfinished);
+        store.stopReportingRemovals();
+        transactions.settle(decisions, sent, queued);
+        turn.deferred().walkAll(queued);
+        fetchFromIngress();
+        for (InboxReader lane : List.of(turn.essential(), turn.user())) {
+            for (Block block = lane.current(); block != null; block = lane.current()) {
+                var _ = InboxReader.walk(block, queued);
+                lane.inbox.handled(block.messages(), block.end());
+                lane.next();
+                routing.blocks().release(block);
+            }
+        }
+        counters.publish(store.count(), store.bytes());
     }
 
     // After all workers have ended

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -194,5 +195,11 @@ public final class Passes {
     /** Number of broadcasts that have not reached all instances. Only after all workers have ended. */
     long unread() {
         return Stream.concat(interrupted.stream(), suspended.stream()).filter(BroadcastPass::isBroadcast).count();
+    }
+
+    void takeInterrupted(Consumer<BroadcastPassImage> taker) {
+        while (!interrupted.isEmpty()) {
+            taker.accept(interrupted.remove().position());
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -258,5 +259,10 @@ final class Coordinator {
         return transaction.call != null ? "a call of " + site.describe(transaction.call.to())
                 : transaction.voters.isEmpty() ? "its own code"
                         : "a commit of domain " + Id.domain(transaction.voters.getFirst());
+    }
+
+    /** A view of the attempts whose decisions are kept. */
+    Set<Attempt> decided() {
+        return decisions.keySet();
     }
 }

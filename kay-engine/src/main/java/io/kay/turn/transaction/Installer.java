@@ -40,6 +40,17 @@ final class Installer {
     /** Each step is whole or has no effect. So if memory runs out, the write set keeps exactly what is left to do. */
     void install(WriteSet writes) {
         site.turn.watermark().raise();
+        installChanges(writes);
+        for (; !writes.letters.isEmpty(); writes.letters.remove()) {
+            Iterator<byte[]> letters = writes.letters.iterator();
+            send(letters.next(), letters.hasNext() ? letters.next().length : 0);
+        }
+        while (!writes.actions.isEmpty()) {
+            writes.actions.removeFirst().run();
+        }
+    }
+
+    void installChanges(WriteSet writes) {
         for (; !writes.changes.isEmpty(); writes.changes.remove()) {
             store.settle();
             store.tails().enter();
@@ -48,13 +59,6 @@ final class Installer {
             } finally {
                 store.tails().leave();
             }
-        }
-        for (; !writes.letters.isEmpty(); writes.letters.remove()) {
-            Iterator<byte[]> letters = writes.letters.iterator();
-            send(letters.next(), letters.hasNext() ? letters.next().length : 0);
-        }
-        while (!writes.actions.isEmpty()) {
-            writes.actions.removeFirst().run();
         }
     }
 

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -12,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
 import io.kay.guard.Durations;
+import io.kay.inbox.MessageVisitor;
 import io.kay.lifecycle.LogLimit;
 import io.kay.state.KeyFormat;
 import io.kay.transaction.Transactions;
@@ -276,5 +279,18 @@ final class Participant {
         branches.put(attempt, branch);
         restored.add(branch);
         store(branch);
+    }
+
+    /** See {@link PartitionTransactions#settle}. A decision outlasts the votes for it, so a vote without one counts as aborted. */
+    void settle(Set<Object> decisions, MessageVisitor sent) {
+        for (Branch branch : restored) {
+            if (branch.state == Branch.State.COMMITTED || decisions.contains(branch.attempt)) {
+                installer.installChanges(branch.writes);
+                branch.writes.letters.forEach(sent::visitAll);
+            }
+            site.stored.remove(Objects.requireNonNull(branch.entry));
+        }
+        restored.clear();
+        branches.clear();
     }
 }

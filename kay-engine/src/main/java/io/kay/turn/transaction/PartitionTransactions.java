@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.commit.Edits;
 import io.kay.commit.StoredQueues;
+import io.kay.inbox.InboxReader;
+import io.kay.inbox.MessageVisitor;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -473,6 +476,25 @@ public final class PartitionTransactions implements TransactionHooks {
     /** For a type with keys, the hashes of those that are locked. An instance may be about to be born with one. */
     public LongStream lockedKeys() {
         return locks.all().stream().mapToLong(lock -> lock.name);
+    }
+
+    /** The attempts that are committed here, and of which a participant may not know. */
+    public Set<?> decisions() {
+        return coordinator.decided();
+    }
+
+    /** Ends all restored transactions as the decisions of all domains say, without a turn. What waits at locks is removed. */
+    public void settle(Set<Object> decisions, MessageVisitor sent, MessageVisitor queued) {
+        for (Job job : locks.all().stream().flatMap(Roots::jobsOf).toList()) {
+            var _ = InboxReader.walk(((WaitingMessages.Waiting) job).shown(), queued);
+            job.end();
+        }
+        participant.settle(decisions, sent);
+        coordinator.decided().clear();
+        claims.unclaimed().clear();
+        locks.all().clear();
+        roots.forgetJobs();
+        site.ready.clear();
     }
 
     // Looking

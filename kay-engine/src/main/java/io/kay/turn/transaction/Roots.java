@@ -52,6 +52,10 @@ final class Roots {
         return jobs;
     }
 
+    void forgetJobs() {
+        jobs = 0;
+    }
+
     @Nullable
     Job runningJob() {
         return running == null ? null : running.job;

@@ -1,0 +1,36 @@
+package io.kay.durability;
+
+import io.kay.RefusedException;
+import io.kay.door.Durability;
+import io.kay.door.Entry;
+import io.kay.door.Receipt;
+
+/** Acknowledges nothing: a system on a copy of the state refuses each input. The answers to queries leave at once. */
+public final class ReadOnly implements Durability {
+
+    @Override
+    public String crashCost() {
+        return "it is read-only, and shows a copy of the state. No handler, timer, listener or task runs";
+    }
+
+    @Override
+    public void requireWritable() {
+        throw new RefusedException(
+                "This application was started with kay.read-only, so no handler runs. Use a query or the inspector");
+    }
+
+    @Override
+    public Receipt receipt(Entry entry) {
+        return Receipt.NONE;
+    }
+
+    @Override
+    public void await(Receipt receipt) {
+        requireWritable();
+    }
+
+    @Override
+    public long commitForAnswer(long cause) {
+        return UNGATED;
+    }
+}

@@ -1,0 +1,30 @@
+package io.kay.extension;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.kay.guard.StoredName;
+
+/** Finds the handlers that a module's annotation marks. */
+public final class HandlerMethods {
+
+    private HandlerMethods() {}
+
+    /** The marked methods of an actor class, its superclasses and its traits. */
+    public static Stream<Method> with(Class<? extends Annotation> mark, Class<?> type) {
+        return Stream.concat(
+                Stream.of(type.getDeclaredMethods())
+                        .filter(method -> method.isAnnotationPresent(mark) && !method.isBridge()),
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                        .flatMap(above -> with(mark, above)));
+    }
+
+    /** Whether a method handles a class of message: its parameter, or the record that is generated for its calls. */
+    public static boolean handles(Method method, Class<?> message) {
+        String name = method.getName();
+        return StoredName.of(message).equals(message.getName()) ? List.of(method.getParameterTypes()).contains(message)
+                : message.getSimpleName().equals(Character.toUpperCase(name.charAt(0)) + name.substring(1));
+    }
+}

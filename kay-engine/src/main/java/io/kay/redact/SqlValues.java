@@ -1,0 +1,111 @@
+package io.kay.redact;
+
+import java.lang.reflect.Array;
+import java.math.BigDecimal;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.KeyAddress;
+import io.kay.guard.HiddenComponents;
+
+/** Makes values of state and messages fit for a database, and counts those that it had to alter for that. One thread. */
+public final class SqlValues {
+
+    private static final int REPLACEMENT = 0xFFFD;
+    // The bounds of PostgreSQL's numeric.
+    private static final int MOST_PLACES = 16_383;
+    private static final int MOST_WHOLE_DIGITS = 131_072;
+
+    private long altered;
+
+    public long altered() {
+        return altered;
+    }
+
+    /** Notes that the caller has altered a value. */
+    public void countAltered() {
+        altered++;
+    }
+
+    /** PostgreSQL stores neither the character zero nor half of a surrogate pair. Both become U+FFFD. */
+    public String text(String text) {
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            if (!isStorable(text.codePointAt(i))) {
+                altered++;
+                int[] points = text.codePoints().map(point -> isStorable(point) ? point : REPLACEMENT).toArray();
+                return new String(points, 0, points.length);
+            }
+        }
+        return text;
+    }
+
+    private static boolean isStorable(int point) {
+        return point != 0 && (point < Character.MIN_SURROGATE || point > Character.MAX_SURROGATE);
+    }
+
+    public static boolean isStorable(Number number) {
+        return number instanceof BigDecimal decimal
+                ? decimal.scale() <= MOST_PLACES && (long) decimal.precision() - decimal.scale() <= MOST_WHOLE_DIGITS
+                : Double.isFinite(number.doubleValue());
+    }
+
+    /** A value as JSON, with a mask for the hidden components of records. Ids, times and NaN are texts, and bytes are Base64. */
+    public String json(@Nullable Object value) {
+        return switch (value) {
+            case null -> "null";
+            case Boolean flag -> flag.toString();
+            case Number number when isStorable(number) -> number.toString();
+            case Enum<?> constant -> quoted(constant.name());
+            case byte[] bytes -> quoted(Base64.getEncoder().encodeToString(bytes));
+            case Optional<?> optional -> json(optional.orElse(null));
+            case KeyAddress<?> address -> json(address.key());
+            case Collection<?> elements -> array(elements.stream().map(this::json));
+            case Map<?, ?> map ->
+                object(map.entrySet().stream().map(entry -> member(entry.getKey(), entry.getValue())));
+            case Record record when !(record instanceof Id<?>) ->
+                object(Stream.of(record.getClass().getRecordComponents())
+                        .map(part -> member(part.getName(),
+                                HiddenComponents.isHidden(part) ? HiddenComponents.MASK
+                                        : HiddenComponents.read(record, part))));
+            case Object array when array.getClass().isArray() ->
+                array(IntStream.range(0, Array.getLength(array)).mapToObj(i -> json(Array.get(array, i))));
+            default -> quoted(value.toString());
+        };
+    }
+
+    private static String array(Stream<String> elements) {
+        return elements.collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private static String object(Stream<String> members) {
+        return members.collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private String member(Object key, @Nullable Object value) {
+        String name = json(key);
+        return (name.startsWith("\"") ? name : quoted(name)) + ":" + json(value);
+    }
+
+    private String quoted(String raw) {
+        String text = text(raw);
+        StringBuilder json = new StringBuilder(text.length() + 2).append('"');
+        for (int i = 0; i < text.length(); i++) {
+            char sign = text.charAt(i);
+            if (sign < ' ') {
+                json.append("\\u").append(HexFormat.of().toHexDigits(sign));
+            } else {
+                json.append(sign == '"' || sign == '\\' ? "\\" : "").append(sign);
+            }
+        }
+        return json.append('"').toString();
+    }
+}

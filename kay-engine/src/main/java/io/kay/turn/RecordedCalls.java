@@ -1,0 +1,118 @@
+package io.kay.turn;
+
+import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.World;
+import io.kay.dispatch.Dispatcher;
+import io.kay.dispatch.SingleCalls;
+import io.kay.extension.CallRecorder;
+import io.kay.message.Block;
+import io.kay.state.StateField;
+import io.kay.state.StateReader;
+import io.kay.state.Tails;
+import io.kay.store.InstanceStore;
+
+/** Shows a recorder what each handler of one partition has changed. Owner only. */
+public final class RecordedCalls extends SingleCalls {
+
+    private final TurnState turn;
+    private final CallRecorder recorder;
+    private int running;
+    private Supplier<@Nullable Object> message = () -> null;
+
+    public RecordedCalls(TurnState turn, Dispatcher handlers, CallRecorder recorder) {
+        super(turn.type().definition(), handlers);
+        this.turn = turn;
+        this.recorder = recorder;
+    }
+
+    @Override
+    protected void beforeRecord(int handler, Object record) {
+        message = () -> record;
+    }
+
+    @Override
+    protected void beforePayload(int handler, Block block, int offset) {
+        message = () -> type.handled().get(handler).read(block, offset);
+    }
+
+    @Override
+    protected void beforeCall(int handler) {
+        running = handler;
+    }
+
+    @Override
+    protected void returned(World world, boolean dies) {
+        recorder.returned(new Returned(turn.store(), turn.store().find(id()), dies), world);
+    }
+
+    @Override
+    protected void afterCall() {
+        message = () -> null;
+    }
+
+    private final class Returned implements CallRecorder.Call {
+
+        private final MemorySegment chunk;
+        private final long offset;
+        private final Tails tails;
+        private final byte[] was;
+        private final byte[] is;
+        private final Function<StateField, Object> values;
+        private final boolean dies;
+
+        Returned(InstanceStore store, int row, boolean dies) {
+            this.chunk = store.chunk(row);
+            this.offset = store.offset(row);
+            this.tails = store.tails();
+            this.was = turn.rowBefore(row);
+            this.is = store.layout().copy(chunk, offset);
+            this.values = StateReader.fields(store.layout(), chunk, offset, tails);
+            this.dies = dies;
+        }
+
+        @Override
+        public Id<?> id() {
+            return new Id<>(handlers.id());
+        }
+
+        @Override
+        public int handler() {
+            return running;
+        }
+
+        @Override
+        public @Nullable Object message() {
+            return message.get();
+        }
+
+        @Override
+        public boolean dies() {
+            return dies;
+        }
+
+        @Override
+        public boolean isWritten(int number) {
+            StateField field = type.layout().fields().get(number);
+            int end = field.offset() + field.size();
+            return (field.hasTail() && tails.isChanged(chunk, offset, field))
+                    || !Arrays.equals(was, field.offset(), end, is, field.offset(), end);
+        }
+
+        @Override
+        public Object before(int field) {
+            return StateReader.fieldsBefore(was, chunk, offset, tails).apply(type.layout().fields().get(field));
+        }
+
+        @Override
+        public Object after(int field) {
+            return values.apply(type.layout().fields().get(field));
+        }
+    }
+}

@@ -108,6 +108,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>io.micrometer</groupId>
+                    <artifactId>micrometer-registry-prometheus</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.seleniumhq.selenium</groupId>
                     <artifactId>selenium-chrome-driver</artifactId>
                     <scope>test</scope>

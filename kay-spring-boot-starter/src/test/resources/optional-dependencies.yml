@@ -65,6 +65,7 @@ guarded:
   HikariLogins: [hikari, boot-jdbc]
   InspectorManagementContextConfiguration: [web]
   Json: [jackson]
+  KayCopyAutoConfiguration$WithDatabase: [kay-jdbc, jdbc]
   KayDataRoutes: [jackson]
   KayManagementContextConfiguration: [actuator-autoconfigure]
   KayTracingAutoConfiguration$Headers: [tracing]

@@ -3,7 +3,6 @@ package io.kay.imports;
 import java.io.InputStream;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -20,7 +19,7 @@ record EndpointImporter(Imports imports, Settings settings) implements Importer 
     record Birth(String type, String birth, boolean keyed, List<ExpectedColumn> columns, @Nullable String problem) {}
 
     @Override
-    public List<Birth> births() {
+    public List<Birth> offers() {
         return imports.birthTypes()
                 .all()
                 .stream()
@@ -57,8 +56,14 @@ record EndpointImporter(Imports imports, Settings settings) implements Importer 
     }
 
     @Override
-    public Job prepare(String type, Map<String, List<String>> parameters) {
-        RequestOptions options = new RequestOptions(parameters);
+    public Importer.Kind kind() {
+        return Importer.Kind.IMPORT;
+    }
+
+    @Override
+    public Job prepare(Importer.Request request) {
+        String type = request.type();
+        RequestOptions options = new RequestOptions(request.parameters());
         BirthType birth = choose(type, options.text("birth"));
         return new Prepared(type + "." + nameOf(birth), options.flag("dryRun"),
                 options.applyTo(imports.of(birth.record())));
@@ -80,7 +85,7 @@ record EndpointImporter(Imports imports, Settings settings) implements Importer 
                 : RequestOptions.wrong("birth", name, names);
     }
 
-    private record Prepared(String birth, boolean isDryRun, Import plan) implements Job {
+    private record Prepared(String subject, boolean isDryRun, Import plan) implements Job {
 
         private static final int OK = 200;
         private static final int BAD_REQUEST = 400;

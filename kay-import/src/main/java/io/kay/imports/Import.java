@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.kay.imports.read.CellOptions;
+import io.kay.imports.read.ReadOptions;
 import io.kay.imports.read.Shown;
 
 /**
@@ -242,5 +243,9 @@ public final class Import {
      */
     public boolean forget() {
         return Ledger.forget(plan);
+    }
+
+    Import reading(ReadOptions options) {
+        return new Import(plan.with(options));
     }
 }

@@ -1,11 +1,15 @@
 package io.kay.imports;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 
+import io.kay.ActorSystem;
+import io.kay.Actors;
 import io.kay.api.Internal;
 import io.kay.spring.boot.actuate.upload.Importer;
 
@@ -14,7 +18,7 @@ import io.kay.spring.boot.actuate.upload.Importer;
 @AutoConfiguration(after = KayImportAutoConfiguration.class)
 @ConditionalOnWebApplication
 @ConditionalOnBean(Imports.class)
-@EnableConfigurationProperties(KayImportEndpointProperties.class)
+@EnableConfigurationProperties({KayImportEndpointProperties.class, KayCorrectionProperties.class})
 public final class KayImportEndpointAutoConfiguration {
 
     KayImportEndpointAutoConfiguration() {}
@@ -22,5 +26,13 @@ public final class KayImportEndpointAutoConfiguration {
     @Bean
     Importer kayEndpointImporter(Imports imports, KayImportEndpointProperties properties) {
         return new EndpointImporter(imports, properties.settings(imports.limits()));
+    }
+
+    @Bean
+    Importer kayCorrector(ObjectProvider<ActorSystem> system, ObjectProvider<Actors<?>> types,
+            ApplicationEventPublisher events,
+            KayCorrectionProperties properties) {
+        return new Corrector(system::getObject, types.stream().flatMap(CorrectingHandler::of).toList(), events,
+                properties.settings());
     }
 }

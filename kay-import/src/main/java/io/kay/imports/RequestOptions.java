@@ -11,6 +11,8 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.imports.read.CellOptions;
+import io.kay.imports.read.ReadOptions;
 import io.kay.imports.read.Shown;
 
 /** The options of an import as the parameters of a request. An empty one is wrong: {@code ?dryRun} must not import. */
@@ -27,6 +29,12 @@ record RequestOptions(Map<String, List<String>> parameters) {
     Import applyTo(Import plain) {
         Import result = flag("dryRun") ? plain.dryRun() : plain;
         result = flag("skipBadRows") ? result.skipBadRows() : result;
+        String name = text("name");
+        return (name == null ? result : result.named(name)).reading(reading());
+    }
+
+    ReadOptions reading() {
+        ReadOptions result = ReadOptions.NONE;
         for (String name : NAMES) {
             for (String value : List.of("ignore", "rename", "emptyWord").contains(name) ? all(name) : atMostOne(name)) {
                 result = with(result, name, value);
@@ -35,27 +43,26 @@ record RequestOptions(Map<String, List<String>> parameters) {
         return result;
     }
 
-    private Import with(Import before, String name, String value) {
+    private ReadOptions with(ReadOptions before, String name, String value) {
         return switch (name) {
-            case "name" -> before.named(value);
-            case "separator" -> before.separator(sign(name, value, "comma, semicolon, tab or one sign"));
-            case "decimalSign" -> before.decimalSign(sign(name, value, "point or comma"));
-            case "charset" -> before.charset(parsed(name, value, Charset::forName, "a name such as windows-1252"));
-            case "zone" -> before.zone(parsed(name, value, ZoneId::of, "a zone such as UTC or Europe/Berlin"));
-            case "dateOrder" -> before.dateOrder(parsed(name, value,
+            case "separator" -> before.withSeparator(sign(name, value, "comma, semicolon, tab or one sign"));
+            case "decimalSign" -> before.withDecimalSign(sign(name, value, "point or comma"));
+            case "charset" -> before.withCharset(parsed(name, value, Charset::forName, "a name such as windows-1252"));
+            case "zone" -> before.withZone(parsed(name, value, ZoneId::of, "a zone such as UTC or Europe/Berlin"));
+            case "dateOrder" -> before.withDateOrder(parsed(name, value,
                     text -> DateOrder.valueOf(text.toUpperCase(Locale.ROOT).replace('-', '_')),
                     "DAY_FIRST or MONTH_FIRST"));
-            case "dropApostrophes" -> before.dropApostrophes(flag(name));
-            case "backslashEscapes" -> before.backslashEscapes(flag(name));
-            case "emptyWord" -> before.emptyWord(value);
-            case "keepBlanks" -> flag(name) ? before.keepBlanks() : before;
-            case "ignore" -> before.ignore(value);
+            case "dropApostrophes" -> before.withDropApostrophes(flag(name));
+            case "backslashEscapes" -> before.withCells(cells -> cells.withBackslashEscapes(flag(name)));
+            case "emptyWord" -> before.withCells(cells -> cells.withEmptyWord(value));
+            case "keepBlanks" -> flag(name) ? before.withCells(CellOptions::keepingBlanks) : before;
+            case "ignore" -> before.withIgnore(value);
             case "rename" -> {
                 int sign = value.lastIndexOf('=');
                 if (sign < 1 || sign == value.length() - 1) {
                     throw wrong(name, value, "a column and its component, as in Cost=price");
                 }
-                yield before.rename(value.substring(0, sign).strip(), value.substring(sign + 1).strip());
+                yield before.withRename(value.substring(0, sign).strip(), value.substring(sign + 1).strip());
             }
             default -> before;
         };
@@ -83,7 +90,7 @@ record RequestOptions(Map<String, List<String>> parameters) {
     }
 
     /** WebFlux has null for a parameter without an equals sign. */
-    private List<String> all(String name) {
+    List<String> all(String name) {
         return parameters.getOrDefault(name, List.of()).stream().map(value -> Objects.toString(value, "")).toList();
     }
 

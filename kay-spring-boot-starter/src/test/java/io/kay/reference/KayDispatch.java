@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
+import io.kay.spring.boot.actuate.upload.Importer;
+
 /**
  * Asks the dispatch of the endpoint {@code kay} which routes and parameters it has. It has no table of them, only
  * parsers, so this gives them all short paths of their own words and sees which they accept. They are not public, hence
@@ -40,7 +42,7 @@ final class KayDispatch {
     private final Method parseData = method("DataTarget", "parse", 1);
     private final Method dataRoute = method("DataTarget", "route", 0);
     private final Method importHandler = method(IMPORT, "handler", 3);
-    private final Object imports;
+    private final List<Object> uploads = new ArrayList<>();
     private final Set<String> words = new TreeSet<>();
     private final Set<String> readable = new TreeSet<>();
     private final Set<String> writable;
@@ -48,7 +50,10 @@ final class KayDispatch {
     KayDispatch(Function<String, RouteSource> source) throws ReflectiveOperationException {
         Constructor<?> routes = type(IMPORT).getDeclaredConstructors()[0];
         routes.setAccessible(true);
-        imports = routes.newInstance(new Object[routes.getParameterCount()]);
+        for (Importer.Kind kind : Importer.Kind.values()) {
+            uploads.add(routes.newInstance(null, kind, List.of()));
+            words.addAll(List.of(kind.noun + "s", kind.verb));
+        }
 
         Stream.of("Target", "DataTarget", IMPORT).map(source).flatMap(RouteSource::words).forEach(words::add);
         for (Object by : type("DomainRanking$By").getEnumConstants()) {
@@ -136,7 +141,8 @@ final class KayDispatch {
         List<String> path = example(route);
         List<String> unknown = List.of("unknown");
         if (route.owner().equals(IMPORT)) {
-            return route.method().equals("GET") ? List.of() : importOptions();
+            return route.method().equals("GET") ? List.of()
+                    : importOptions(path.getLast().equals("import") ? "RequestOptions" : "Corrector");
         }
         try {
             Object data = call(parseData, null, path);
@@ -160,8 +166,8 @@ final class KayDispatch {
         throw new AssertionError(route + " accepts any parameter; add it to KnownParameters");
     }
 
-    private static List<String> importOptions() throws ReflectiveOperationException {
-        Field names = Class.forName("io.kay.imports.RequestOptions").getDeclaredField("NAMES");
+    private static List<String> importOptions(String owner) throws ReflectiveOperationException {
+        Field names = Class.forName("io.kay.imports." + owner).getDeclaredField("NAMES");
         names.setAccessible(true);
         return ((List<?>) names.get(null)).stream().map(String::valueOf).toList();
     }
@@ -193,7 +199,8 @@ final class KayDispatch {
     }
 
     private boolean isImport(String method, List<String> path) {
-        return call(importHandler, imports, method, path, Function.identity()) != null;
+        return uploads.stream()
+                .anyMatch(routes -> call(importHandler, routes, method, path, Function.identity()) != null);
     }
 
     private static @Nullable Object call(Method method, @Nullable Object receiver, Object... arguments) {

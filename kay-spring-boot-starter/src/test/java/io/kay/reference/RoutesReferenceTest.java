@@ -120,7 +120,7 @@ class RoutesReferenceTest {
             return route.endpoint().isEmpty() ? "socket" : route.endpoint();
         }
         return switch (route.below().isEmpty() ? "" : route.below().getFirst()) {
-            case "types", "keys", "imports", "hot", "backlogged", "large" -> "instances";
+            case "types", "keys", "imports", "corrections", "hot", "backlogged", "large" -> "instances";
             case "panics", "parked", "repair", "dead-letters" -> "failures";
             case "cluster" -> "cluster";
             default -> "system";

@@ -164,4 +164,9 @@ public final class Poller implements SmartLifecycle {
     public int getPhase() {
         return ExecutorConfigurationSupport.DEFAULT_PHASE - 1;
     }
+
+    @Override
+    public boolean isAutoStartup() {
+        return !runtime.isReadOnly();
+    }
 }

@@ -49,6 +49,16 @@ final class MicrometerObserver implements Observer {
     }
 
     @Override
+    public String traceId() {
+        try {
+            return traces.currentId();
+        } catch (RuntimeException e) {
+            report(e);
+            return "";
+        }
+    }
+
+    @Override
     public <T extends @Nullable Object> T observe(Kind kind, String name, List<StoredEvent> events, Callable<T> call)
             throws Exception {
         Consumer<@Nullable Throwable> end = _ -> {};

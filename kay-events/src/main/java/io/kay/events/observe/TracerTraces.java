@@ -56,4 +56,10 @@ final class TracerTraces implements Traces {
         }
         return failure -> marks.forEach(mark -> (failure == null ? mark : mark.error(failure)).end());
     }
+
+    @Override
+    public String currentId() {
+        TraceContext span = tracer.currentTraceContext().context();
+        return span == null ? "" : span.traceId();
+    }
 }

@@ -30,4 +30,9 @@ interface Traces {
      * @return ends them, with what the call has thrown
      */
     Consumer<@Nullable Throwable> mark(Collection<String> traces, Observation.Context batch);
+
+    /** The id of the current trace; empty if there is none. */
+    default String currentId() {
+        return "";
+    }
 }

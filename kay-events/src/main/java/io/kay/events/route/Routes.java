@@ -1,6 +1,7 @@
 package io.kay.events.route;
 
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,15 +9,19 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.events.Publishes;
+import io.kay.events.changes.Changed;
+import io.kay.events.changes.RecordedType;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.stored.StoredEvent;
+import io.kay.extension.CallRecorder;
 import io.kay.extension.EventSink;
 import io.kay.extension.Publisher;
 
@@ -26,6 +31,7 @@ public final class Routes implements EventSink {
     private final EventsRuntime runtime;
     /** By actor class, then by the class of the record. */
     private final Map<Class<?>, Map<Class<?>, List<Destination>>> routes = new HashMap<>();
+    private final Map<Class<?>, CallRecorder> recorders = new HashMap<>();
 
     /** Refuses the start if a record cannot be stored, or if a destination could never get one. */
     public Routes(Collection<ActorTypeDefinition<?>> types, List<Destinations> contributed, EventsRuntime runtime) {
@@ -34,7 +40,12 @@ public final class Routes implements EventSink {
                 contributed.stream().<Destination>flatMap(some -> some.list().stream()).toList();
         Set<Class<?>> published = new LinkedHashSet<>();
         for (ActorTypeDefinition<?> type : types) {
-            for (Class<?> record : declaredBy(type)) {
+            List<Class<?>> records = new ArrayList<>(declaredBy(type));
+            if (RecordedType.isRecorded(type.type()) && !runtime.host().slice()) {
+                addRecorder(type, destinations);
+                records.add(Changed.class);
+            }
+            for (Class<?> record : records) {
                 runtime.requireCommits(type.name() + ", which publishes " + record.getSimpleName() + ",");
                 register(type, record);
                 published.add(record);
@@ -46,6 +57,19 @@ public final class Routes implements EventSink {
         }
         destinations.forEach(destination -> requirePublisher(destination, published));
         contributed.forEach(some -> some.check(published));
+    }
+
+    private void addRecorder(ActorTypeDefinition<?> type, List<Destination> destinations) {
+        if (destinations.stream().noneMatch(destination -> destination.takes() == Changed.class)) {
+            throw new SetupException(type.name() + " has @KeepHistory, but nothing would write its history.",
+                    "Add spring-boot-starter-jdbc, and let kay find the type in the application's packages or in kay.packages.");
+        }
+        recorders.put(type.type(), new RecordedType(type, () -> runtime.observer().traceId()));
+    }
+
+    @Override
+    public Optional<CallRecorder> recorderOf(Class<?> type) {
+        return Optional.ofNullable(recorders.get(type));
     }
 
     private static List<Class<?>> declaredBy(ActorTypeDefinition<?> type) {

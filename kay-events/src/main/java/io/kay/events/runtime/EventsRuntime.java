@@ -71,7 +71,7 @@ public final class EventsRuntime
             return;
         }
         if (event instanceof ContextRefreshedEvent) {
-            running = true;
+            running = !isReadOnly();
         } else if (event instanceof ContextClosedEvent) {
             running = false;
             context.getBeanProvider(KayProperties.class)
@@ -170,5 +170,10 @@ public final class EventsRuntime
 
     public JobLog log(Class<?> logger, Duration period) {
         return new JobLog(logger, period, logLimit);
+    }
+
+    /** Whether the application shows a copy of its state, so that nothing of this module may run or write. */
+    public boolean isReadOnly() {
+        return context.getEnvironment().getProperty("kay.read-only", Boolean.class, false);
     }
 }

@@ -27,6 +27,11 @@ public interface Observer {
     /** The trace of the running handler as text, to be stored with an event; empty if there is none. */
     String trace();
 
+    /** The id of the current trace; empty if there is none. */
+    default String traceId() {
+        return "";
+    }
+
     /** Makes one call of a listener or task, with one event or with a batch. What the call throws is passed on. */
     <T extends @Nullable Object> T observe(Kind kind, String name, List<StoredEvent> events, Callable<T> call)
             throws Exception;

@@ -31,6 +31,11 @@ final class RunningCalls implements Observer {
     }
 
     @Override
+    public String traceId() {
+        return observer.traceId();
+    }
+
+    @Override
     public <T extends @Nullable Object> T observe(Kind kind, String name, List<StoredEvent> events, Callable<T> call)
             throws Exception {
         if (kind == Kind.LISTENER) { // it counts no attempts, and its events just come again

@@ -112,4 +112,9 @@ final class Declarations implements SmartLifecycle {
     public boolean isPauseable() {
         return false;
     }
+
+    @Override
+    public boolean isAutoStartup() {
+        return !runtime.isReadOnly();
+    }
 }

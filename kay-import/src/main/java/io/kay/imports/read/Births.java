@@ -2,6 +2,7 @@ package io.kay.imports.read;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 import io.kay.Id;
 
@@ -17,11 +18,15 @@ final class Births<B> {
     private final List<BadValue> failures = new ArrayList<>();
 
     Births(Class<B> type, ReadOptions options) {
+        this(type, options, shapes -> shapes.ofBirth(type));
+    }
+
+    Births(Class<B> type, ReadOptions options, Function<Shapes, RecordShape> row) {
         this.type = type;
         this.options = options;
         this.numbers = new Numbers(options.decimalSign());
         this.columns = new Columns(options);
-        this.shape = new Shapes(numbers, new Times(options.dateOrder(), options.zone()), columns).ofBirth(type);
+        this.shape = row.apply(new Shapes(numbers, new Times(options.dateOrder(), options.zone()), columns));
         columns.requireTargets(shape);
     }
 

@@ -39,7 +39,7 @@ public record ExpectedColumn(String name, String kind, boolean required) {
         }
     }
 
-    private static String kindOf(Shape shape) {
+    static String kindOf(Shape shape) {
         return switch (shape) {
             case Shape.Wrapper wrapper -> kindOf(wrapper.inner);
             case Shape.Text _ -> "text";

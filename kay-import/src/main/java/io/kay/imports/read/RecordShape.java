@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,8 @@ final class RecordShape extends Shape {
     /** Filled after the constructor, as a record may contain itself. */
     final List<Component> components = new ArrayList<>();
 
-    private final Constructor<?> constructor;
+    /** Makes its value from those of the components. */
+    private final Function<@Nullable Object[], Object> creator;
     private final Map<List<String>, Binding> bindings = new HashMap<>();
     private @Nullable Binding last;
 
@@ -41,6 +43,22 @@ final class RecordShape extends Shape {
         this.prefix = prefix;
         this.hidden = hidden;
         this.columns = columns;
+        Constructor<?> constructor = constructorOf(type);
+        this.creator = values -> construct(constructor, values);
+    }
+
+    /** A row that has other components than the record that it is about. */
+    RecordShape(RecordShape about, Function<@Nullable Object[], Object> creator) {
+        super(about.secret);
+        this.type = about.type;
+        this.prefix = about.prefix;
+        this.hidden = about.hidden;
+        this.columns = about.columns;
+        this.creator = creator;
+    }
+
+    private static Constructor<?> constructorOf(Class<?> type) {
+        Constructor<?> constructor;
         try {
             constructor = type.getDeclaredConstructor(
                     Arrays.stream(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new));
@@ -51,6 +69,7 @@ final class RecordShape extends Shape {
             throw new IllegalArgumentException(type.getName() + " cannot be made by an import; open its package to the"
                     + " module io.kay.imports");
         }
+        return constructor;
     }
 
     /** The record that a shape is or wraps; null if there is none. */
@@ -65,6 +84,10 @@ final class RecordShape extends Shape {
     }
 
     Object create(@Nullable Object[] values) {
+        return creator.apply(values);
+    }
+
+    private Object construct(Constructor<?> constructor, @Nullable Object[] values) {
         try {
             return constructor.newInstance(values);
         } catch (InvocationTargetException e) {

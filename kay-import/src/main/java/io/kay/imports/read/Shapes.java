@@ -161,4 +161,10 @@ final class Shapes {
         }
         return parts.stream().anyMatch(part -> holdsHidden(part, seen));
     }
+
+    /** That of the key of an actor type, or without a key that of an id. */
+    Shape ofAddress(ActorTypeDefinition<?> actor, String column) {
+        return of(TYPES.constructParametricType(actor.key() == null ? Id.class : KeyAddress.class, actor.type()),
+                column + ".", false, Integer.MAX_VALUE);
+    }
 }

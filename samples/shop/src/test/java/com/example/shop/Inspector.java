@@ -63,6 +63,10 @@ final class Inspector implements AutoCloseable {
         type(By.cssSelector("input[type=file]"), file.toString());
     }
 
+    void pick(String label, String option) {
+        type(By.xpath("//label[starts-with(normalize-space(), '" + label + "')]//select"), option);
+    }
+
     private void type(By element, CharSequence... keys) {
         PATIENTLY.untilAsserted(() -> driver.findElement(element).sendKeys(keys));
     }

@@ -92,6 +92,7 @@ final class ActorSystemFactory {
         } catch (SnapshotException refusal) {
             Path directory = properties.snapshot().directory();
             if (directory == null
+                    || builder.hasStore()
                     || !StateReset.setsAside(directory, refusal, beanFactory.getBean(Environment.class))) {
                 throw refusal;
             }

@@ -22,6 +22,7 @@ import io.kay.cluster.Consensus;
 import io.kay.cluster.Discovery;
 import io.kay.cluster.FixedDomains;
 import io.kay.cluster.Recovery;
+import io.kay.copy.StateCopy;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.jdbc.JdbcConsensus;
@@ -48,6 +49,9 @@ final class ClusterJoining {
 
     ClusteredSystem join(ObjectProvider<SslBundles> bundles, ObjectProvider<DataSource> dataSource,
             @Nullable DomainStore store) {
+        if (store instanceof StateCopy copy) {
+            return ClusteredSystem.ofCopy(copy, factory.inBrowser(), this::builderOnStore);
+        }
         if (properties.snapshot().dryRun()) {
             throw new ClusterStartException("A machine of a cluster cannot make a dry run, as joining is a change.",
                     "Set kay.cluster.enabled to false for it, and kay.snapshot.directory to that of one domain.");

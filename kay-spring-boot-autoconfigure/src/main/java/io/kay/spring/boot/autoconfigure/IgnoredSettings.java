@@ -6,6 +6,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 
+import io.kay.copy.StateCopy;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.SetUp;
@@ -52,7 +53,11 @@ final class IgnoredSettings implements SmartInitializingSingleton {
         if (isOn(KayTracingAutoConfiguration.ENABLED) && !has(KayTracingAutoConfiguration.class)) {
             throw excluded(KayTracingAutoConfiguration.ENABLED, KayTracingAutoConfiguration.class);
         }
-        if (has(DomainStore.class) && !beans.containsBean(KayStoreAutoConfiguration.CONNECTIONS)
+        if (StartOnCopy.isWanted(environment) && !has(StateCopy.class)) {
+            throw excluded(StartOnCopy.READ_ONLY, KayCopyAutoConfiguration.class);
+        }
+        if (has(DomainStore.class) && !has(StateCopy.class)
+                && !beans.containsBean(KayStoreAutoConfiguration.CONNECTIONS)
                 && !beans.containsBean(KayStoreAutoConfiguration.MISSING)) {
             KayProperties.Store store = properties.store();
             refuseIf(!store.isJdbc() && !environment.getProperty(STORE, "").isBlank(), STORE, "DomainStore");
@@ -97,6 +102,7 @@ final class IgnoredSettings implements SmartInitializingSingleton {
         refuseIf(properties.commits().enabled() && !real.commits(), "kay.commits.enabled", bean);
         refuseIf(properties.journal().enabled() && !real.journal(), "kay.journal.enabled", bean);
         refuseIf(properties.snapshot().dryRun(), "kay.snapshot.dry-run", bean);
+        refuseIf(StartOnCopy.isWanted(environment), StartOnCopy.READ_ONLY, bean);
         refuseIf(properties.snapshot().directory() != null && !real.snapshots(), "kay.snapshot.directory", bean);
         refuseIf(Binder.get(environment).bind(policy, FailurePolicy.class).orElse(null) == FailurePolicy.UNDO
                 && !real.undo(), policy, bean);

@@ -43,7 +43,7 @@ final class StoreOpening {
         }
     }
 
-    private JdbcStoreSettings settings() {
+    JdbcStoreSettings settings() {
         KayProperties.Store.Jdbc jdbc = wanted.jdbc();
         String application = Stream.of(wanted.application(), environment.getProperty("spring.application.name"))
                 .filter(StringUtils::hasText)

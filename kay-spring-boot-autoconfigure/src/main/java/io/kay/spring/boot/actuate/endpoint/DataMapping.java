@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
@@ -40,13 +41,14 @@ final class DataMapping {
     }
 
     private final KayDataRoutes routes;
-    private final ImportRoutes imports;
+    private final List<ImportRoutes> uploads;
     private final @Nullable PathPattern below;
 
     /** Without a path, the endpoint is not exposed. */
-    DataMapping(KayDataRoutes routes, @Nullable Importer importer, @Nullable String path) {
+    DataMapping(KayDataRoutes routes, List<Importer> importers, @Nullable String path) {
         this.routes = routes;
-        this.imports = new ImportRoutes(routes, importer);
+        this.uploads =
+                Stream.of(Importer.Kind.values()).map(kind -> new ImportRoutes(routes, kind, importers)).toList();
         this.below = path == null ? null
                 : PathPatternParser.defaultInstance.parse(("/" + path + "/{*path}").replaceAll("/+", "/"));
     }
@@ -64,9 +66,11 @@ final class DataMapping {
         }
         List<String> segments =
                 List.of(StringUtils.tokenizeToStringArray(match.getUriVariables().get("path"), "/", false, true));
-        Handler importing = imports.handler(method, segments, headers);
-        if (importing != null) {
-            return importing;
+        for (ImportRoutes upload : uploads) {
+            Handler handler = upload.handler(method, segments, headers);
+            if (handler != null) {
+                return handler;
+            }
         }
         if (method.equals("POST") && isForged(headers)) {
             return (_, _, _) -> StreamedAnswer.json(ProblemDescriptor.of(KayEndpointException

@@ -70,7 +70,9 @@ record DataTarget(@Nullable Integer domain, String type, Route route, @Nullable 
         /** {@code GET kay/types/{type}/export.csv}: Exports the matches as CSV, by default all. */
         CSV,
         /** {@code GET kay/types/{type}/export.jsonl}: Exports the matches as JSON Lines, by default all. */
-        JSON_LINES
+        JSON_LINES,
+        /** {@code GET kay/types/{type}/history}: The recorded changes of an instance, the newest first. */
+        HISTORY
     }
 
     /** Null if the path is left to {@link Target}. */
@@ -98,6 +100,7 @@ record DataTarget(@Nullable Integer domain, String type, Route route, @Nullable 
         String name = path.size() > 3 ? path.get(3) : null;
         Route route = switch (path.get(2) + "/" + path.size() + "/" + (path.size() > 4 ? path.get(4) : "")) {
             case "find/3/" -> Route.FIND;
+            case "history/3/" -> Route.HISTORY;
             case "conditions/3/" -> Route.CONDITIONS;
             case "groups/3/", "groups/4/" -> Route.GROUPS;
             case "column/3/", "column/4/" -> Route.COLUMN;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.security.Principal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
@@ -16,22 +17,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.http.HttpStatus;
+import org.springframework.util.StringUtils;
 
 import io.kay.spring.boot.actuate.upload.Importer;
 import io.kay.spring.boot.actuate.upload.Importer.Ending;
 
 /**
- * The routes {@code imports} and {@code types/{type}/import}: who may post a file, and how much. Any thread.
+ * The routes of imports, or those of corrections: who may post a file, and how much. Any thread.
  *
  * <p>{@code GET kay/imports}: Lists the births that can be imported, with their columns.
  *
  * <p>{@code POST kay/types/{type}/import}: Imports the body, if {@code management.endpoint.kay.import.enabled} is set.
  * The options are those of {@code Import}, as in {@code separator=semicolon&rename=Cost=price}.
+ *
+ * <p>{@code GET kay/corrections}: Lists the handlers that an operator may call, with their parameters.
+ *
+ * <p>{@code POST kay/types/{type}/correct}: Calls one of them on an instance, on the matches, or on those in the body. Each
+ * {@code value=cents=500} fills a parameter. It calls nobody if there are more recipients than {@code atMost}.
  */
 final class ImportRoutes {
-
-    /** What can be imported. */
-    record Offer(long maxBytes, List<?> births) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(ImportRoutes.class);
 
@@ -42,27 +46,30 @@ final class ImportRoutes {
 
     private final KayDataRoutes routes;
     private final @Nullable Importer importer;
+    private final Importer.Kind kind;
     private final Semaphore running;
 
     /** Without kay-import there is no importer. */
-    ImportRoutes(KayDataRoutes routes, @Nullable Importer importer) {
+    ImportRoutes(KayDataRoutes routes, Importer.Kind kind, List<Importer> importers) {
+        this.kind = kind;
         this.routes = routes;
-        this.importer = importer;
+        this.importer = importers.stream().filter(one -> one.kind() == kind).findFirst().orElse(null);
         this.running = new Semaphore(importer == null ? 0 : importer.settings().concurrency());
     }
 
     /** Null if the request is for somebody else. */
     DataMapping.@Nullable Handler handler(String method, List<String> path,
             Function<String, @Nullable String> headers) {
-        if (method.equals("GET") && path.equals(List.of("imports"))) {
+        if (method.equals("GET") && path.equals(List.of(kind.noun + "s"))) {
             return refusing((parameters, _, _) -> {
                 Importer allowed = allowed();
                 KnownParameters.require(parameters.all().keySet(), List.of("seconds"));
-                return StreamedAnswer.json(new Offer(allowed.settings().maxBytes(), allowed.births()));
+                return StreamedAnswer.json(Map.of("maxBytes", allowed.settings().maxBytes(),
+                        kind == Importer.Kind.IMPORT ? "births" : "handlers", allowed.offers()));
             });
         }
         if (method.equals("POST") && path.size() == 3 && path.getFirst().equals("types")
-                && path.getLast().equals("import")) {
+                && path.getLast().equals(kind.verb)) {
             return refusing((parameters, user, body) -> post(path.get(1), parameters, user, body, headers));
         }
         return null;
@@ -81,17 +88,19 @@ final class ImportRoutes {
     }
 
     private Importer allowed() {
-        String enable = Importer.PROPERTIES + ".enabled=true";
+        String enable = kind.properties + ".enabled=true";
         String unrestrict = "management.endpoint.kay.access=unrestricted";
         String needed = routes.isWritable() ? enable : enable + " and " + unrestrict;
         if (importer == null) {
             throw KayEndpointException
                     .notFound(
-                            "This application cannot import; add the dependency io.kay:kay-import, and set " + needed);
+                            "This application cannot " + kind.verb + "; add the dependency io.kay:kay-import, and set "
+                                    + needed);
         } else if (!importer.settings().enabled()) {
-            throw KayEndpointException.forbidden("Import over HTTP is off; set " + needed);
+            throw KayEndpointException
+                    .forbidden(StringUtils.capitalize(kind.noun) + " over HTTP is off; set " + needed);
         } else if (!routes.isWritable()) {
-            throw KayEndpointException.forbidden("The endpoint is read-only; to import, set " + unrestrict);
+            throw KayEndpointException.forbidden("The endpoint is read-only; to " + kind.verb + ", set " + unrestrict);
         }
         return importer;
     }
@@ -108,19 +117,21 @@ final class ImportRoutes {
                             + " one of these as Content-Type: " + String.join(", ", MEDIA_TYPES)));
         }
         KnownParameters.require(parameters.all().keySet(), allowed.parameters());
-        Importer.Job job = allowed.prepare(type, parameters.all());
+        Importer.Job job = allowed.prepare(routes.uploadRequest(type, parameters, user));
         Importer.Settings settings = allowed.settings();
         Upload file =
                 new Upload(body, Long.parseLong(Objects.requireNonNullElse(headers.apply("Content-Length"), "-1")),
                         settings.maxBytes());
-        String name = (job.isDryRun() ? "The dry run of " : "The import of ") + job.birth() + " by " + nameOf(user);
+        String name = (job.isDryRun() ? "The dry run of " : "The " + kind.noun + " of ") + job.subject() + " by "
+                + nameOf(user);
         if (file.announced() > settings.maxBytes()) {
             return answer(logged(name, tooLarge(settings)));
         }
         if (!running.tryAcquire()) {
-            return answer(logged(name, refusal(HttpStatus.SERVICE_UNAVAILABLE, "This machine runs as many imports as "
-                    + Importer.PROPERTIES + ".concurrency allows, which is " + settings.concurrency()
-                    + "; try again when one has ended")));
+            return answer(logged(name,
+                    refusal(HttpStatus.SERVICE_UNAVAILABLE, "This machine runs as many " + kind.noun + "s as "
+                            + kind.properties + ".concurrency allows, which is " + settings.concurrency()
+                            + "; try again when one has ended")));
         }
         RunningImport started = RunningImport.start(job.isDryRun(), progress -> {
             try {
@@ -135,7 +146,7 @@ final class ImportRoutes {
     }
 
     /** Not even an origin that CORS allows may post a file. Over plain HTTP, a browser only says its Origin. */
-    private static void requireOwnOrigin(Function<String, @Nullable String> headers) {
+    private void requireOwnOrigin(Function<String, @Nullable String> headers) {
         String site = headers.apply("Sec-Fetch-Site");
         String origin = headers.apply("Origin");
         boolean own = site != null ? site.equals("same-origin")
@@ -143,33 +154,33 @@ final class ImportRoutes {
                         .map(headers)
                         .anyMatch(origin.replaceFirst("^https?://", "")::equalsIgnoreCase);
         if (!own) {
-            throw KayEndpointException.forbidden("A page of another origin may not import. Use the inspector; behind a"
-                    + " proxy, open it by HTTPS or pass on the header Host");
+            throw KayEndpointException
+                    .forbidden("A page of another origin may not " + kind.verb + ". Use the inspector; behind a"
+                            + " proxy, open it by HTTPS or pass on the header Host");
         }
     }
 
-    private static Ending run(Importer.Job job, Upload file, Importer.Settings settings, Consumer<Object> progress) {
+    private Ending run(Importer.Job job, Upload file, Importer.Settings settings, Consumer<Object> progress) {
         Ending ending;
         try (file) {
             ending = job.run(file, file.announced(), progress);
         } catch (CancellationException _) {
             ending = refusal(HttpStatus.SERVICE_UNAVAILABLE, "Its client has left");
         } catch (IOException | RuntimeException e) {
-            LOG.error("An import of {} has failed", job.birth(), e);
-            ending = refusal(HttpStatus.INTERNAL_SERVER_ERROR, "The import has failed, and some rows may be born; see"
-                    + " the log of the application. Repeating it spawns nobody twice");
+            LOG.error("The {} of {} has failed", kind.noun, job.subject(), e);
+            ending = refusal(HttpStatus.INTERNAL_SERVER_ERROR, kind.failure);
         }
         return switch (file.fault()) {
             case null -> ending;
             case TOO_LARGE -> tooLarge(settings);
             case BROKEN -> refusal(HttpStatus.BAD_REQUEST,
-                    "The upload has broken off, so nothing is imported; send the file again");
+                    "The upload has broken off, so nothing is " + kind.verb + "ed; send the file again");
         };
     }
 
-    private static Ending tooLarge(Importer.Settings settings) {
+    private Ending tooLarge(Importer.Settings settings) {
         return refusal(HttpStatus.CONTENT_TOO_LARGE, "The file has more than " + settings.maxBytes()
-                + " bytes, so nothing is imported; split it, or raise " + settings.sizeProperty());
+                + " bytes, so nothing is " + kind.verb + "ed; split it, or raise " + settings.sizeProperty());
     }
 
     private static Ending refusal(HttpStatus status, String detail) {

@@ -133,4 +133,15 @@ record InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressCon
     private boolean isOneOf(Actors<?> handle, Id<?> id) {
         return Id.type(handle.all().bits()) == Id.type(id.bits()) && Id.domain(id.bits()) == system.domain();
     }
+
+    /** The address in the parameter {@code key}, or the id in {@code id}. The instance need not exist. */
+    Optional<Object> namedBy(String type, Parameters parameters) {
+        String key = parameters.text("key");
+        String id = parameters.text("id");
+        if (key != null && id != null) {
+            throw new IllegalArgumentException("Both key and id are given; leave one of them out");
+        }
+        return Optional.ofNullable(
+                key != null ? key(type, key) : id == null ? null : handles(type).findFirst().orElseThrow().parse(id));
+    }
 }

@@ -2,6 +2,7 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -16,6 +17,11 @@ import io.kay.Id;
 import io.kay.api.Internal;
 import io.kay.inspect.ColumnSweep;
 import io.kay.inspect.RowReader;
+import io.kay.query.Query;
+import io.kay.spring.boot.actuate.repair.Audit;
+import io.kay.spring.boot.actuate.repair.Timelines;
+import io.kay.spring.boot.actuate.upload.Importer;
+import io.kay.text.QueryText;
 
 /**
  * The routes of {@link KayEndpoint} that read whole populations: queries, columns, streams and exports. An operation of
@@ -27,7 +33,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
 
     /** What a caller may do, who answers, the number of each type in ids, and the field that is its key. */
     record AccessDescriptor(boolean values, boolean write, int domain, @Nullable String machine,
-            Map<String, Integer> types, Map<String, String> keys) {}
+            Map<String, Integer> types, Map<String, String> keys, List<String> histories) {}
 
     private final KayEndpoint own;
     private final Show showValues;
@@ -36,6 +42,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
     private final DomainService service;
     private final KeysOfIds keys;
     private final Rankings rankings;
+    private final HistoryRoute history;
     private final SharedSweeps<Picture> pictures = new SharedSweeps<>(System::nanoTime, Picture::nanos, Picture::size);
     private final SharedSweeps<byte[]> results = new SharedSweeps<>(System::nanoTime, _ -> 0, json -> json.length);
     private final OpenStreams streams = new OpenStreams(this::isRunning);
@@ -49,8 +56,11 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
      * @param showValues when to show values of state
      * @param roles roles that are authorized to see values; if empty, all authenticated users are
      * @param writable whether the endpoint's access is unrestricted
+     * @param timelines null if no type has a history
      */
-    public KayDataRoutes(KayEndpoint endpoint, Show showValues, Set<String> roles, boolean writable) {
+    public KayDataRoutes(KayEndpoint endpoint, Show showValues, Set<String> roles, boolean writable,
+            @Nullable Timelines timelines) {
+        this.history = new HistoryRoute(endpoint, timelines);
         this.own = endpoint;
         this.showValues = showValues;
         this.roles = Set.copyOf(roles);
@@ -118,7 +128,9 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         QueryOperations queries = new QueryOperations(own.instanceOperations(), domains, target, parameters);
         return switch (target.route()) {
             case ACCESS -> StreamedAnswer.json(new AccessDescriptor(viewer.shown(), writable, ownDomain(),
-                    own.isClustered() ? own.requireCluster().machine() : null, typeNumbers(), keys.fields()));
+                    own.isClustered() ? own.requireCluster().machine() : null, typeNumbers(), keys.fields(),
+                    history.types()));
+            case HISTORY -> StreamedAnswer.json(history.read(target.type(), parameters, viewer.shown()));
             case KEYS -> StreamedAnswer.json(keys.find(domains, parameters));
             case FIND -> result(queries, queries::find);
             case CONDITIONS ->
@@ -200,5 +212,21 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
 
     private StreamedAnswer export(QueryOperations queries, ExportFormat format) {
         return streams.export(queries.target().type(), format, queries.export(format));
+    }
+
+    /** What a request with a file says, checked as the other routes would. */
+    Importer.Request uploadRequest(String type, Parameters parameters, SecurityContext user) {
+        Viewer viewer = Viewer.of(user, showValues, roles);
+        InstanceOperations instances = own.instanceOperations();
+        Optional<Query<?>> search = Optional.ofNullable(parameters.text("where"))
+                .map(where -> QueryText.where(Query.from(instances.handles(type).findFirst().orElseThrow()), where));
+        search.ifPresent(query -> DomainClient
+                .masks(domains(new DataTarget(null, type, DataTarget.Route.FIND, null), viewer), type)
+                .values()
+                .forEach(masked -> FieldMasks.requireShown(QueryOperations.compared(query), masked)));
+        return new Importer.Request(type, parameters.all(), Audit.user(user), instances.namedBy(type, parameters),
+                search,
+                text -> String.valueOf(
+                        instances.sanitizer().sanitize(type + ".failure.exceptionMessage", text, viewer.shown())));
     }
 }

@@ -20,6 +20,7 @@ final class KnownParameters {
         require(given, withSeconds(switch (route) {
             case FIND -> List.of("where", "order", "fields", "offset", "limit", "shared", "explain");
             case CONDITIONS -> List.of();
+            case HISTORY -> List.of("key", "id", "before", "limit");
             case GROUPS -> List.of("where", "sum", "order", "limit", "shared");
             case RANKING -> List.of("limit", "shared");
             case COLUMN -> List.of("where", "from", "to", "trim", "shared");

@@ -2,6 +2,7 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
@@ -47,13 +48,13 @@ public final class WebFluxDataMapping extends AbstractHandlerMapping {
      * Creates the mapping.
      *
      * @param routes answers
-     * @param importer that of kay-import, null without it
+     * @param importers what takes files; empty without kay-import
      * @param path that of the endpoint, null if it has none
      * @param cors that of all endpoints, null if they have none
      */
-    public WebFluxDataMapping(KayDataRoutes routes, @Nullable Importer importer, @Nullable String path,
+    public WebFluxDataMapping(KayDataRoutes routes, List<Importer> importers, @Nullable String path,
             @Nullable CorsConfiguration cors) {
-        mapping = new DataMapping(routes, importer, path);
+        mapping = new DataMapping(routes, importers, path);
         setOrder(DataMapping.ORDER);
         if (cors != null) {
             setCorsConfigurationSource(_ -> cors);

@@ -31,13 +31,13 @@ public final class WebMvcDataMapping extends AbstractHandlerMapping {
      * Creates the mapping.
      *
      * @param routes answers
-     * @param importer that of kay-import, null without it
+     * @param importers what takes files; empty without kay-import
      * @param path that of the endpoint, null if it has none
      * @param cors that of all endpoints, null if they have none
      */
-    public WebMvcDataMapping(KayDataRoutes routes, @Nullable Importer importer, @Nullable String path,
+    public WebMvcDataMapping(KayDataRoutes routes, List<Importer> importers, @Nullable String path,
             @Nullable CorsConfiguration cors) {
-        mapping = new DataMapping(routes, importer, path);
+        mapping = new DataMapping(routes, importers, path);
         setOrder(DataMapping.ORDER);
         if (cors != null) {
             setCorsConfigurationSource(_ -> cors);

@@ -3,15 +3,56 @@ package io.kay.spring.boot.actuate.upload;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
+
+import io.kay.query.Query;
 
 /** Imports the files that are posted to the endpoint, which decides who may post and how much. Any thread. */
 public interface Importer {
 
     /** The prefix of the properties behind {@link Settings}. */
     String PROPERTIES = "management.endpoint.kay.import";
+    String CORRECTION_PROPERTIES = "management.endpoint.kay.corrections";
+
+    /** What becomes of the rows of a file. */
+    enum Kind {
+        IMPORT("import", "import", PROPERTIES, "some rows may be born", "spawns"),
+        CORRECTION("correction", "correct", CORRECTION_PROPERTIES, "some instances may be corrected", "changes");
+
+        /** Its plural is the route that lists what is possible. */
+        public final String noun;
+        /** Also the last segment of the route that does it. */
+        public final String verb;
+        public final String properties;
+        /** What the client is told of an unexpected exception. */
+        public final String failure;
+
+        Kind(String noun, String verb, String properties, String doubt, String effect) {
+            this.noun = noun;
+            this.verb = verb;
+            this.properties = properties;
+            this.failure = "The " + noun + " has failed, and " + doubt
+                    + "; see the log of the application. Repeating it " + effect + " nobody twice";
+        }
+    }
+
+    /**
+     * A request without its body.
+     *
+     * @param user empty for an anonymous one
+     * @param instance the id or the address of the key that it names
+     * @param search the instances that meet its condition
+     * @param mask gives what the user may see of the text of an exception
+     */
+    record Request(String type, Map<String, List<String>> parameters, String user, Optional<Object> instance,
+            Optional<Query<?>> search,
+            UnaryOperator<String> mask) {}
+
+    Kind kind();
 
     /**
      * What the properties allow.
@@ -37,7 +78,7 @@ public interface Importer {
     interface Job {
 
         /** {@return the name of the birth} */
-        String birth();
+        String subject();
 
         /** {@return whether it changes nothing} */
         boolean isDryRun();
@@ -57,7 +98,7 @@ public interface Importer {
     Settings settings();
 
     /** {@return the births with their columns, which become JSON} */
-    List<?> births();
+    List<?> offers();
 
     /** {@return the names of the parameters of an import} */
     List<String> parameters();
@@ -69,5 +110,5 @@ public interface Importer {
      * @param parameters those of the request
      * @throws IllegalArgumentException if one is wrong
      */
-    Job prepare(String type, Map<String, List<String>> parameters);
+    Job prepare(Request request);
 }

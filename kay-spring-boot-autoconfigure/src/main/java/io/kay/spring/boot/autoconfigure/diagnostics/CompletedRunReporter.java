@@ -19,6 +19,9 @@ final class CompletedRunReporter implements SpringBootExceptionReporter, Ordered
 
     /** By the name of the exception. */
     private static final Map<String, String> REPORTS = Map.of(
+            "io.kay.spring.boot.autoconfigure.TablesWrittenException",
+            "%s%n%nNothing was started. Remove kay.tables.schema to start.",
+
             "io.kay.spring.boot.autoconfigure.StateExportedException",
             "%s%n%nRemove kay.store.export-to to start. To run on the export, set kay.snapshot.directory to it, and"
                     + " kay.store.type to directory.",

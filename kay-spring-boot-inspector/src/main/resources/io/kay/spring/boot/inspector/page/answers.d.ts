@@ -3,7 +3,7 @@ export type State = Record<string, unknown>;
 export interface Origin { domain: number; machine?: string }
 export interface Unanswered extends Origin { reason: string }
 export interface Access extends Origin {
-    values: boolean; write: boolean; types: Record<string, number>; keys?: Record<string, string>;
+    values: boolean; write: boolean; types: Record<string, number>; keys?: Record<string, string>; histories?: string[];
 }
 
 export interface Counters {

@@ -7,6 +7,7 @@ import { draw, paused, setPaused, start } from "./live.js";
 import { badge, empty, heading, loaded, select, warning, zoneChoice } from "./parts.js";
 import { access, allSystems, counter, fullestMemory, isCluster, isOfKay, panics, series, sum, systems, typeNames }
     from "./system.js";
+import { correctView } from "./views/correct.js";
 import { deadLettersView } from "./views/dead-letters.js";
 import { flowView } from "./views/flow.js";
 import { handlersView } from "./views/handlers.js";
@@ -34,6 +35,7 @@ const VIEWS = [
     { name: "repair", title: "Repair", view: repairView, count: repairCount },
     { name: "storage", title: "Storage", view: storageView },
     { name: "import", title: "Import", view: importView },
+    { name: "correct", title: "Correct", view: correctView },
     { name: "machines", title: "Machines", view: machinesView },
 ];
 

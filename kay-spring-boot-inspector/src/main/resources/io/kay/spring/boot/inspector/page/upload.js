@@ -31,7 +31,7 @@ function problemOf({ status, response, responseURL }, address = "") {
 }
 
 /** @param {string} route @param {File} file @param {string} token @param {(progress: Progress) => void} report
- * @param {AbortSignal} signal @returns {Promise<Result>} */
+ * @param {AbortSignal} signal @returns {Promise<any>} */
 const send = (route, file, token, report, signal) => new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
     request.open("POST", url(route));

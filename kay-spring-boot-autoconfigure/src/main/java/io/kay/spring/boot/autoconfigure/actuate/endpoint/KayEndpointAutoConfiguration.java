@@ -29,6 +29,7 @@ import io.kay.spring.boot.actuate.endpoint.KayEndpointJmxExtension;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 import io.kay.spring.boot.actuate.endpoint.UnknownParameterAdvisor;
+import io.kay.spring.boot.actuate.repair.Timelines;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
 import io.kay.spring.boot.browser.BrowserSessions;
@@ -68,8 +69,9 @@ public final class KayEndpointAutoConfiguration {
     @ConditionalOnBean(KayEndpointWebExtension.class)
     @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
     KayDataRoutes kayDataRoutes(KayEndpoint endpoint, KayEndpointProperties properties,
-            ObjectProvider<EndpointAccessResolver> access) {
-        return new KayDataRoutes(endpoint, properties.showValues(), properties.roles(), isWritable(access));
+            ObjectProvider<EndpointAccessResolver> access, ObjectProvider<Timelines> timelines) {
+        return new KayDataRoutes(endpoint, properties.showValues(), properties.roles(), isWritable(access),
+                timelines.getIfAvailable());
     }
 
     @Bean

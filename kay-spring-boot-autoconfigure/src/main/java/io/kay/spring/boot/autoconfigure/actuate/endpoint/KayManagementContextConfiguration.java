@@ -33,7 +33,7 @@ public final class KayManagementContextConfiguration {
         @Bean
         WebMvcDataMapping kayDataMapping(KayDataRoutes routes, PathMappedEndpoints endpoints,
                 CorsEndpointProperties cors, ObjectProvider<Importer> importer) {
-            return new WebMvcDataMapping(routes, importer.getIfAvailable(), endpoints.getPath(EndpointId.of("kay")),
+            return new WebMvcDataMapping(routes, importer.stream().toList(), endpoints.getPath(EndpointId.of("kay")),
                     cors.toCorsConfiguration());
         }
     }
@@ -48,7 +48,7 @@ public final class KayManagementContextConfiguration {
         @Bean
         WebFluxDataMapping kayDataMapping(KayDataRoutes routes, PathMappedEndpoints endpoints,
                 CorsEndpointProperties cors, ObjectProvider<Importer> importer) {
-            return new WebFluxDataMapping(routes, importer.getIfAvailable(), endpoints.getPath(EndpointId.of("kay")),
+            return new WebFluxDataMapping(routes, importer.stream().toList(), endpoints.getPath(EndpointId.of("kay")),
                     cors.toCorsConfiguration());
         }
     }

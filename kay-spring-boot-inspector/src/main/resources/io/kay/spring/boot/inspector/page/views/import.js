@@ -7,6 +7,7 @@ import { html, nothing } from "../lit-html.js";
 import { draw, drawSoon, source } from "../live.js";
 import { card, empty, figures, heading, loaded, select, table, typeLink, warning } from "../parts.js";
 import { upload } from "../upload.js";
+import { fileChoice, FileOptions, problemsCard } from "./file.js";
 /** @import {Live} from "../live.js" */
 /** @import {Progress, Result} from "../upload.js" */
 
@@ -17,31 +18,11 @@ import { upload } from "../upload.js";
  * @typedef {{route: string, file: File, birth: Birth, dryRun: boolean, stop: AbortController, progress?: Progress,
  *     result?: Result, problem?: string}} Attempt */
 
-/** An option has choices or an example. @type {[name: string, label: string, values: string | string[][]][]} */
-const OPTIONS = [
-    ["separator", "between cells", [["comma", ","], ["semicolon", ";"], ["tab", "tab"], ["|", "|"]]],
-    ["decimalSign", "of 1,234", [["point", "point: 1234.5"], ["comma", "comma: 1234,5"]]],
-    ["dateOrder", "of 01/02/2030", [["DAY_FIRST", "day first"], ["MONTH_FIRST", "month first"]]],
-    ["zone", "of times without one", "Europe/Berlin"],
-    ["charset", "unless it is UTF-8", "windows-1252"],
-    ["dropApostrophes", "before formulas", [["true", "drop them, as of an export"], ["false", "keep them"]]],
-    ["backslashEscapes", "such as \\N", [["true", "read them, as of a database's dump"], ["false", "keep them as text"]]],
-    ["emptyWord", "for a missing value", "NA, NULL"],
-    ["keepBlanks", "around texts", [["true", "keep them"]]],
-    ["rename", "columns", "Cost=price, Title=name"],
-    ["ignore", "columns", "notes, old price"],
-    ["name", "of this import", "2030-01"],
-    ["skipBadRows", "", [["true", "import the good rows anyway"]]],
-];
-const LISTS = ["rename", "ignore", "emptyWord"];
 /** @type {Record<string, string>} */
 const PHASES = { SENDING: "Sending the file", CHECKING: "Checking the rows", SPAWNING: "Spawning" };
 
 // They outlast the view, so that an import is still there after a look at another.
-/** @type {Record<string, string>} */
-const options = {};
-/** The options that a problem has named. The others stay folded away. @type {Set<string>} */
-const named = new Set();
+const options = new FileOptions();
 /** @type {File | undefined} */
 let file;
 /** @type {Attempt | undefined} */
@@ -96,65 +77,28 @@ const columns = (type, birth) => !birth || birth.problem ? warning(birth?.proble
 
 /** @param {Birth} birth */
 function routeOf({ type, birth }) {
-    const given = Object.entries(options).flatMap(([name, text]) =>
-        (LISTS.includes(name) ? text.split(",") : [text]).map(each => [name, each.trim()]).filter(([, each]) => each));
-    return `${path(["types", type, "import"])}?${new URLSearchParams([["birth", birth], ...given])}`;
+    return `${path(["types", type, "import"])}?${new URLSearchParams([["birth", birth], ...options.given()])}`;
 }
 
 /** @param {Birth} birth @param {number} maxBytes @param {Attempt} [shown] */
 function fileCard(birth, maxBytes, shown) {
-    /** An input that is emptied also reports the same file again. @param {{target: HTMLInputElement}} event */
-    const pick = ({ target }) => {
-        file = target.files?.[0] ?? file;
-        target.value = "";
-        draw();
-    };
     /** @param {Event} event */
     const check = event => {
         event.preventDefault();
         run(birth, true);
     };
     const tooLarge = file && file.size > maxBytes;
-    const advice = [shown?.problem, ...shown?.result?.problems.map(each => each.remedy) ?? []].join(" ");
-    const asked = OPTIONS.map(([name]) => name).filter(name => new RegExp(`option (\\w+ or )?${name}\\b`).test(advice));
-    asked.forEach(name => named.add(name));
-    /** @param {boolean} open */
-    const fields = open => html`<div class="options">${OPTIONS.map(each =>
-        named.has(each[0]) === open ? option(each, asked.includes(each[0])) : nothing)}</div>`;
-    const folded = Object.keys(options).filter(name => options[name] && !named.has(name));
     return card("File", `up to ${format.bytes(maxBytes)}`, html`<form class="stack" @submit=${check}>
         <fieldset class="stack" ?disabled=${isRunning()}>
-            <div class="choices">
-                <label class="button">Choose a file…<input type="file" @change=${pick}></label>
-                <bdi>${file ? `${file.name} · ${format.bytes(file.size)}` : nothing}</bdi>
-            </div>
+            ${fileChoice(file, chosen => file = chosen)}
             ${warning(tooLarge ? "This file is too large. Split it, or raise management.endpoint.kay.import.max-size." : "")}
-            ${named.size ? fields(true) : nothing}
-            <details>
-                <summary>${named.size ? "More options" : "Options"}${folded.length ? `: ${folded.join(", ")}` : ""}</summary>
-                ${fields(false)}
-            </details>
+            ${options.view(shown?.problem, shown?.result?.problems)}
             <div class="choices">
                 <button class=${shown?.result?.outcome === "CHECKED" ? "" : "primary"} ?disabled=${!file || tooLarge}>
                     Check the file</button>
                 <span class="hint">A dry run: nobody is born.</span>
             </div>
         </fieldset></form>`);
-}
-
-/** @param {typeof OPTIONS[0]} option @param {boolean} asked whether a problem names it */
-function option([name, label, values], asked) {
-    /** @param {{target: HTMLInputElement}} event */
-    const change = ({ target }) => {
-        options[name] = target.value;
-        draw();
-    };
-    const chosen = options[name] ?? "";
-    return html`<label for="option-${name}" class=${asked ? "asked" : ""}><code>${name}</code> ${label}</label>
-        ${typeof values === "string"
-            ? html`<input id="option-${name}" .value=${chosen} placeholder="such as ${values}" autocomplete="off" @input=${change}>`
-            : html`<select id="option-${name}" @change=${change}>${[["", "not set"], ...values].map(([key, text]) => html`
-                <option value=${key} .selected=${key === chosen}>${text}</option>`)}</select>`}`;
 }
 
 /** @param {Birth} birth @param {boolean} dryRun */
@@ -221,14 +165,3 @@ function verdict(birth, { outcome, rows, born, existed, failed }) {
             ? `, and ${format.count(failed)} will be left out` : ""}. Nobody is born yet.</p>
         ${rows > failed ? html`<button class="primary" @click=${ask}>${title}…</button>` : nothing}</div>`;
 }
-
-/** @param {Result} result */
-const problemsCard = ({ problems, problemCount }) => card("Problems",
-    problemCount > problems.length ? `the first ${problems.length} of ${format.count(problemCount)}` : format.count(problemCount),
-    html`<div class="import">${table("Problems of the file", problems, [
-        ["line", each => each.line, "number"],
-        ["column", each => html`<bdi class="value">${each.column ?? format.NONE}</bdi>`],
-        ["value", each => html`<bdi class="value">${each.value ?? format.NONE}</bdi>`, "wrap"],
-        ["cause", each => each.cause, "wrap"],
-        ["way out", each => each.remedy, "wrap"],
-    ])}</div>`);

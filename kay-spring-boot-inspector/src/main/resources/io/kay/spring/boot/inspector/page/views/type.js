@@ -11,6 +11,7 @@ import "../population/picture.js";
 import { css, GRADIENT, MATCH_COLOUR } from "../population/scale.js";
 import { counter, typeOf, within } from "../system.js";
 import { watched } from "../watch.js";
+import { correctLink } from "./correct.js";
 import { distributionCard, groupsCard } from "./distribution.js";
 import { findForm, isSearch, matchesCard, placesOf } from "./find.js";
 import { importLink } from "./import.js";
@@ -26,7 +27,7 @@ export function typeView(name) {
     /** @type {Live<Type>} */
     const live = poll(path(["types", name]), 32);
     const size = `${format.instances(counter("instances", name))} · ${format.bytes(counter("storeBytes", name))}`;
-    return html`${heading(name, size, importLink(name))}${loaded(live, type => {
+    return html`${heading(name, size, html`${importLink(name)} ${correctLink(name)}`)}${loaded(live, type => {
         const all = population(type);
         const watch = watched(type);
         for (const scale of [all.colour, all.x, all.y]) {

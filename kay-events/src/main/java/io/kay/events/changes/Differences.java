@@ -1,0 +1,113 @@
+package io.kay.events.changes;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.kay.events.history.Change;
+import io.kay.redact.SqlValues;
+
+/** Collects the changed fields of one call, as a JSON object with a {@link Change.Difference} for each. */
+final class Differences {
+
+    /** Within the JSON of an event, each character may become two. */
+    static final int MAX_CHARS = 30_000;
+
+    private static final String TOO_LARGE = "{}";
+    /** PostgreSQL writes all digits of a number, and no exponent. */
+    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
+            .build())
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
+
+    private final SqlValues values = new SqlValues();
+    private final Map<String, String> fields = new LinkedHashMap<>();
+
+    void addWhole(String field, Object value) {
+        fields.put(field, "{\"after\":" + values.json(value) + "}");
+    }
+
+    void add(String field, Object before, Object after) {
+        if (Objects.deepEquals(before, after)) {
+            return;
+        }
+        if (before instanceof List<?> was && after instanceof List<?> is) {
+            int common = Math.min(was.size(), is.size());
+            int head = equalElements(was, is, common);
+            int tail = equalElements(was.reversed(), is.reversed(), common - head);
+            put(field, was.subList(head, was.size() - tail), is.subList(head, is.size() - tail), ",\"at\":" + head);
+        } else if (before instanceof Map<?, ?> was && after instanceof Map<?, ?> is) {
+            put(field, without(was, is), without(is, was), "");
+        } else {
+            put(field, before, after, "");
+        }
+    }
+
+    private static int equalElements(List<?> one, List<?> other, int atMost) {
+        int equal = 0;
+        while (equal < atMost && one.get(equal).equals(other.get(equal))) {
+            equal++;
+        }
+        return equal;
+    }
+
+    private static Map<?, ?> without(Map<?, ?> all, Map<?, ?> others) {
+        Map<?, ?> rest = new LinkedHashMap<>(all);
+        rest.entrySet().removeIf(entry -> entry.getValue().equals(others.get(entry.getKey())));
+        return rest;
+    }
+
+    private void put(String field, Object before, Object after, String more) {
+        fields.put(field, "{\"before\":" + values.json(before) + ",\"after\":" + values.json(after) + more + "}");
+    }
+
+    /** The largest values are left out until it fits, as the history must not make a handler fail. */
+    String json() {
+        String json = fields.entrySet()
+                .stream()
+                .map(field -> '"' + field.getKey() + "\":" + field.getValue())
+                .collect(Collectors.joining(",", "{", "}"));
+        if (json.length() <= MAX_CHARS) {
+            return json;
+        }
+        Map.Entry<String, String> largest =
+                Collections.max(fields.entrySet(), Comparator.comparingInt(field -> field.getValue().length()));
+        return largest.setValue(TOO_LARGE).equals(TOO_LARGE) ? json : json();
+    }
+
+    static Map<String, Change.Difference> parse(String json) {
+        Map<String, Change.Difference> fields = new TreeMap<>();
+        JSON.readTree(json)
+                .forEachEntry((name, field) -> fields.put(name,
+                        new Change.Difference(field.has("before") ? value(field.get("before")) : null,
+                                field.has("after") ? value(field.get("after")) : null,
+                                field.has("at") ? field.get("at").intValue() : null)));
+        return Collections.unmodifiableMap(fields);
+    }
+
+    private static Object value(JsonNode node) {
+        if (node.isObject()) {
+            Map<String, Object> members = new TreeMap<>();
+            node.forEachEntry((name, member) -> members.put(name, value(member)));
+            return members;
+        } else if (node.isArray()) {
+            return node.valueStream().map(Differences::value).toList();
+        } else if (node.isIntegralNumber() && node.canConvertToLong()) {
+            return node.longValue();
+        }
+        return node.isNumber() ? node.decimalValue()
+                : node.isBoolean() ? (Object) node.booleanValue() : node.stringValue();
+    }
+}

@@ -1,0 +1,143 @@
+package io.kay.events.changes;
+
+import java.lang.SuppressWarnings;
+import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.World;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.KeyDefinition;
+import io.kay.events.history.Change;
+import io.kay.events.history.ErasesHistory;
+import io.kay.events.history.KeepHistory;
+import io.kay.events.runtime.SetupException;
+import io.kay.extension.CallRecorder;
+import io.kay.extension.HandlerMethods;
+import io.kay.extension.KeyText;
+import io.kay.guard.HiddenComponents;
+import io.kay.message.MessageCodec;
+import io.kay.redact.HiddenFields;
+import io.kay.redact.SqlValues;
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
+
+/** Publishes the changes of one actor type with {@link KeepHistory}. Any thread. */
+public final class RecordedType implements CallRecorder {
+
+    /** Alarms move without a handler, and the others mean nothing outside the process. */
+    private static final Set<FieldKind> UNRECORDED = Set.of(FieldKind.ALARM, FieldKind.ANSWER, FieldKind.EXTERNAL);
+    private static final int LONGEST_NAME = 200;
+
+    private final ActorTypeDefinition<?> type;
+    private final Supplier<String> traceId;
+    private final List<Recorded> fields = new ArrayList<>();
+    private final List<Recorded> key = new ArrayList<>();
+    private final List<Handler> handlers = new ArrayList<>();
+
+    private record Recorded(int number, String name, HiddenFields hidden) {}
+
+    /** The codec is null unless the message has a request id that may be shown. */
+    private record Handler(String name, Change.Kind kind, @Nullable MessageCodec<Object> codec) {}
+
+    public RecordedType(ActorTypeDefinition<?> type, Supplier<String> traceId) {
+        this.type = type;
+        this.traceId = traceId;
+        type.layout().fields().forEach(this::add);
+        List<Method> erasing = HandlerMethods.with(ErasesHistory.class, type.type()).toList();
+        erasing.forEach(this::requireHandler);
+        type.handled().forEach(codec -> add(codec, erasing));
+        type.alarms().forEach(alarm -> handlers.add(new Handler("alarm " + alarm.name(), Change.Kind.CHANGED, null)));
+    }
+
+    public static boolean isRecorded(Class<?> type) {
+        return type.isAnnotationPresent(KeepHistory.class);
+    }
+
+    private void add(StateField field) {
+        Recorded recorded = new Recorded(type.layout().fields().indexOf(field), field.name(),
+                HiddenFields.of(type.type()).at(field.name()));
+        if (!field.isHidden() && !UNRECORDED.contains(field.kind())) {
+            fields.add(recorded);
+        }
+        KeyDefinition declared = type.key();
+        if (declared != null && (field.name() + ".").startsWith(declared.name() + ".")) {
+            key.add(recorded);
+        }
+    }
+
+    private void requireHandler(Method method) {
+        if (type.handled().stream().noneMatch(codec -> HandlerMethods.handles(method, codec.type()))) {
+            throw new SetupException(
+                    type.name() + "." + method.getName() + " has @ErasesHistory, but handles no message.",
+                    "Annotate a public method or one with @Receive. An alarm can send its instance that message.");
+        }
+    }
+
+    @SuppressWarnings("unchecked") // it gets only the messages of its handler
+    private void add(MessageCodec<?> codec, List<Method> erasing) {
+        boolean showsId = Stream.of(codec.type().getRecordComponents())
+                .anyMatch(part -> part.getName().equals(codec.requestIdName()) && !HiddenComponents.isHidden(part));
+        Change.Kind kind =
+                erasing.stream().anyMatch(method -> HandlerMethods.handles(method, codec.type())) ? Change.Kind.ERASED
+                        : codec.kind() == MessageCodec.Kind.SPAWNING ? Change.Kind.BORN : Change.Kind.CHANGED;
+        handlers.add(new Handler(codec.type().getSimpleName(), kind, showsId ? (MessageCodec<Object>) codec : null));
+    }
+
+    @Override
+    public void returned(CallRecorder.Call call, World world) {
+        Handler handler = handlers.get(call.handler());
+        boolean begins = handler.kind != Change.Kind.CHANGED;
+        Differences differences = new Differences();
+        boolean changed = begins || call.dies();
+        for (Recorded field : fields) {
+            if (begins && !field.hidden.isWhole()) {
+                differences.addWhole(field.name, field.hidden.mask(call.after(field.number)));
+            } else if (!begins && call.isWritten(field.number)) {
+                Object before = call.before(field.number);
+                Object after = call.after(field.number);
+                changed |= !Objects.deepEquals(before, after);
+                differences.add(field.name, field.hidden.mask(before), field.hidden.mask(after));
+            }
+        }
+        if (changed) {
+            String id = call.id().toString();
+            world.publish(new Changed(type.name(),
+                    key.isEmpty() ? id : nameOf(key.stream().map(part -> call.after(part.number)).toList()), id,
+                    world.now(), call.dies() && !begins ? Change.Kind.DIED : handler.kind, handler.name,
+                    requestId(handler, call), traceId.get(),
+                    begins && call.dies() ? "" : differences.json()));
+        }
+    }
+
+    private static String requestId(Handler handler, CallRecorder.Call call) {
+        return handler.codec == null ? ""
+                : storable(handler.codec.requestId(Objects.requireNonNull(call.message())).toString());
+    }
+
+    /** A key as the table has it: its text, or a JSON array if it has several parts. */
+    static String nameOf(List<?> parts) {
+        return parts.size() == 1 ? storable(KeyText.of(parts.getFirst()))
+                : storable(new SqlValues().json(
+                        parts.stream().map(part -> part instanceof String text ? storable(text) : part).toList()));
+    }
+
+    /** A text that a column cannot hold gets a digest, so that it still differs from all others. */
+    private static String storable(String text) {
+        String kept = new SqlValues().text(text.substring(0, Math.min(text.length(), LONGEST_NAME)));
+        if (kept.equals(text)) {
+            return text;
+        }
+        ByteBuffer bytes = ByteBuffer.allocate(text.length() * Character.BYTES);
+        bytes.asCharBuffer().put(text);
+        return kept + "#" + UUID.nameUUIDFromBytes(bytes.array());
+    }
+}

@@ -1,0 +1,203 @@
+package com.example.correction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.SuppressWarnings;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Bean;
+import org.springframework.http.MediaType;
+import org.springframework.security.config.Customizer;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.web.client.RestClient;
+
+import io.kay.Actors;
+import io.kay.Fate;
+import io.kay.Id;
+import io.kay.RefusedException;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.RequestId;
+import io.kay.annotation.Spawn;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.hidden.Hidden;
+import io.kay.imports.correction.Correction;
+
+@FromTier(Tier.CI)
+@ExtendWith(OutputCaptureExtension.class)
+@DirtiesContext
+@SpringBootTest(classes = CorrectionTests.Application.class, webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
+        properties = {
+                "server.address=127.0.0.1", "kay.failures.policy=undo", "kay.ask.timeout=1m",
+                "spring.security.user.name=olga", "spring.security.user.password=pw",
+                "management.endpoints.web.exposure.include=kay", "management.endpoint.kay.access=unrestricted",
+                "management.endpoint.kay.show-values=always",
+                "management.endpoint.kay.corrections.enabled=true"})
+class CorrectionTests {
+
+    private static final String ADJUST = "Wallet/correct?handler=adjust&reason=a+bug&name=";
+
+    @LocalServerPort private int port;
+    @Autowired private Actors<Wallet> wallets;
+    @Autowired private Actors<Coupon> coupons;
+
+    @SpringBootApplication(exclude = DataSourceAutoConfiguration.class)
+    static class Application {
+
+        @Bean
+        SecurityFilterChain security(HttpSecurity http) {
+            return http.authorizeHttpRequests(all -> all.anyRequest().authenticated())
+                    .httpBasic(Customizer.withDefaults())
+                    .csrf(csrf -> csrf.disable())
+                    .build();
+        }
+
+        @Bean
+        @SuppressWarnings("deprecation") // a real one would take most of the time of each request
+        PasswordEncoder passwords() {
+            return org.springframework.security.crypto.password.NoOpPasswordEncoder.getInstance();
+        }
+    }
+
+    @ActorType
+    @SuppressWarnings("UnusedVariable")
+    public static class Wallet {
+
+        @Key private String customer;
+        private long balance;
+        @Hidden private String pin;
+
+        @Correction
+        public void adjust(long cents, @RequestId(keep = "30d") String request, Optional<String> note) {
+            balance += cents;
+            if (balance < 0) {
+                throw new RefusedException("Too little");
+            }
+        }
+
+        @Correction
+        public void reset(@RequestId String request, @Hidden String secret) {
+            pin = secret;
+        }
+
+        public long deposit(long cents) {
+            balance += cents;
+            return balance;
+        }
+    }
+
+    @ActorType
+    public static class Coupon {
+
+        @Spawn
+        public void issue() {}
+
+        @Correction
+        public Fate revoke(@RequestId String request) {
+            return Fate.DIE;
+        }
+    }
+
+    private String post(String route, String file) {
+        return RestClient.create()
+                .post()
+                .uri(URI.create("http://127.0.0.1:" + port + "/actuator/kay/types/" + route))
+                .headers(headers -> headers.setBasicAuth("olga", "pw"))
+                .contentType(MediaType.valueOf("text/csv"))
+                .body(file.getBytes(StandardCharsets.UTF_8))
+                .exchange((_, response) -> response.getStatusCode().value() + " "
+                        + response.bodyTo(String.class).replace("\"", ""));
+    }
+
+    private List<Long> deposit(long cents, String... customers) {
+        return Stream.of(customers).map(customer -> wallets.of(customer).deposit(cents)).toList();
+    }
+
+    @Test
+    void aFileChangesEachInstanceOnce(CapturedOutput log) {
+        deposit(100, "ann", "bob", "cy");
+        String file = "\uFEFFCents;Customer;Remark\r\n-30;ann;\r\n\r\n5;bob;x\r\n-500;cy;\r\n";
+
+        assertThat(post(ADJUST + "one&dryRun=true", file)).contains("200 {outcome:CHECKED,recipients:3",
+                "unusedColumns:[Remark]");
+        assertThat(deposit(0, "ann", "bob")).containsOnly(100L);
+        assertThat(post(ADJUST + "one", file)).contains("422", "done:2,failed:1,unknown:0", "line:5", "Too little")
+                .isEqualTo(post(ADJUST + "one", file));
+        assertThat(post(ADJUST + "one", "customer,cents\nann,1")).contains("failed:1", "used with other values");
+        assertThat(deposit(0, "ann", "bob", "cy")).containsExactly(70L, 105L, 100L);
+        assertThat(log).contains("\"olga\" calls Wallet.adjust on 3 instances, as correction:one. The reason: a bug");
+    }
+
+    @Test
+    void theValuesOfAFormGoToOneInstanceASearchOrAColumn() {
+        deposit(9000, "dee", "eve");
+
+        assertThat(post(ADJUST + "a&value=cents=1&key=dee", "")).startsWith("200");
+        assertThat(post(ADJUST + "b&value=cents=10&where=balance%3E8000&atMost=1", "")).contains("400",
+                "more than 1 instances");
+        assertThat(post(ADJUST + "b&value=cents=10&where=balance%3E8000", "")).contains("done:2");
+        assertThat(post(ADJUST + "c&value=cents=100&rename=who=customer", "who\neve\n")).contains("done:1");
+        assertThat(deposit(0, "dee", "eve")).containsExactly(9011L, 9110L);
+    }
+
+    @Test
+    void aFileWithProblemsChangesNothing() {
+        deposit(1, "fay", "gus");
+        String file = "customer,cents\nfay,1\nnobody,1\nfay,1\ngus,much\n";
+
+        assertThat(post(ADJUST + "d", file)).contains("REJECTED", "problemCount:3", "names no living Wallet",
+                "also in line 2", "much");
+        assertThat(deposit(0, "fay")).containsExactly(1L);
+        assertThat(post(ADJUST + "d&skipBadRows=true", file)).contains("recipients:1,done:1");
+        assertThat(post(ADJUST + "e", "customer,cents\n" + "fay,1\n".repeat(100_001))).contains("400",
+                "more than 100000");
+        assertThat(deposit(0, "fay", "gus")).containsExactly(2L, 1L);
+    }
+
+    @Test
+    void idsNameInstancesWithoutAKey() {
+        Id<Coupon> coupon = coupons.create(Coupon::issue);
+        String revoke = "Coupon/correct?handler=revoke&name=x&reason=y";
+
+        assertThat(post(revoke, "id\n" + coupons.all())).contains("REJECTED");
+        assertThat(post(revoke, "id\n" + coupon)).contains("done:1");
+        assertThat(post(revoke + "&id=" + coupon, "")).contains("names no living Coupon");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            handler=deposit&name=n&reason=r&key=ann                          | 400 | with @Correction: [
+            handler=adjust&name=n&key=ann                                    | 400 | reason is
+            handler=adjust&name=n&reason=a%0Ab&key=ann                       | 400 | visible characters
+            handler=adjust&name=n&reason=r&key=ann                           | 400 | cents has no value
+            handler=adjust&name=n&reason=r&key=ann&value=cents=x             | 400 | detail:cents
+            handler=adjust&name=n&reason=r&key=ann&value=request=x           | 400 | [cents, note]
+            handler=adjust&name=n&reason=r&key=ann&where=balance%3E0         | 400 | leave one of them out
+            handler=adjust&name=n&reason=r&value=cents=1&where=              | 422 | the file is empty
+            handler=adjust&name=n&reason=r&value=cents=1&where=pin=%22x%22   | 403 | masked
+            handler=adjust&name=n&reason=r&value=cents=1&key=ann&dryrun=true | 400 | dryRun
+            handler=reset&name=n&reason=r&key=ann&value=secret=x             | 400 | secret is hidden
+            """)
+    void aWrongRequestIsExplained(String parameters, String status, String text) {
+        assertThat(post("Wallet/correct?" + parameters, "")).startsWith(status).contains(text);
+    }
+}

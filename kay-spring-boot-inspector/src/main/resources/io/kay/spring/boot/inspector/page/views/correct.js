@@ -1,0 +1,181 @@
+// Calls a handler that is marked as a correction. The button for that appears only after a dry run of the very same request.
+import { linkTo, linkWith, parameter } from "../address.js";
+import { confirm } from "../confirm.js";
+import * as format from "../format.js";
+import { getJson, path, Problem } from "../http.js";
+import { html, nothing } from "../lit-html.js";
+import { draw, drawSoon, source } from "../live.js";
+import { card, empty, figures, heading, loaded, select, typeLink, warning } from "../parts.js";
+import { typeOf } from "../system.js";
+import { upload } from "../upload.js";
+import { fileChoice, FileOptions, problemsCard } from "./file.js";
+/** @import {Live} from "../live.js" */
+/** @import {Progress, RowProblem} from "../upload.js" */
+
+/** @typedef {{type: string, handler: string, recipient: string, hidden: string[], keepSeconds: number,
+ *     parameters: {name: string, kind: string}[]}} Form */
+/** @typedef {{outcome: "CHECKED" | "REJECTED" | "CORRECTED" | "INTERRUPTED", recipients: number, done: number, failed: number,
+ *     unknown: number, problems: RowProblem[], problemCount: number, unusedColumns: string[]}} Result */
+/** @typedef {{route: string, body: File, dryRun: boolean, progress?: Progress, result?: Result, problem?: string}} Attempt */
+
+const NO_FILE = new File([], "");
+const REPEAT = "Check and repeat it under the same name: nobody is changed twice.";
+/** @type {Record<string, string>} */
+const PHASES = { SENDING: "Sending", CHECKING: "Looking for the recipients", CALLING: "Calling" };
+
+// They outlast the view, so that a correction is still there after a look at an instance.
+/** What was typed, by the id of its field. @type {Record<string, string>} */
+const typed = {};
+const options = new FileOptions(["name"]);
+/** @type {File | undefined} */
+let file;
+/** @type {Attempt | undefined} */
+let attempt;
+
+const isRunning = () => Boolean(attempt && !attempt.result && !attempt.problem);
+const mode = () => parameter("to") || "file";
+const body = () => mode() === "file" ? file : NO_FILE;
+
+/** It takes along the instance or the search that is open. @param {string} type */
+export function correctLink(type) {
+    const [one, where] = [parameter("key") || parameter("id"), parameter("where")];
+    const chosen = { type, one, where, to: one ? "one" : where && "where" };
+    return html`<a class="button" href=${linkTo(["correct"], chosen)}>Correct…</a>`;
+}
+
+/** A refusal says how to switch corrections on. @returns {Live<Form[] | string>} */
+const offer = () => source("corrections", async (live, signal) => {
+    try {
+        live.data = (await getJson("corrections", signal)).handlers;
+    } catch (failure) {
+        if (![403, 404].includes(Problem.of(failure).status)) {
+            throw failure;
+        }
+        live.data = `${Problem.of(failure).message}.`;
+    }
+    return 32;
+});
+
+export const correctView = () => html`${heading("Correct", "call a handler of some instances, once each")}
+    ${loaded(offer(), known => typeof known === "string" ? card("Not available", "", html`<p>${known}</p>`) : steps(known))}`;
+
+/** @param {Form[]} all */
+function steps(all) {
+    const type = parameter("type") || all[0]?.type;
+    const ofType = all.filter(each => each.type === type);
+    const form = ofType.find(each => each.handler === parameter("handler")) ?? ofType[0];
+    if (!form) {
+        return empty(`No method of ${type ?? "this application"} has @Correction.`);
+    }
+    const shown = isRunning() || attempt?.route === routeOf(form) && attempt.body === body() ? attempt : undefined;
+    /** @param {Event} event */
+    const check = event => {
+        event.preventDefault();
+        run(form);
+    };
+    return html`<form class="import" @submit=${check}><fieldset class="pair" ?disabled=${isRunning()}>
+            ${card("Call", `a repetition is recognized for ${format.millis(1000 * form.keepSeconds)}`, html`
+                <div class="choices">${select("type", "type", type, [...new Set(all.map(each => each.type))])}
+                    ${select("handler", "handler", form.handler, ofType.map(each => each.handler))}</div>
+                <div class="options">${parameterFields(form)}
+                    ${field("name", "name of this correction", "such as INC-42", true)}
+                    ${field("reason", "reason", "for the log and the history", true)}</div>`)}
+            ${recipientsCard(form, shown)}
+        </fieldset></form>
+        <div class="stack import" aria-live="polite">
+            ${shown ? card("Outcome", shown.dryRun ? "of the dry run" : "of the correction", outcome(form, shown)) : nothing}</div>
+        ${shown?.result?.problems.length ? problemsCard(shown.result) : nothing}`;
+}
+
+/** @param {Form} form */
+const parameterFields = ({ parameters, hidden }) => parameters.map(({ name, kind }) => hidden.includes(name)
+    ? html`<code>${name}</code><span class="hint">hidden, so only a file can give it</span>`
+    : field(`value-${name}`, html`<code>${name}</code>`, mode() === "file" ? `${kind}; empty for the file's column` : kind));
+
+/** The recipients are part of the address, so that a link can choose them. @param {string} id @param {unknown} label
+ * @param {string} example */
+function field(id, label, example, required = false) {
+    const inAddress = id === mode();
+    /** @param {{target: HTMLInputElement}} event */
+    const change = ({ target }) => {
+        typed[id] = target.value;
+        if (inAddress) {
+            history.replaceState(null, "", linkWith({ [id]: target.value }));
+        }
+        draw();
+    };
+    return html`<label for=${id}>${label}</label><input id=${id} .value=${inAddress ? parameter(id) : typed[id] ?? ""}
+        placeholder=${example} ?required=${required} autocomplete="off" spellcheck="false" @input=${change}>`;
+}
+
+/** @param {Form} form @param {Attempt} [shown] */
+function recipientsCard({ recipient, parameters }, shown) {
+    const columns = [recipient, ...parameters.map(each => each.name).filter(name => !typed[`value-${name}`])];
+    return card("Recipients", "", html`
+        <div class="choices">${select("to", "to", mode(),
+            [["one", "one instance"], ["where", "the matches of a search"], ["file", "the rows of a file"]])}</div>
+        ${mode() === "file"
+            ? html`${fileChoice(file, chosen => file = chosen)}<p class="hint">CSV with the columns ${columns.join(", ")}</p>`
+            : html`<div class="options">${mode() === "one" ? field("one", recipient, "its key, or an id", true)
+                : field("where", "where", "such as balance < 0", true)}</div>`}
+        ${options.view(shown?.problem, shown?.result?.problems)}
+        <div class="choices">
+            <button class=${shown?.result?.outcome === "CHECKED" ? "" : "primary"} ?disabled=${!body()}>Check</button>
+            <span class="hint">A dry run: nobody is called.</span>
+        </div>`);
+}
+
+/** @param {Form} form */
+function routeOf({ type, handler, parameters, hidden }) {
+    const named = parameter(mode());
+    const recipients = mode() === "file" ? [] : [[mode() === "where" ? "where" : typeOf(named) === type ? "id" : "key", named]];
+    const values = parameters.filter(({ name }) => !hidden.includes(name) && (typed[`value-${name}`] || mode() !== "file"))
+        .map(({ name }) => ["value", `${name}=${typed[`value-${name}`] ?? ""}`]);
+    const about = [["handler", handler], ["name", typed.name ?? ""], ["reason", typed.reason ?? ""]];
+    return `${path(["types", type, "correct"])}?${new URLSearchParams([...about, ...recipients, ...values, ...options.given()])}`;
+}
+
+/** Without the number that a dry run has found, this is the dry run. @param {Form} form @param {number} [atMost] */
+async function run(form, atMost) {
+    /** @type {Attempt} */
+    const started = attempt = { route: routeOf(form), body: body() ?? NO_FILE, dryRun: atMost === undefined };
+    draw();
+    try {
+        started.result = await upload(`${started.route}&${started.dryRun ? "dryRun=true" : `atMost=${atMost}`}`, started.body,
+            progress => {
+                started.progress = progress;
+                drawSoon();
+            }, new AbortController().signal);
+    } catch (failure) {
+        const { status, message } = Problem.of(failure);
+        started.problem = (status === 0 || status > 500) && !started.dryRun ? `${message} ${REPEAT}` : message;
+    }
+    draw();
+}
+
+/** @param {Form} form @param {Attempt} shown */
+function outcome(form, { progress, result, problem }) {
+    if (problem || result?.outcome === "REJECTED") {
+        return html`<p class="alert">${problem ?? "Nothing is changed. Mend the problems below, and check again."}</p>`;
+    }
+    if (!result) {
+        const { phase, fraction } = progress ?? { phase: "SENDING", fraction: 0 };
+        return html`<div class="choices"><label for="progress">${PHASES[phase]}</label>
+            <progress id="progress" value=${fraction || 0}></progress>
+            <span aria-hidden="true">${format.percent(fraction || 0)}</span></div>`;
+    }
+    const { recipients, done, failed, unknown, problemCount, unusedColumns } = result;
+    const tone = problemCount ? "warn" : "good";
+    if (result.outcome !== "CHECKED") {
+        return html`<p class="conclusion ${tone}">${unknown ? `Interrupted. ${REPEAT}`
+                : html`Corrected ${format.instances(done)}. See ${typeLink(form.type)}.`}</p>
+            ${figures([["done", format.count(done)], ["failed", format.count(failed)], ["unknown", format.count(unknown)]])}`;
+    }
+    const title = `Correct ${format.instances(recipients)}`;
+    const ask = () => confirm(title, html`<p>It calls ${form.type}.${form.handler}, unless an instance has had this correction
+        already. This cannot be undone.</p>`, async () => void run(form, recipients));
+    return html`<div class="choices">
+            <p class="conclusion ${tone}">It would reach ${format.instances(recipients)}. This check has changed nothing.</p>
+            ${recipients ? html`<button class="primary" @click=${ask}>${title}…</button>` : nothing}</div>
+        ${warning(unusedColumns.length ? `These columns are not used: ${unusedColumns.join(", ")}` : "")}`;
+}

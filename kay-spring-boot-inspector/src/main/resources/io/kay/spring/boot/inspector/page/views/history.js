@@ -1,0 +1,59 @@
+// The timeline of an instance. It comes from a table, so the instance need not live.
+import { parameter } from "../address.js";
+import * as format from "../format.js";
+import { path } from "../http.js";
+import { html, nothing } from "../lit-html.js";
+import { draw, poll } from "../live.js";
+import { badge, card, empty, loaded, value } from "../parts.js";
+import { access } from "../system.js";
+/** @import {Type} from "../answers.js" */
+/** @import {Live} from "../live.js" */
+
+/** @typedef {{field: string, before?: unknown, after?: unknown, at?: number}} Difference */
+/** @typedef {{number: number, time: string, kind: string, message: string, requestId?: string, traceId?: string,
+ *     fields: Difference[], operators: {user: string, reason: string}[]}} Change */
+
+const PAGE = 20;
+
+/** Where the page of one instance's route begins. @type {{route?: string, before?: number}} */
+let position = {};
+
+/** @param {Type} type @param {string} [id] */
+export function historyCard(type, id) {
+    const which = parameter("key") ? { key: parameter("key") } : { id: parameter("id") || id };
+    if (!access().data?.histories?.includes(type.name) || !(which.key ?? which.id)) {
+        return nothing;
+    }
+    const route = path(["types", type.name, "history"], { ...which, limit: PAGE + 1 });
+    const before = position.route === route ? position.before : undefined;
+    /** @type {Live<{changes: Change[]}>} */
+    const live = poll(before ? `${route}&before=${before}` : route, 4, true);
+    /** @param {string} label @param {number} [number] */
+    const turn = (label, number) => html`<button @click=${() => {
+        position = { route, before: number };
+        draw();
+    }}>${label}</button>`;
+    return card("History", "newest first", loaded(live, ({ changes }) => changes.length === 0 ? empty("No change is recorded.")
+        : html`<ol class="log scroll" tabindex="0" aria-label="History">${changes.slice(0, PAGE).map(each => entry(each, type))}</ol>`),
+    html`${before ? turn("Newest") : nothing}${live.data?.changes[PAGE] ? turn("Older", live.data.changes[PAGE - 1].number) : nothing}`);
+}
+
+/** @param {Change} change @param {Type} type */
+const entry = ({ time, kind, message, requestId, traceId, fields, operators }, type) => html`<li>
+    <p><time datetime=${time}>${format.time(time)}</time><b>${message}</b>
+        ${kind === "CHANGED" ? nothing : badge(kind, kind === "BORN" ? "good" : "bad")}
+        ${operators.length ? badge("correction", "warn") : nothing}</p>
+    ${fields.map(each => difference(each, type))}
+    ${operators.map(({ user, reason }) => html`
+        <p class="effect">by <bdi>${user || "an anonymous user"}</bdi>: <bdi>${reason}</bdi></p>`)}
+    ${requestId ? html`<p class="effect hint">request <bdi>${requestId}</bdi></p>` : nothing}
+    ${traceId ? html`<p class="effect hint">trace ${traceId}</p>` : nothing}
+</li>`;
+
+/** @param {Difference} changed @param {Type} type */
+function difference({ field, before = null, after = null, at }, type) {
+    const declared = type.fields.find(each => each.name === field);
+    return html`<p class="effect">${field}${typeof at === "number" ? ` at ${at}` : ""}
+        ${before === null ? nothing : html`${value(before, declared)} →`}
+        ${after === null ? "was too large to record" : html`<ins>${value(after, declared)}</ins>`}</p>`;
+}

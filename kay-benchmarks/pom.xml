@@ -128,6 +128,10 @@
             <version>${hdrhistogram.version}</version>
         </dependency>
         <dependency>
+            <groupId>org.hibernate.orm</groupId>
+            <artifactId>hibernate-envers</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.jctools</groupId>
             <artifactId>jctools-core-jdk11</artifactId>
         </dependency>

@@ -22,6 +22,7 @@ import io.kay.benchmarks.handlers.StyleTable;
 import io.kay.benchmarks.harness.Forks;
 import io.kay.benchmarks.harness.Report;
 import io.kay.benchmarks.harness.Table;
+import io.kay.benchmarks.history.HistoryCost;
 import io.kay.benchmarks.idle.IdleTable;
 import io.kay.benchmarks.imports.ImportTable;
 import io.kay.benchmarks.keys.KeyTable;
@@ -53,6 +54,7 @@ import io.kay.benchmarks.stores.QueryTables;
 import io.kay.benchmarks.stores.StoreTable;
 import io.kay.benchmarks.stores.TakeoverTables;
 import io.kay.benchmarks.stores.TransferTable;
+import io.kay.benchmarks.tables.TableRate;
 import io.kay.benchmarks.texts.TextTable;
 import io.kay.benchmarks.timers.TimerTables;
 import io.kay.benchmarks.transactions.TransactionTable;
@@ -63,6 +65,8 @@ public final class Benchmarks {
     private static final String ALL = "all";
     private static final String ENDURANCE = "endurance";
     private static final String EVENTS = "events";
+    private static final String HISTORY = "history";
+    private static final String TABLES = "tables";
     private static final String IMPORTS = "imports";
     private static final String JMH = "jmh";
     private static final String LISTS = "lists";
@@ -109,7 +113,7 @@ public final class Benchmarks {
                         "Say which table: " + tables().stream().map(Table::name).toList() + ", or " + ALL + ", or "
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
                                 + ", or " + LISTS + ", or " + LOOKUPS + ", or " + SEATS + ", or " + TRANSACTIONS
-                                + ", or " + ORDERS
+                                + ", or " + ORDERS + ", or " + HISTORY + ", or " + TABLES
                                 + ", or " + IMPORTS + ", or "
                                 + MODELS + ", or "
                                 + JMH + " and its own options"));
@@ -127,6 +131,10 @@ public final class Benchmarks {
         try {
             if (arguments.length > 0 && arguments[0].equals(MODELS)) {
                 AgentModels.run(Arrays.asList(arguments).subList(1, arguments.length));
+            } else if (arguments.length > 0 && arguments[0].equals(HISTORY)) {
+                System.out.println(HistoryCost.measure(Arrays.asList(arguments).subList(1, arguments.length)));
+            } else if (arguments.length > 0 && arguments[0].equals(TABLES)) {
+                System.out.println(TableRate.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(LISTS)) {
                 System.out.println(ListTable.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(LOOKUPS)) {

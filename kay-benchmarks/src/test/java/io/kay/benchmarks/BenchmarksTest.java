@@ -27,12 +27,14 @@ import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.harness.Side;
 import io.kay.benchmarks.harness.Table;
+import io.kay.benchmarks.history.HistoryCost;
 import io.kay.benchmarks.imports.ImportTable;
 import io.kay.benchmarks.lists.ListTable;
 import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.seats.SeatTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.stores.PodTable;
+import io.kay.benchmarks.tables.TableRate;
 import io.kay.benchmarks.transactions.TransactionTable;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -178,5 +180,15 @@ class BenchmarksTest {
 
     private static List<String> metrics(Table table) {
         return table.metrics().stream().map(Metric::name).toList();
+    }
+
+    @Test
+    void theHistoryAndTheTablesAreMeasuredAndHaveAllTheirRows() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        assertThat(HistoryCost.measure(List.of("--count=256", "--rounds=20", "--warmups=1", "--repeats=1")))
+                .contains("| kay | yes |", "| Hibernate | no |")
+                .doesNotContain("NaN", "Infinity");
+        assertThat(TableRate.measure(List.of("--count=1000"))).contains("| 100 |", "| 1,000 |");
     }
 }

@@ -70,7 +70,7 @@ class ClosingTests {
     void eachRunHasTheExactSumAndEachHistoryGivesTheState() throws IOException {
         open();
         long underWay = 0;
-        for (int run = 0; run < RUNS; run++) {
+        for (int run = 0; run < RUNS || (underWay == 0 && run < 100); run++) {
             long before = moves.get();
             EVENTUALLY.until(() -> moves.get() > before + 20);
             if (run == RUNS / 2 || run == RUNS - 2) {

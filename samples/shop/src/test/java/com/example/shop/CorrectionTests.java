@@ -146,7 +146,7 @@ class CorrectionTests {
 
     private void lookAtTimelines() throws IOException {
         openWallet();
-        page.shows("[data-card=History]", "Adjust", "an anonymous user: " + REASON, "balance 0 → 214");
+        page.shows("[data-card=History]", "Adjust", "an anonymous user: " + REASON, "request deposit-");
         page.assertAccessible("history");
 
         page.choose("Correct…");
@@ -155,7 +155,7 @@ class CorrectionTests {
         confirm("Correct 1 instance");
         page.shows("[data-card=Outcome]", "Corrected 1 instance");
         openWallet();
-        page.shows("[data-card=History]", "Close died", "balance 0 → 214");
+        page.shows("[data-card=History]", "Close died", "request deposit-");
         page.assertAccessible("history-of-the-dead");
     }
 

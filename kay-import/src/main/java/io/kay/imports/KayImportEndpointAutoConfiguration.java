@@ -3,6 +3,7 @@ package io.kay.imports;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationEventPublisher;
@@ -17,6 +18,7 @@ import io.kay.spring.boot.actuate.upload.Importer;
 @Internal
 @AutoConfiguration(after = KayImportAutoConfiguration.class)
 @ConditionalOnWebApplication
+@ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
 @ConditionalOnBean(Imports.class)
 @EnableConfigurationProperties({KayImportEndpointProperties.class, KayCorrectionProperties.class})
 public final class KayImportEndpointAutoConfiguration {

@@ -3,6 +3,8 @@ package io.kay.spring.boot.autoconfigure;
 import java.lang.reflect.Modifier;
 
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -30,7 +32,15 @@ final class SkippedJobs implements BeanDefinitionRegistryPostProcessor, BeanPost
         }
         ProxyFactory proxy = new ProxyFactory(bean);
         proxy.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
-        proxy.addAdvice((MethodInterceptor) call -> call.getMethod().getName().equals("run") ? null : call.proceed());
+        proxy.addAdvice(new SkippedRun());
         return proxy.getProxy();
+    }
+
+    private static final class SkippedRun implements MethodInterceptor {
+
+        @Override
+        public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+            return call.getMethod().getName().equals("run") ? null : call.proceed();
+        }
     }
 }

@@ -106,9 +106,8 @@ public interface Importer {
     /**
      * {@return an import with its options}
      *
-     * @param type the name of an actor type of the system
-     * @param parameters those of the request
-     * @throws IllegalArgumentException if one is wrong
+     * @param request what the operator asks for
+     * @throws IllegalArgumentException if a parameter is wrong
      */
     Job prepare(Request request);
 }

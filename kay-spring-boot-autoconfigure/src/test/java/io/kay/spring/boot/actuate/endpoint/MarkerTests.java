@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import io.kay.city.RunningCity;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.spring.boot.actuate.repair.Timelines;
 import io.kay.vault.Safe;
 
 /** Puts a marker into every field, key and message, and looks for it in the answer of every route. */
@@ -41,7 +43,7 @@ class MarkerTests {
     private static final List<String> WITH_VALUES = List.of("system", "panics", "panics/1", "timers",
             "repair",
             "timers/" + TEXT, "dead-letters", "types/Safe/instances", "types/Safe/instances/{id}",
-            "keys?ids={id}",
+            "keys?ids={id}", "types/Safe/history?id={id}",
             "types/Safe/slots/{slot}", "types/Safe/keys/" + TEXT, "types/Safe/statistics/weight",
             "types/Safe/instances/{id}/diagnosis", "types/Safe/keys/" + TEXT + "/diagnosis",
             "types/Safe/partitions/0/queue", "types/Safe/find", "types/Safe/export.csv", "types/Safe/export.jsonl");
@@ -59,12 +61,27 @@ class MarkerTests {
             "find?where=size(tags) > 1", "groups/door", "groups?sum=worth", "groups?where=weight > 1",
             "export.csv?where=weight > 1", "export.jsonl?order=weight");
 
+    /** Stands in for kay-events, which this module cannot depend on. */
+    static class MarkedHistory implements Timelines {
+
+        @Override
+        public boolean isKept(Class<?> type) {
+            return type == Safe.class;
+        }
+
+        @Override
+        public List<Entry> read(Class<?> type, Object instance, long before, int limit, Mask mask) {
+            List<Difference> fields = List.of(new Difference("note", null, mask.apply("note", TEXT), null));
+            return List.of(new Entry(1, Instant.EPOCH, "safe", "change", "Fill", null, null, fields, List.of()));
+        }
+    }
+
     /** Showing the values proves that the marker is where it is looked for. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theMarkerAppearsOnlyIfValuesAreShown(boolean shown, @TempDir Path directory) throws Exception {
         try (RunningCity city = new RunningCity("kay.packages=io.kay.vault", "kay.workers=1", "kay.partitions=1",
-                "kay.snapshot.directory=" + directory,
+                "kay.snapshot.directory=" + directory, "spring.main.sources=" + MarkedHistory.class.getName(),
                 "management.endpoint.kay.show-values=" + (shown ? "always" : "never"))) {
             EndpointClient kay = new EndpointClient(city);
             ActorSystem system = city.system();

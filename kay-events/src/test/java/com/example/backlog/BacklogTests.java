@@ -203,7 +203,8 @@ class BacklogTests {
             await().until(() -> backlog(context).failures()
                     .stream()
                     .anyMatch(failure -> failure.reason().contains("has no class")));
-            assertThat(backlog(context).waiting()).isEqualTo(EVENTS);
+            // No lane counts the events that are on their way to a side lane.
+            await().untilAsserted(() -> assertThat(backlog(context).waiting()).isEqualTo(EVENTS));
         });
         assertThat(billing.taken).isEmpty();
     }

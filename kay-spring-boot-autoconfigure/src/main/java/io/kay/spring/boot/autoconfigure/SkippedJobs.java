@@ -3,8 +3,6 @@ package io.kay.spring.boot.autoconfigure;
 import java.lang.reflect.Modifier;
 
 import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
-import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -32,15 +30,10 @@ final class SkippedJobs implements BeanDefinitionRegistryPostProcessor, BeanPost
         }
         ProxyFactory proxy = new ProxyFactory(bean);
         proxy.setProxyTargetClass(!Modifier.isFinal(bean.getClass().getModifiers()));
-        proxy.addAdvice(new SkippedRun());
+        proxy.addAdvice((MethodInterceptor) call -> {
+            boolean isRun = call.getMethod().getName().equals("run") && call.getMethod().getReturnType() == void.class;
+            return isRun ? Void.TYPE : call.proceed(); // The proxy drops the result of a void method.
+        });
         return proxy.getProxy();
-    }
-
-    private static final class SkippedRun implements MethodInterceptor {
-
-        @Override
-        public @Nullable Object invoke(MethodInvocation call) throws Throwable {
-            return call.getMethod().getName().equals("run") ? null : call.proceed();
-        }
     }
 }

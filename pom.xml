@@ -93,6 +93,8 @@
         <osmpbf.version>1.6.1</osmpbf.version>
         <protobuf.version>4.36.2</protobuf.version>
         <selenium.version>4.52.0</selenium.version>
+        <springdoc.version>3.1.1</springdoc.version>
+        <swagger.version>2.2.55</swagger.version>
         <teavm.version>0.16.0</teavm.version>
 
         <build-helper-maven-plugin.version>3.8.0</build-helper-maven-plugin.version>

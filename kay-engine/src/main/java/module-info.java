@@ -48,7 +48,8 @@ module io.kay.engine {
     exports io.kay.copy to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.door to io.kay.test;
     exports io.kay.door.outside to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
-    exports io.kay.extension to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.spring.boot.autoconfigure,
+    exports io.kay.extension
+            to io.kay.bookings, io.kay.events, io.kay.gateway, io.kay.imports, io.kay.spring.boot.autoconfigure,
             io.kay.spring.boot.starter.test, io.kay.test;
     exports io.kay.guard to io.kay.bookings, io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.imports, io.kay.jdbc,
             io.kay.spring.boot.autoconfigure, io.kay.test;

@@ -18,7 +18,7 @@ public @interface GeneratedVersion {
 
     /** The oldest version that this engine runs. */
     int OLDEST = 2;
-    /** The newest version that this engine's processor writes. Only plain classes need it; others still get version 6. */
+    /** The newest version that this engine's processor writes. */
     int CURRENT = 7;
 
     /** The version of the code. */

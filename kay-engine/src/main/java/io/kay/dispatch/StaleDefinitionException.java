@@ -70,7 +70,7 @@ public final class StaleDefinitionException extends IllegalStateException {
 
     private static String remedy(Class<?> origin) {
         return "Compile " + origin.getName() + " again in a clean build, with kay-processor and with the libraries that"
-                + " it runs with. Or run it with the versions that it was compiled against.";
+                + " it runs with; in Gradle, use --rerun-tasks. Or run it with the versions that it was compiled against.";
     }
 
     /** {@return what does not fit, in several lines} */

@@ -116,7 +116,7 @@ public final class ActorSystemBuilder {
     private final FailurePolicies.Builder failures = new FailurePolicies.Builder();
     private Execution execution = new ThreadedExecution(types.keySet());
     private Function<Path, SnapshotDirectory> opening = path -> SnapshotDirectory.open(path, execution.disk());
-    private ThreadFactory threads = Thread::new;
+    private ThreadFactory threads = Thread.ofPlatform().inheritInheritableThreadLocals(false).factory();
     private @Nullable PodCommits pod;
     private LongConsumer allocations = _ -> {
     };

@@ -449,7 +449,8 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
                 .filter(known -> known.type() == type)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(type.getName() + " is not an actor type of this system;"
-                        + " its actor types are " + actors.stream().map(Actors::name).toList()));
+                        + " its actor types are " + actors.stream().map(Actors::name).toList()
+                        + ". Spring finds types outside the application's package by kay.packages"));
     }
 
     @Override

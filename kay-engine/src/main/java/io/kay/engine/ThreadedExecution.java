@@ -92,12 +92,13 @@ final class ThreadedExecution implements Execution {
 
     @Override
     public ExecutorService blockingTasks(String system) {
-        return Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(system + "-offload-", 0).factory());
+        return Executors.newThreadPerTaskExecutor(
+                Thread.ofVirtual().inheritInheritableThreadLocals(false).name(system + "-offload-", 0).factory());
     }
 
     @Override
     public Executor callbacks(String system) {
-        return Thread.ofVirtual().name(system + "-callback-", 0)::start;
+        return Thread.ofVirtual().inheritInheritableThreadLocals(false).name(system + "-callback-", 0)::start;
     }
 
     @Override

@@ -135,7 +135,9 @@ public final class MessageTypes {
             return ", which is declared inside a method; declare it as a record in a class or package and add a"
                     + " handler for it";
         }
-        return isMessage(messageClass) ? "; add its actor type to the system, or declare a handler for it" : "";
+        return isMessage(messageClass)
+                ? "; add its actor type to the system, or declare a handler for it. Spring finds types outside the application's package by kay.packages"
+                : "";
     }
 
     private static boolean isMessage(Class<?> type) {

@@ -56,8 +56,12 @@ public final class HiddenValues {
 
     /** The name of a record's class as words, such as {@code Not your vip order}. */
     public static String titleOf(Record reason) {
-        String words = reason.getClass()
-                .getSimpleName()
+        return titleOf(reason.getClass());
+    }
+
+    /** As {@link #titleOf(Record)}, from the class. */
+    public static String titleOf(Class<?> reason) {
+        String words = reason.getSimpleName()
                 .replaceAll("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})", " ");
         return words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1).toLowerCase(Locale.ROOT);
     }

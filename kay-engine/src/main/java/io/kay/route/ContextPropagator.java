@@ -26,7 +26,7 @@ import io.kay.message.TraceContext;
  * and {@code kay.message}, and a broadcast has one for each batch of instances. A context ends after a chain of 100
  * handlers or continuations. Other machines get the tracer's headers and the whole MDC. The values of other
  * {@code ThreadLocalAccessor}s stay in their process, and travel only together with an observation, a span or an MDC
- * entry.
+ * entry. Spring Security's context never travels.
  */
 public interface ContextPropagator {
 

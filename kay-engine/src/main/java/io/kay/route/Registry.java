@@ -474,7 +474,8 @@ public final class Registry {
 
     private IllegalArgumentException unknown(Class<?> type) {
         return new IllegalArgumentException(type.getName() + " is neither an actor type nor a trait of this system; its"
-                + " actor types are " + types.stream().map(RegisteredType::name).toList());
+                + " actor types are " + types.stream().map(RegisteredType::name).toList()
+                + ". Spring finds types outside the application's package by kay.packages");
     }
 
     /** The actor type whose instances a spawning record creates. */

@@ -11,6 +11,7 @@ import java.util.UUID;
 
 import io.kay.KeyAddress;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.extension.KeyText;
 import io.kay.guard.ActorClasses;
 import io.kay.guard.UserCode;
 import io.kay.message.Block;
@@ -105,7 +106,7 @@ final class PageKey {
             case UUID -> new UUID(frame.nextLong(), frame.nextLong());
             case ENUM -> {
                 BlockCheck.constant(frame, at, part.constants().size(), part.name());
-                yield Short.toUnsignedInt(frame.nextShort());
+                yield part.constants().get(Short.toUnsignedInt(frame.nextShort()));
             }
             default -> throw new IllegalStateException("No key consists of " + part.kind());
         };
@@ -114,7 +115,7 @@ final class PageKey {
     private static Object assemble(GenericType wanted, Iterator<Object> values) throws ReflectiveOperationException {
         Class<?> raw = wanted.raw();
         if (!raw.isRecord()) {
-            return raw.isEnum() ? raw.getEnumConstants()[(Integer) values.next()] : values.next();
+            return raw.isEnum() ? KeyText.parse(raw, (String) values.next()) : values.next();
         }
         RecordComponent[] components = raw.getRecordComponents();
         Object[] arguments = new Object[components.length];

@@ -269,4 +269,8 @@ final class Cache implements AutoCloseable {
             LOG.debug("The cache was wiped", e);
         }
     }
+
+    Path unusedFolder() {
+        return root.path().resolve("empty");
+    }
 }

@@ -1,7 +1,9 @@
 package io.kay.jdbc;
 
+import java.lang.SuppressWarnings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
+import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,13 +46,15 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
 
     private final JdbcStoreSettings settings;
     private final Cache cache;
+    private final boolean offline;
     private final Sessions sessions;
     private final Session claims;
     private final Session transfers;
     private final LogWriter writer;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private JdbcStore(DataSource source, JdbcStoreSettings settings) {
+    private JdbcStore(DataSource source, JdbcStoreSettings settings, boolean offline) {
+        this.offline = offline;
         this.settings = settings;
         this.cache = new Cache(settings.cache());
         this.sessions = new Sessions(source, settings);
@@ -57,12 +62,9 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         this.transfers = session("snapshots");
         Session commits = session("commits");
         try {
-            // With a limit on connections, a claim would otherwise depose the owner and then find none for commits.
-            List.of(claims, transfers, commits).forEach(one -> one.call("kay's tables cannot be opened", _ -> true));
-            claims.call("kay's tables cannot be opened", sql -> {
-                new Schema(sql, settings).open();
-                return true;
-            });
+            if (!offline) {
+                openTables(commits);
+            }
         } catch (RuntimeException | Error e) {
             sessions.close();
             cache.close();
@@ -83,7 +85,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
      *     tables have another version, application or number of domains. Nothing is changed then
      */
     public static JdbcStore open(DataSource source, JdbcStoreSettings settings) {
-        return Interrupts.setAside(() -> new JdbcStore(source, settings));
+        return Interrupts.setAside(() -> new JdbcStore(source, settings, false));
     }
 
     /** A further connection, which the caller closes. */
@@ -137,7 +139,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
 
     @Override
     public Path prefetch(int domain) {
-        return download(domain, null).directory();
+        return offline ? cache.unusedFolder() : download(domain, null).directory();
     }
 
     private Cache.Copy download(int domain, @Nullable Ownership claim) {
@@ -242,6 +244,33 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
                     });
                 }
             }
+        }
+    }
+
+    private void openTables(Session commits) {
+        // With a limit on connections, a claim would otherwise depose the owner and then find none for commits.
+        List.of(claims, transfers, commits).forEach(one -> one.call("kay's tables cannot be opened", _ -> true));
+        claims.call("kay's tables cannot be opened", sql -> {
+            new Schema(sql, settings).open();
+            return true;
+        });
+    }
+
+    /** A store for a start that ends before it would claim anything, such as the JDK's training run. It looks empty, and never connects. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public static JdbcStore offline(JdbcStoreSettings settings) {
+        return new JdbcStore(new NoDatabase(), settings, true);
+    }
+
+    private static final class NoDatabase extends PGSimpleDataSource {
+
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public Connection getConnection() {
+            throw new SnapshotException(
+                    "A training run has no stored state. Call actors in an ApplicationRunner, and not while a bean is made");
         }
     }
 }

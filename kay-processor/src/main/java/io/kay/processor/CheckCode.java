@@ -107,7 +107,7 @@ final class CheckCode {
             limits.addStatement("$T.bool(block, at - $L, $S)", Names.BLOCK_CHECK, back, path);
         } else if (shape instanceof Shape.Enumeration enumeration) {
             limits.addStatement("$T.constant(block, at - $L, $L, $S)", Names.BLOCK_CHECK, back,
-                    enums.count(enumeration.type()), path);
+                    enums.count(enumeration), path);
         } else if (shape instanceof Shape.Value(_, JdkValue value)) {
             value.eachPart((part, at) -> part.isLimited()
                     ? limits.addStatement("$T.number(block.get$L(at - $L), $LL, $LL, $S)", Names.BLOCK_CHECK,

@@ -52,7 +52,7 @@ final class CursorCode {
             case Shape.Value value -> value.value()
                     .create((part, _) -> CodeBlock.of("block.next$L()", part.scalar().blockSuffix()));
             case Shape.Enumeration enumeration ->
-                enums.constant(enumeration.type(), CodeBlock.of("block.nextShort() & 0xFFFF"));
+                enums.constant(enumeration, CodeBlock.of("block.nextShort() & 0xFFFF"));
             case Shape.Composite composite -> records.next(composite);
             case Shape.Sequence sequence when sequence.bulk().isPresent() ->
                 CodeBlock.of("block.next$Ls()", sequence.bulk().get().blockSuffix());
@@ -208,7 +208,8 @@ final class CursorCode {
                         .eachPart((part, _) -> code.addStatement("block.put$L($L.$L())", part.scalar().blockSuffix(),
                                 local, part.accessor()));
             }
-            case Shape.Enumeration _ -> code.addStatement("block.putShort((short) $L.ordinal())", present);
+            case Shape.Enumeration enumeration ->
+                code.addStatement("block.putShort($L)", enums.number(enumeration, present));
             case Shape.Composite composite -> code.addStatement(records.put(composite, present));
             case Shape.Growing _ -> throw new IllegalArgumentException(name + " cannot travel");
             case Shape.Sequence sequence when sequence.bulk().isPresent() ->

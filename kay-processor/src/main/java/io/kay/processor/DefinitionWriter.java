@@ -44,7 +44,7 @@ final class DefinitionWriter {
         TypeSpec.Builder definition = TypeSpec.classBuilder(name)
                 .addJavadoc("What the engine knows about {@link $T}.\n", actor.name())
                 .addAnnotations(Names.generatedAnnotations(mirrors, actor.type()))
-                .addAnnotation(actor.isPlain() ? Names.PLAIN_VERSION : Names.VERSION)
+                .addAnnotation(Names.VERSION)
                 .addAnnotation(Assumptions.of(actor, mirrors))
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
                 .addOriginatingElement(actor.type())

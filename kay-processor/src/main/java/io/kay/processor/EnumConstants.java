@@ -15,22 +15,30 @@ import com.palantir.javapoet.FieldSpec;
 /** Writes the fields with the constants of each enum that a generated class reads, as {@code values()} copies them. */
 final class EnumConstants {
 
-    private final Map<ClassName, String> fields = new LinkedHashMap<>();
+    private static final ClassName ORDER = ClassName.get("io.kay.message", "EnumOrder");
+
+    private final Map<Shape.Enumeration, String> fields = new LinkedHashMap<>();
 
     /** The constant with this ordinal, which must be an {@code int}. */
     // COLOR_VALUES[block.nextShort() & 0xFFFF]
-    CodeBlock constant(ClassName type, CodeBlock ordinal) {
+    CodeBlock constant(Shape.Enumeration type, CodeBlock ordinal) {
         return CodeBlock.of("$L[$L]", field(type), ordinal);
     }
 
     /** The number of constants. */
     // COLOR_VALUES.length
-    CodeBlock count(ClassName type) {
+    CodeBlock count(Shape.Enumeration type) {
         return CodeBlock.of("$L.length", field(type));
     }
 
-    private String field(ClassName type) {
-        return fields.computeIfAbsent(type, this::newName);
+    /** The number under which a constant is stored, as a short. */
+    // EnumOrder.number(COLOR_VALUES_NUMBERS, ….ordinal())
+    CodeBlock number(Shape.Enumeration type, CodeBlock constant) {
+        return CodeBlock.of("$T.number($L_NUMBERS, $L.ordinal())", ORDER, field(type), constant);
+    }
+
+    private String field(Shape.Enumeration type) {
+        return fields.computeIfAbsent(type, _ -> newName(type.type()));
     }
 
     private String newName(ClassName type) {
@@ -43,14 +51,23 @@ final class EnumConstants {
         return unique;
     }
 
-    /** The fields for all enums that were read. */
-    // private static final Color[] COLOR_VALUES = Color.values();
+    /** The fields for all enums that were used. */
+    // private static final Color[] COLOR_VALUES = EnumOrder.byNumber(Color.values(), …);
     List<FieldSpec> fieldSpecs() {
         List<FieldSpec> specs = new ArrayList<>();
-        fields.forEach((type, name) -> specs.add(FieldSpec
-                .builder(ArrayTypeName.of(type), name, Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .initializer("$T.values()", type)
-                .build()));
+        Modifier[] constant = {Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL};
+        fields.forEach((type, name) -> {
+            specs.add(FieldSpec.builder(ArrayTypeName.of(type.type()), name, constant)
+                    .initializer("$T.byNumber($T.values()$L)", ORDER, type.type(),
+                            type.constants()
+                                    .stream()
+                                    .map(each -> CodeBlock.of(", $S", each))
+                                    .collect(CodeBlock.joining("")))
+                    .build());
+            specs.add(FieldSpec.builder(short[].class, name + "_NUMBERS", constant)
+                    .initializer("$T.numbers($L)", ORDER, name)
+                    .build());
+        });
         return specs;
     }
 }

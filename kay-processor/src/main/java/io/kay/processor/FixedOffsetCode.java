@@ -23,8 +23,8 @@ record FixedOffsetCode(EnumConstants enums) {
             case Shape.Primitive primitive ->
                 code.addStatement("block.put$L($L, $L)", primitive.scalar().blockSuffix(), offset(delta), present);
             case Shape.Address _ -> code.addStatement("block.putLong($L, $L.bits())", offset(delta), present);
-            case Shape.Enumeration _ ->
-                code.addStatement("block.putShort($L, (short) $L.ordinal())", offset(delta), present);
+            case Shape.Enumeration enumeration ->
+                code.addStatement("block.putShort($L, $L)", offset(delta), enums.number(enumeration, present));
             case Shape.Value value -> {
                 String local = names.newName("value");
                 code.addStatement("$T $L = $L", value.type(), local, present);
@@ -66,7 +66,7 @@ record FixedOffsetCode(EnumConstants enums) {
                     .create((part, at) -> CodeBlock.of("block.get$L($L)", part.scalar().blockSuffix(),
                             offset(delta + at)));
             case Shape.Enumeration enumeration ->
-                enums.constant(enumeration.type(), CodeBlock.of("block.getShort($L) & 0xFFFF", offset(delta)));
+                enums.constant(enumeration, CodeBlock.of("block.getShort($L) & 0xFFFF", offset(delta)));
             case Shape.Composite composite -> {
                 List<CodeBlock> arguments = new ArrayList<>();
                 int next = delta;

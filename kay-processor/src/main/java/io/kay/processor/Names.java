@@ -72,15 +72,12 @@ final class Names {
     static final ClassName ACTOR_TRAIT_DEFINITION = ClassName.get("io.kay.dispatch", "ActorTraitDefinition");
     static final ClassName ACTOR_TYPE_DEFINITION = ClassName.get("io.kay.dispatch", "ActorTypeDefinition");
     static final ClassName DEPENDENCIES = ClassName.get("io.kay.dispatch", "Dependencies");
-    /** One below {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
-    private static final int GENERATED_VERSION = 6;
+    /** The same as {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
+    private static final int GENERATED_VERSION = 7;
     /** On each definition, so that an engine can refuse code that it cannot run. */
     static final AnnotationSpec VERSION = AnnotationSpec.builder(ClassName.get("io.kay.dispatch", "GeneratedVersion"))
             .addMember("value", "$L", GENERATED_VERSION)
             .build();
-    /** That of plain classes, which need more of the engine. */
-    static final AnnotationSpec PLAIN_VERSION =
-            AnnotationSpec.builder((ClassName) VERSION.type()).addMember("value", "$L", GENERATED_VERSION + 1).build();
     static final ClassName DISPATCHER = ClassName.get("io.kay.dispatch", "Dispatcher");
     static final ClassName KEY_DEFINITION = ClassName.get("io.kay.dispatch", "KeyDefinition");
 

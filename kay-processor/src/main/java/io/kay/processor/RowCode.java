@@ -64,7 +64,7 @@ final class RowCode {
                 CodeBlock.of("new $T<>($L)", Names.ID, get(Scalar.LONG, offset));
             case Shape.Value value -> value.value()
                     .create((part, at) -> get(part.scalar(), offset + at));
-            case Shape.Enumeration enumeration -> enums.constant(enumeration.type(),
+            case Shape.Enumeration enumeration -> enums.constant(enumeration,
                     CodeBlock.of("$L & 0xFFFF", get(Scalar.SHORT, offset)));
             case Shape.Composite _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ ->
                 throw new IllegalArgumentException(path + " is no field");
@@ -158,8 +158,7 @@ final class RowCode {
             case Shape.Text _ -> CodeBlock.of("$T.setText(chunk, row + $L, $L, $L, $S)", Names.ROW_ACCESS, offset,
                     value, field.maxLength(), qualified(path));
             case Shape.Address _ -> set(Scalar.LONG, offset, CodeBlock.of("$L.bits()", value));
-            case Shape.Enumeration _ ->
-                set(Scalar.SHORT, offset, CodeBlock.of("(short) $L.ordinal()", value));
+            case Shape.Enumeration enumeration -> set(Scalar.SHORT, offset, enums.number(enumeration, value));
             case Shape.Value _,Shape.Composite _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ ->
                 throw new IllegalArgumentException(path + " is no field of one number");
         });

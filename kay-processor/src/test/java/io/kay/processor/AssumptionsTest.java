@@ -170,13 +170,13 @@ class AssumptionsTest {
             Status | OPEN,           | OPEN, CANCELLED,
             Status | SHIPPED         | SHIPPED, LOST
             Status | PAID,           | ''
-            Status | OPEN, PAID      | PAID, OPEN
-            Region | NORTH, SOUTH    | SOUTH, NORTH
-            Unit   | GRAM, PIECE     | PIECE, GRAM
-            Day    | WORK, REST      | REST, WORK
-            Grade  | GOOD, BAD       | BAD, GOOD
-            Mood   | CALM, WILD      | WILD, CALM
-            Tier   | GOLD, TIN       | TIN, GOLD
+            Status | OPEN, PAID      | PAID, RENAMED
+            Region | NORTH, SOUTH    | SOUTH, RENAMED
+            Unit   | GRAM, PIECE     | PIECE, RENAMED
+            Day    | WORK, REST      | REST, RENAMED
+            Grade  | GOOD, BAD       | BAD, RENAMED
+            Mood   | CALM, WILD      | WILD, RENAMED
+            Tier   | GOLD, TIN       | TIN, RENAMED
             Point  | int x, int y    | int y, int x
             Point  | int y           | int y, int z
             Point  | int y           | long y
@@ -258,8 +258,8 @@ class AssumptionsTest {
                     generated for: int x, int y
                     loaded:        int y, int x
                     loaded from:   %s
-                Compile app.Order again in a clean build, with kay-processor and with the libraries that it runs with. \
-                Or run it with the versions that it was compiled against."""
+                Compile app.Order again in a clean build, with kay-processor and with the libraries that it runs with; \
+                in Gradle, use --rerun-tasks. Or run it with the versions that it was compiled against."""
                 .formatted(changed.classes().toUri().toURL()));
     }
 
@@ -303,5 +303,14 @@ class AssumptionsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void reorderedConstantsAreAcceptedUnlessOlderCodeWouldMixThemUp() throws Exception {
+        Compiler.Outcome changed = changed("Status", "OPEN, PAID, SHIPPED", "SHIPPED, OPEN, PAID", false);
+
+        assertThat(start(changed, current)).isEqualTo(FITS);
+        assertThat(start(changed, released)).contains("does not fit the loaded class lib.");
+
     }
 }

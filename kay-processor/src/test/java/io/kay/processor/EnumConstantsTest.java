@@ -2,6 +2,8 @@ package io.kay.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
@@ -12,14 +14,18 @@ class EnumConstantsTest {
     private final EnumConstants enums = new EnumConstants();
 
     private String constant(String packageName, String simpleName) {
-        return enums.constant(ClassName.get(packageName, simpleName), CodeBlock.of("ordinal")).toString();
+        return enums
+                .constant(new Shape.Enumeration(ClassName.get(packageName, simpleName), List.of()),
+                        CodeBlock.of("ordinal"))
+                .toString();
     }
 
     @Test
     void anEnumThatIsReadTwiceHasOneField() {
         assertThat(constant("p", "RoadKind")).isEqualTo("ROAD_KIND_VALUES[ordinal]")
                 .isEqualTo(constant("p", "RoadKind"));
-        assertThat(enums.fieldSpecs()).extracting(FieldSpec::name).containsExactly("ROAD_KIND_VALUES");
+        assertThat(enums.fieldSpecs()).extracting(FieldSpec::name)
+                .containsExactly("ROAD_KIND_VALUES", "ROAD_KIND_VALUES_NUMBERS");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.kay.dispatch.KeyDefinition;
 import io.kay.dispatch.Stage;
 import io.kay.message.Block;
 import io.kay.message.CompiledAgainst;
+import io.kay.message.EnumOrder;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.Rows;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(6)
+@GeneratedVersion(7)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Pitch", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorType Pitch",
@@ -44,7 +45,7 @@ import org.jspecify.annotations.NullUnmarked;
         @CompiledAgainst.Type(name = "market.Pitch$Place", role = CompiledAgainst.Role.VALUE, parts = {
             "Pitch.Row row",
             "int number"}),
-        @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, parts = {
+        @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, byName = true, parts = {
             "SUNNY",
             "SHADY"}),
         @CompiledAgainst.Type(name = "market.Pitch$Rent", role = CompiledAgainst.Role.MESSAGE, declarations = {
@@ -80,7 +81,9 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
      * A window onto one row, moved from instance to instance.
      */
     private static final class Row extends Pitch {
-        private static final Pitch.Row[] ROW_VALUES = Pitch.Row.values();
+        private static final Pitch.Row[] ROW_VALUES = EnumOrder.byNumber(Pitch.Row.values(), "SUNNY", "SHADY");
+
+        private static final short[] ROW_VALUES_NUMBERS = EnumOrder.numbers(ROW_VALUES);
 
         MemorySegment chunk;
 

@@ -3,6 +3,7 @@ package market;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;
 import io.kay.message.CompiledAgainst;
+import io.kay.message.EnumOrder;
 import io.kay.message.MessageCodec;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
@@ -28,7 +29,7 @@ final class Pitch__Codecs {
             @CompiledAgainst.Type(name = "market.Pitch$Place", role = CompiledAgainst.Role.VALUE, parts = {
                 "Pitch.Row row",
                 "int number"}),
-            @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, parts = {
+            @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, byName = true, parts = {
                 "SUNNY",
                 "SHADY"})})
     static final class Rent__Codec extends MessageCodec<Pitch.Rent> {
@@ -37,7 +38,9 @@ final class Pitch__Codecs {
          */
         public static final Rent__Codec INSTANCE = new Rent__Codec();
 
-        private static final Pitch.Row[] ROW_VALUES = Pitch.Row.values();
+        private static final Pitch.Row[] ROW_VALUES = EnumOrder.byNumber(Pitch.Row.values(), "SUNNY", "SHADY");
+
+        private static final short[] ROW_VALUES_NUMBERS = EnumOrder.numbers(ROW_VALUES);
 
         private Rent__Codec() {
             super(Pitch.Rent.class, MessageCodec.Kind.SPAWNING, false, 14, "(amount long, place (row {SUNNY, SHADY}, number int)) with a key");
@@ -54,7 +57,7 @@ final class Pitch__Codecs {
         public int write(Pitch.Rent message, Block block, int offset) {
             block.putLong(offset, message.amount());
             Pitch.Place place = present(message.place(), "Rent.place");
-            block.putShort(offset + 8, (short) present(place.row(), "Place.row").ordinal());
+            block.putShort(offset + 8, EnumOrder.number(ROW_VALUES_NUMBERS, present(place.row(), "Place.row").ordinal()));
             block.putInt(offset + 10, place.number());
             return offset + 14;
         }

@@ -15,6 +15,7 @@ import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.Ordered;
+import org.springframework.core.task.TaskDecorator;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
@@ -40,7 +41,7 @@ public final class EventsRuntime
     private final EventJson json = new EventJson();
     private final LogLimit logLimit = new LogLimit();
     private final List<Runnable> lateChecks = new CopyOnWriteArrayList<>();
-    private volatile RunningCalls observer = new RunningCalls(Observer.NONE);
+    private volatile RunningCalls observer = new RunningCalls(Observer.NONE, new Decorators(List.of()));
     private volatile boolean running;
     /** Whether a system was built with this module's actor types. */
     private volatile boolean added;
@@ -60,7 +61,8 @@ public final class EventsRuntime
                     + " the actor types of kay-events.",
                     "Let kay make that bean, and adjust the system by an ActorSystemBuilderCustomizer.");
         }
-        observer = new RunningCalls(context.getBeanProvider(Observer.class).getIfAvailable(() -> Observer.NONE));
+        observer = new RunningCalls(context.getBeanProvider(Observer.class).getIfAvailable(() -> Observer.NONE),
+                new Decorators(context.getBeanProvider(TaskDecorator.class).orderedStream().toList()));
 
     }
 

@@ -19,9 +19,11 @@ final class RunningCalls implements Observer {
     private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(1);
 
     private final Observer observer;
+    private final Decorators decorators;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
-    RunningCalls(Observer observer) {
+    RunningCalls(Observer observer, Decorators decorators) {
+        this.decorators = decorators;
         this.observer = observer;
     }
 
@@ -39,11 +41,11 @@ final class RunningCalls implements Observer {
     public <T extends @Nullable Object> T observe(Kind kind, String name, List<StoredEvent> events, Callable<T> call)
             throws Exception {
         if (kind == Kind.LISTENER) { // it counts no attempts, and its events just come again
-            return observer.observe(kind, name, events, call);
+            return observer.observe(kind, name, events, () -> decorators.call(call));
         }
         threads.add(Thread.currentThread());
         try {
-            return observer.observe(kind, name, events, call);
+            return observer.observe(kind, name, events, () -> decorators.call(call));
         } finally {
             threads.remove(Thread.currentThread());
         }

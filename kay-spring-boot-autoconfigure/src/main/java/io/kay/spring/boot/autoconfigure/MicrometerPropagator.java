@@ -32,7 +32,10 @@ final class MicrometerPropagator implements ContextPropagator {
     /** How many handlers and continuations have led to the running code. */
     private static final ThreadLocal<Integer> depth = ThreadLocal.withInitial(() -> 0);
 
-    private final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().build();
+    /** Without the user, whom a handler would otherwise have on one pod, but not on another or after a restart. */
+    private final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder()
+            .captureKeyPredicate(key -> !String.valueOf(key).contains("org.springframework.security."))
+            .build();
     private final Supplier<ObservationRegistry> registry;
     private final Supplier<Map<String, String>> headers;
 

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -26,6 +27,9 @@ final class StoreOpening {
     }
 
     JdbcStore open(DataSource source) {
+        if ("onRefresh".equalsIgnoreCase(SpringProperties.getProperty("spring.context.exit"))) {
+            return JdbcStore.offline(settings());
+        }
         JdbcStore store = JdbcStore.open(source, settings());
         try {
             if (wanted.exportTo() != null) {

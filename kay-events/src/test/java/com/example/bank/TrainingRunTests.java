@@ -1,0 +1,37 @@
+package com.example.bank;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Pods;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.SOAK)
+class TrainingRunTests {
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itNeedsNoDatabase(boolean onPods, @TempDir Path folder) throws IOException {
+        ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dspring.context.exit=onRefresh", "-Djava.io.tmpdir=" + folder, "-cp",
+                System.getProperty("java.class.path"), Bank.class.getName());
+        Pods.clusterArguments("pod", "jdbc:postgresql://127.0.0.1:" + FreePorts.two() + "/none", 4)
+                .stream()
+                .filter(argument -> onPods || !argument.startsWith("--kay.cluster"))
+                .forEach(java.command()::add);
+        Process process = java.redirectErrorStream(true).start();
+        String log = process.inputReader().readAllAsString();
+
+        assertThat(process.onExit().join().exitValue()).as(log).isZero();
+        assertThat(log).contains("Starting Bank").doesNotContain("Started Bank", "Exception");
+    }
+}

@@ -1,0 +1,54 @@
+package io.kay.spring.boot.autoconfigure;
+
+import org.springdoc.core.customizers.GlobalOperationCustomizer;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.graphql.execution.DataFetcherExceptionResolver;
+import org.springframework.http.ProblemDetail;
+
+import io.kay.web.GraphQlErrors;
+import io.kay.web.GraphQlKeys;
+import io.kay.web.IdConverter;
+import io.kay.web.KeyAddressConverter;
+import io.kay.web.OpenApiOperations;
+
+/** Auto-configuration for springdoc and Spring for GraphQL. */
+@AutoConfiguration
+public final class KayApiAutoConfiguration {
+
+    private static final String PROBLEMS = "kay.problem-details.enabled";
+
+    KayApiAutoConfiguration() {}
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({GlobalOperationCustomizer.class, ProblemDetail.class})
+    static class OpenApi {
+
+        @Bean
+        OpenApiOperations kayOpenApiOperations(ObjectProvider<ActorTypeClasses> types, Environment environment) {
+            return new OpenApiOperations(() -> types.stream().flatMap(some -> some.list().stream()).toList(),
+                    environment.getProperty(PROBLEMS, Boolean.class, true));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({DataFetcherExceptionResolver.class, ProblemDetail.class})
+    static class GraphQl {
+
+        @Bean
+        static GraphQlKeys kayGraphQlKeys(ObjectProvider<IdConverter> ids, ObjectProvider<KeyAddressConverter> keys) {
+            return new GraphQlKeys(ids, keys);
+        }
+
+        @Bean
+        @ConditionalOnBooleanProperty(name = PROBLEMS, matchIfMissing = true)
+        GraphQlErrors kayGraphQlErrors() {
+            return new GraphQlErrors();
+        }
+    }
+}

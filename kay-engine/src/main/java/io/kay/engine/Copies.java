@@ -1,6 +1,5 @@
 package io.kay.engine;
 
-import java.lang.SuppressWarnings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

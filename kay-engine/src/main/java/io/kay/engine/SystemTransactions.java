@@ -1,6 +1,5 @@
 package io.kay.engine;
 
-import java.lang.SuppressWarnings;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.kay.plain;
 
-import java.lang.SuppressWarnings;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;

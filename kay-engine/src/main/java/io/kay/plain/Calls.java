@@ -1,6 +1,5 @@
 package io.kay.plain;
 
-import java.lang.SuppressWarnings;
 import java.util.function.Consumer;
 import java.util.function.Function;
 

@@ -1,6 +1,5 @@
 package io.kay.plain;
 
-import java.lang.SuppressWarnings;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.kay.stale;
 
-import java.lang.SuppressWarnings;
 import java.lang.reflect.AnnotatedElement;
 import java.time.Duration;
 import java.util.Optional;

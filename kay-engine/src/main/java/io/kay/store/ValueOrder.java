@@ -1,6 +1,5 @@
 package io.kay.store;
 
-import java.lang.SuppressWarnings;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,5 @@
 package io.kay.transaction;
 
-import java.lang.SuppressWarnings;
-
 import io.kay.api.Internal;
 import io.kay.message.Block;
 import io.kay.message.BlockCheck;

@@ -1,7 +1,5 @@
 package io.kay.turn;
 
-import java.lang.SuppressWarnings;
-
 /** Ends the run of a handler that must wait, as for the answer to a call. The run is undone, and repeated later. */
 public final class Suspended extends Error {
 

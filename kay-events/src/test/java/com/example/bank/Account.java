@@ -1,6 +1,5 @@
 package com.example.bank;
 
-import java.lang.SuppressWarnings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

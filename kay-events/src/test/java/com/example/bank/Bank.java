@@ -3,7 +3,6 @@ package com.example.bank;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.SuppressWarnings;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package com.example.correction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.SuppressWarnings;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.kay.jdbc;
 
-import java.lang.SuppressWarnings;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 

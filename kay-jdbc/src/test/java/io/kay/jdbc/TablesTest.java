@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.lang.SuppressWarnings;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.ResultSet;

@@ -3,7 +3,6 @@ package io.kay.processor;
 import static io.kay.processor.PlainModel.annotations;
 import static io.kay.processor.PlainModel.join;
 
-import java.lang.SuppressWarnings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.kay.web;
 
-import java.lang.SuppressWarnings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.kay.web;
 
-import java.lang.SuppressWarnings;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package io.kay.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.SuppressWarnings;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,6 +1,5 @@
 package io.kay.benchmarks.calls;
 
-import java.lang.SuppressWarnings;
 import java.util.List;
 
 import io.kay.Actor;

@@ -1,6 +1,5 @@
 package io.kay.benchmarks.handlers;
 
-import java.lang.SuppressWarnings;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.kay.benchmarks.handlers;
 
-import java.lang.SuppressWarnings;
 import java.util.Arrays;
 import java.util.List;
 

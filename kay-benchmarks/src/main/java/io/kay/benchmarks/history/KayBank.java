@@ -1,7 +1,5 @@
 package io.kay.benchmarks.history;
 
-import java.lang.SuppressWarnings;
-
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;

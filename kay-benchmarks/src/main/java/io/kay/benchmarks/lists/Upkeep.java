@@ -1,6 +1,5 @@
 package io.kay.benchmarks.lists;
 
-import java.lang.SuppressWarnings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;

@@ -1,6 +1,5 @@
 package io.kay.benchmarks.orders;
 
-import java.lang.SuppressWarnings;
 import java.util.List;
 
 import io.kay.Answer;

@@ -1,6 +1,5 @@
 package io.kay.benchmarks.orders;
 
-import java.lang.SuppressWarnings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

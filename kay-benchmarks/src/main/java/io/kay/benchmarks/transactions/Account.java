@@ -1,7 +1,5 @@
 package io.kay.benchmarks.transactions;
 
-import java.lang.SuppressWarnings;
-
 import io.kay.RefusedException;
 import io.kay.World;
 import io.kay.annotation.ActorType;

@@ -1,6 +1,5 @@
 package io.kay.turn.transaction;
 
-import java.lang.SuppressWarnings;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.kay.turn.transaction;
 
 import java.lang.IllegalArgumentException;
-import java.lang.SuppressWarnings;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.Objects;

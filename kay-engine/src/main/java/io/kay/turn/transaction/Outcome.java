@@ -1,6 +1,5 @@
 package io.kay.turn.transaction;
 
-import java.lang.SuppressWarnings;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

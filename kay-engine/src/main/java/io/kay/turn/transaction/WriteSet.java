@@ -3,7 +3,6 @@ package io.kay.turn.transaction;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.lang.SuppressWarnings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

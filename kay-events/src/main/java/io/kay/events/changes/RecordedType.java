@@ -1,6 +1,5 @@
 package io.kay.events.changes;
 
-import java.lang.SuppressWarnings;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

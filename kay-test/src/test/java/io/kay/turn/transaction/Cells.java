@@ -1,6 +1,5 @@
 package io.kay.turn.transaction;
 
-import java.lang.SuppressWarnings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

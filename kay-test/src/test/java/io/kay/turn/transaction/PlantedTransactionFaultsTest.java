@@ -2,7 +2,6 @@ package io.kay.turn.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.SuppressWarnings;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;

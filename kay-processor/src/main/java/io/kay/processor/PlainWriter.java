@@ -241,7 +241,11 @@ final class PlainWriter {
     /** The object that handlers run on. The code of traits finds the row through it, and its id by the interface {@code Actor}. */
     private String instance() {
         boolean isActor = mirrors.isActorOfItself(actor.type());
-        boolean becomesActor = !isActor && !actor.members().abstractMethods().isEmpty();
+        boolean hasCodeOfTraits = actor.members()
+                .all()
+                .stream()
+                .anyMatch(method -> method.isDefault() && mirrors.has(Members.declaring(method), Names.ACTOR_TRAIT));
+        boolean becomesActor = !isActor && (hasCodeOfTraits || !actor.members().abstractMethods().isEmpty());
         Stream<String> accessors = actor.members()
                 .abstractMethods()
                 .stream()

@@ -53,6 +53,25 @@ public class Application {
     }
 
     @ActorType
+    static class Club {
+        private World world;
+        @Key private String name;
+
+        public String email(String member) { return world.of(Member.class, member).email(); }
+        public String inquire(String member) { return world.of(Club.class, "other").email(member); }
+        public void admit(String member) { world.of(Member.class, member).join("club@example.com"); }
+    }
+
+    @RestController
+    record Clubs(Actors<Club> clubs) {
+        @GetMapping("/clubs")
+        String inquire(String club, String member) { return clubs.of(club).inquire(member); }
+
+        @PostMapping("/clubs")
+        void admit(String club, String member) { clubs.of(club).admit(member); }
+    }
+
+    @ActorType
     @Publishes({Hall.Sold.class, Hall.Print.class})
     abstract static class Hall implements Holdable, TaskPublisher {
         record Sold(String to) {}

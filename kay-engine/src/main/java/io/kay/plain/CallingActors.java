@@ -1,6 +1,5 @@
 package io.kay.plain;
 
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -44,8 +43,7 @@ public abstract class CallingActors<A> implements Actors<A> {
 
     @Override
     public final A of(Object to) {
-        Objects.requireNonNull(to, "The key is null");
-        return plain().reference(to, (message, _) -> {
+        return plain().reference(plain().present(to), (message, _) -> {
             Caller open = OpenTransaction.current();
             return open == null ? await(() -> call(to, message)) : open.invokePlain(plain(), to, checked(message));
         });

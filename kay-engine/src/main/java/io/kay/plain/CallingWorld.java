@@ -1,6 +1,5 @@
 package io.kay.plain;
 
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -62,7 +61,7 @@ public abstract class CallingWorld extends Caller implements World {
     @Override
     public final <A> A of(Class<A> type, Object to) {
         PlainType<A> plain = PlainType.of(type);
-        return plain.reference(Objects.requireNonNull(to, "The key is null"),
+        return plain.reference(plain.present(to),
                 (message, _) -> invokePlain(plain, to, message));
     }
 

@@ -1,7 +1,6 @@
 package io.kay.plain;
 
 import java.lang.IllegalArgumentException;
-import java.lang.SuppressWarnings;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -15,6 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.InvalidIdException;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
@@ -173,9 +173,17 @@ public final class PlainType<A> {
                 : (KeyedSpawning<A>) definition.firstUse(address(to).key());
     }
 
+    /** A key is often part of a request, whose client should hear that it is missing. */
+    Object present(@Nullable Object to) {
+        if (to == null) {
+            throw new InvalidIdException((key == null ? "id" : key.name()) + " is missing");
+        }
+        return to;
+    }
+
     KeyAddress<A> address(Object to) {
         Object value = to instanceof KeyAddress<?> address && address.type() == type ? address.key()
-                : Objects.requireNonNull(to, "The key is null");
+                : present(to);
         if (key == null) {
             throw new IllegalArgumentException(
                     type.getSimpleName() + " has no key; give an Id, or annotate a field with @Key");

@@ -3,9 +3,10 @@ package io.kay.transaction;
 import io.kay.failure.Refusal;
 
 /**
- * The refusal of a handler that gives a {@link Unique} field the value of another instance.
+ * The refusal of a handler that gives a {@link Unique} field the value of another instance, or that calls a
+ * birth whose key is taken.
  *
- * @param name that of the field
+ * @param name that of the field, or {@code key}
  */
 @Refusal(status = 409)
 public record Taken(String name) {

@@ -19,7 +19,7 @@ class MessageTypesTest {
         assertThatIllegalArgumentException().isThrownBy(() -> types.of(new Hello("x")))
                 .withMessage("No actor type of this system handles io.kay.message.MessageTypesTest$1Hello, which is"
                         + " declared inside a method; declare it as a record in a class or package and add a"
-                        + " handler for it. Spring finds types outside the application's package by kay.packages");
+                        + " handler for it");
     }
 
     @Test
@@ -32,6 +32,7 @@ class MessageTypesTest {
     void aMessageOfAnActorTypeThatThisSystemDoesNotHaveIsToldSo() {
         assertThatIllegalArgumentException().isThrownBy(() -> types.ofClass(Message.class))
                 .withMessage("No actor type of this system handles io.kay.Message; add its actor type to the system,"
-                        + " or declare a handler for it");
+                        + " or declare a handler for it. Spring finds types outside the application's package by"
+                        + " kay.packages");
     }
 }

@@ -127,6 +127,19 @@ class PlainGuideTest {
     }
 
     @Test
+    void aMissingOrTakenKeyHasTheSameStatusInATransactionAsOutside() {
+        assertThat(get("/clubs?club=chess&member=zoe")).startsWith("404").contains("No Member has the key");
+        assertThat(post("/clubs?club=chess&member=zoe")).startsWith("200");
+        assertThat(post("/clubs?club=chess&member=zoe")).startsWith("409").contains("This key is taken");
+        assertThat(get("/clubs?club=chess&member=zoe")).isEqualTo("200 club@example.com");
+    }
+
+    @Test
+    void aRequestWithoutItsKeyIsTheMistakeOfTheClient() {
+        assertThat(get("/clubs?member=zoe")).startsWith("400").contains("name is missing");
+    }
+
+    @Test
     void theInspectorSaysWhoHasLockedAnInstance() {
         post("/accounts/locked/1");
 

@@ -110,7 +110,7 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
     public void warnIfEmpty() {
         if (newest == null && journal.isEmpty()) {
             LOG.warn("The directory {} contains neither a snapshot nor a journal: the system starts empty. Unless"
-                    + " this is its first start, check kay.snapshot.directory and whether it is mounted",
+                    + " this is its first start, check kay.snapshot.directory or kay.storage, and whether it is mounted",
                     settings.directory().toAbsolutePath());
         }
     }

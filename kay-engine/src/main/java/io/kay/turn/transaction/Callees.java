@@ -1,6 +1,5 @@
 package io.kay.turn.transaction;
 
-import java.lang.SuppressWarnings;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +19,8 @@ import io.kay.state.KeyFormat;
 import io.kay.state.StateBefore;
 import io.kay.store.InstanceStore;
 import io.kay.store.NoRoom;
+import io.kay.transaction.Missing;
+import io.kay.transaction.Taken;
 import io.kay.turn.Answers;
 import io.kay.turn.Ending;
 import io.kay.turn.Suspended;
@@ -296,16 +297,24 @@ final class Callees {
             if (!(thrown instanceof RefusedException)) {
                 FailureRedaction.apply(turn, thrown, target.id, message);
             }
-            if (Ending.Thrown.of(thrown, message.type()).refuses() || isRefusedCall(thrown)) {
-                return Outcome.refused(Ending.refusal(thrown));
+            Throwable passed = passedOn(thrown);
+            if (Ending.Thrown.of(passed, message.type()).refuses()) {
+                return Outcome.refused(Ending.refusal(passed));
             }
             return Outcome.failed(thrown instanceof HandlerFailedException nested ? nested
                     : parts.failures().callee(thrown, target.id, message.type()));
         }
     }
 
-    /** Whether a handler has passed on an exception about its callee, which its own caller would take for one about the handler's instance. */
-    static boolean isRefusedCall(Throwable thrown) {
-        return thrown instanceof NoSuchInstanceException || thrown instanceof KeyTakenException;
+    /**
+     * Makes a refusal with the same HTTP status of an exception about a handler's callee. The handler's own caller
+     * would take the exception for one about the handler's instance.
+     */
+    static Throwable passedOn(Throwable thrown) {
+        return switch (thrown) {
+            case NoSuchInstanceException _ -> new RefusedException(new Missing(String.valueOf(thrown.getMessage())));
+            case KeyTakenException _ -> new RefusedException(new Taken("key"));
+            default -> thrown;
+        };
     }
 }

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.reply.Throttled;
-import io.kay.turn.Ending;
 import io.kay.turn.Suspended;
 
 /**
@@ -129,7 +128,7 @@ final class Roots {
     /** See {@link TransactionHooks#threw}. */
     Throwable threw(Throwable thrown) {
         Throwable cause = failure != null ? failure
-                : frame != null && Callees.isRefusedCall(thrown) ? Ending.refusal(thrown) : thrown;
+                : frame != null ? Callees.passedOn(thrown) : thrown;
         if (!isSuspended() && !(cause instanceof Throttled || cause instanceof VirtualMachineError)) {
             conclude(false);
         }

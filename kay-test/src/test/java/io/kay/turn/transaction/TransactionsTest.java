@@ -45,6 +45,7 @@ import io.kay.plain.OpenTransaction;
 import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
+import io.kay.transaction.Missing;
 import io.kay.transaction.Transactions;
 
 /** The rules that {@link TransactionRunsTest} does not come across, as users meet them. */
@@ -116,7 +117,9 @@ class TransactionsTest {
         everywhere(kay -> {
             purse(kay, "ann").book(10);
             for (int i = 0; i < 2; i++) {
-                assertThatThrownBy(() -> purse(kay, "ann").giveOnce("a", "bob", 1)).isInstanceOf(RefusedException.class)
+                assertThatThrownBy(() -> purse(kay, "ann").giveOnce("a", "bob", 1))
+                        .isInstanceOfSatisfying(RefusedException.class,
+                                refused -> assertThat(refused.reason()).isInstanceOf(Missing.class))
                         .hasMessageContaining("No Purse has the key");
                 assertThat(purse(kay, "bob").cents()).isZero();
             }

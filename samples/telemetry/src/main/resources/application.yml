@@ -1,5 +1,6 @@
 # a client that listens to alerts would delay the end by half a minute
 server.shutdown: immediate
+spring.threads.virtual.enabled: true
 
 kay:
   snapshot:

@@ -15,7 +15,8 @@ import reactor.core.publisher.*;
 import io.kay.*;
 
 @RestController
-class DeviceController {
+record DeviceController(ActorSystem system, Actors<Device> devices, Actors<Site> sites,
+        Sinks.Many<Site.Notice> notices) {
 
     /** Paths with other serial numbers are not found. */
     private static final String SERIAL = "{serial:" + Device.SERIAL + "}";
@@ -27,51 +28,41 @@ class DeviceController {
         }
     }
 
-    private final ActorSystem system;
-    private final Actors<Device> devices;
-    private final Sinks.Many<Site.Alert> alerts;
-
-    DeviceController(ActorSystem system, Actors<Device> devices, Sinks.Many<Site.Alert> alerts) {
-        this.system = system;
-        this.devices = devices;
-        this.alerts = alerts;
-    }
-
     /** Installs a device with a limit of its own. If it is there already, only the limit changes. */
     @PutMapping("/devices/" + SERIAL)
-    CompletableFuture<Device.Twin> install(@PathVariable String serial, @RequestBody Celsius limit) {
-        system.send(new Device.Install(serial), new Device.Limit(limit.celsius()));
+    Device.Twin install(@PathVariable String serial, @RequestBody Celsius limit) {
+        system.send(Device.installed(serial), devices.message(device -> device.limit(limit.celsius())));
         return device(serial);
     }
 
     /** A device that nobody has installed is installed by its first reading. */
     @PostMapping("/devices/" + SERIAL + "/readings")
-    CompletableFuture<Device.Twin> reading(@PathVariable String serial, @RequestBody Celsius measured) {
-        system.send(new Device.Install(serial), new Device.Reading(measured.celsius()));
+    Device.Twin reading(@PathVariable String serial, @RequestBody Celsius measured) {
+        system.send(Device.installed(serial), devices.message(device -> device.reading(measured.celsius())));
         return device(serial); // its answer includes the reading
     }
 
     @GetMapping("/devices/" + SERIAL)
-    CompletableFuture<Device.Twin> device(@PathVariable String serial) {
-        return system.ask(devices.key(serial), new Device.Read());
+    Device.Twin device(@PathVariable String serial) {
+        return devices.of(serial).read();
     }
 
     /** Asks all devices: how many have an alert and how many have none, and how hot they are. */
     @GetMapping("/summary")
     CompletableFuture<Map<Boolean, DoubleSummaryStatistics>> summary() {
-        return system.collect(devices.all(), new Device.Read(),
+        return system.collect(devices.all(), devices.question(Device::read),
                 Collectors.partitioningBy(Device.Twin::alert, Collectors.summarizingDouble(Device.Twin::celsius)));
     }
 
     /** Gives all devices a new limit. */
     @PutMapping("/limit")
     void limit(@RequestBody Celsius limit) {
-        system.send(devices.all(), new Device.Limit(limit.celsius()));
+        devices.send(devices.all(), device -> device.limit(limit.celsius()));
     }
 
     @GetMapping("/sites/{name}")
-    CompletableFuture<Site.Overview> site(@PathVariable("name") KeyAddress<Site> site) {
-        return system.ask(site, new Site.Read());
+    Site.Overview site(@PathVariable String name) {
+        return sites.existing(name).read();
     }
 
     @ExceptionHandler
@@ -81,7 +72,7 @@ class DeviceController {
 
     /** A listener that is too slow misses the oldest alerts. */
     @GetMapping(path = "/alerts", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    Flux<Site.Alert> alerts() {
-        return alerts.asFlux().onBackpressureBuffer(1000, BufferOverflowStrategy.DROP_OLDEST);
+    Flux<Site.Notice> alerts() {
+        return notices.asFlux().onBackpressureBuffer(1000, BufferOverflowStrategy.DROP_OLDEST);
     }
 }

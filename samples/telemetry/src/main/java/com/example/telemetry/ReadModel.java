@@ -35,7 +35,7 @@ class ReadModel {
     /** Asks for no more changes than the database takes. If a write fails, they are still there a second later. */
     @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.SECONDS)
     void write() {
-        reactive.askEach(changes.all(), new Change.Read())
+        reactive.askEach(changes.all(), changes.question(Change::read))
                 .buffer(1000)
                 .publishOn(Schedulers.boundedElastic(), 1) // a worker must not wait for the database
                 .doOnNext(this::write)
@@ -51,7 +51,7 @@ class ReadModel {
                         .map(row -> new Object[] {row.serial(), row.readings(), row.celsius(), row.alert()})
                         .toList());
         system.together(() -> rows.forEach(
-                row -> system.send(changes.key(row.serial()), new Change.Written(row.updates()))));
+                row -> changes.send(row.serial(), change -> change.written(row.updates()))));
     }
 
     @GetMapping("/sites/{name}/hottest")

@@ -17,6 +17,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.ActorSystem;
+import io.kay.plain.Calls;
 
 /** Takes readings from the broker, which keeps them until a commit has them. So a crash loses none. */
 @Component
@@ -50,8 +51,8 @@ class Readings {
     @RabbitListener(queues = QUEUE)
     void receive(List<Message> batch) {
         List<Measured> readings = batch.stream().flatMap(this::read).toList();
-        system.together(() -> readings.forEach(reading -> system.send(new Device.Install(reading.serial()),
-                new Device.Reading(reading.celsius()))));
+        system.together(() -> readings.forEach(reading -> system.send(Device.installed(reading.serial()),
+                Calls.message(Device.class, device -> device.reading(reading.celsius())))));
     }
 
     /** What cannot be read would come again for ever, so it goes to a queue of its own. */

@@ -6,54 +6,37 @@ import java.time.Duration;
 
 import reactor.core.publisher.Sinks;
 
-import io.kay.*;
 import io.kay.annotation.*;
 
 /** A place with devices, whose serial numbers begin with its name. It knows how many there are without asking them. */
 @ActorType
-public abstract class Site implements Actor<Site> {
+public class Site {
 
-    public record Open(@Key String name) implements KeyedSpawning<Site> {}
-
-    public record Joined() implements Message<Site> {}
-
-    public record Alert(String serial, double celsius, boolean hot) implements Message<Site> {}
-
-    public record Read() implements Question<Site, Overview> {}
+    public record Notice(String serial, double celsius, boolean hot) {}
 
     public record Overview(String name, int devices, int alerts) {}
 
-    private final Sinks.Many<Alert> listeners;
+    private final Sinks.Many<Notice> listeners;
+    @Key @MaxLength(8) private String name;
+    private int devices;
+    private int alerts;
 
     /** Spring supplies the bean. */
-    protected Site(Sinks.Many<Alert> listeners) {
+    Site(Sinks.Many<Notice> listeners) {
         this.listeners = listeners;
     }
 
-    protected abstract @Key @MaxLength(8) String name();
-
-    protected abstract int devices();
-    protected abstract void devices(int value);
-
-    protected abstract int alerts();
-    protected abstract void alerts(int value);
-
-    @Spawn
-    void open(Open open) {}
-
-    @Receive
-    void joined(Joined joined) {
-        devices(devices() + 1);
+    public void joined() {
+        devices++;
     }
 
-    @Receive
-    void alert(Alert alert) {
-        alerts(alerts() + (alert.hot() ? 1 : -1));
-        listeners.emitNext(alert, busyLooping(Duration.ofSeconds(1))); // while another site does so
+    public void alert(String serial, double celsius, boolean hot) {
+        alerts += hot ? 1 : -1;
+        // It tries again while another site emits.
+        listeners.emitNext(new Notice(serial, celsius, hot), busyLooping(Duration.ofSeconds(1)));
     }
 
-    @Receive
-    Overview read(Read question) {
-        return new Overview(name(), devices(), alerts());
+    public Overview read() {
+        return new Overview(name, devices, alerts);
     }
 }

@@ -23,7 +23,7 @@ public class TelemetryApplication {
 
     /** Takes alerts from the sites to all who listen. */
     @Bean
-    Sinks.Many<Site.Alert> alerts() {
+    Sinks.Many<Site.Notice> alerts() {
         return Sinks.many().multicast().directBestEffort();
     }
 
@@ -33,8 +33,8 @@ public class TelemetryApplication {
         return _ -> {
             if (devices.count() < size) {
                 system.together(() -> IntStream.range(0, size) // waits for the disk once at most
-                        .forEach(i -> system.send(new Device.Install(SITES.get(i % SITES.size()) + "-" + i),
-                                new Device.Reading(i % 50))));
+                        .forEach(i -> system.send(Device.installed(SITES.get(i % SITES.size()) + "-" + i),
+                                devices.message(device -> device.reading(i % 50)))));
             }
         };
     }

@@ -29,7 +29,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.ActiveProfiles;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
-import io.kay.ActorSystem;
 import io.kay.Actors;
 
 /** Readings from a real broker, and a table in a real database. Each test has devices of its own. */
@@ -42,7 +41,6 @@ import io.kay.Actors;
         "kay.commits.enabled=false", "kay.ask.timeout=4m"})
 class ConnectedTests {
 
-    @Autowired private ActorSystem system;
     @Autowired private Actors<Device> devices;
     @Autowired private Actors<Change> changes;
     @Autowired private RabbitTemplate broker;
@@ -82,7 +80,7 @@ class ConnectedTests {
 
         eventually(() -> assertThat(readModel.hottest("OSLO")).startsWith(
                 new ReadModel.Hot("OSLO-999", 1003, true), new ReadModel.Hot("OSLO-998", 1002, true)).hasSize(10));
-        assertThat(system.ask(devices.key("OSLO-999"), new Device.Read()).join())
+        assertThat(devices.of("OSLO-999").read())
                 .isEqualTo(new Device.Twin("OSLO-999", 60, 5, 1003, true));
         eventually(() -> assertThat(changes.count()).isZero());
         assertThat(database.queryForObject("select sum(readings) from device where site = 'OSLO'", Long.class))

@@ -96,7 +96,7 @@ class DeviceControllerTests {
     /** The controller lets no serial number without a site pass, but other code might. */
     @Test
     void aHandlerThatThrowsStopsNoOtherDevice(@Autowired ActorSystem system) {
-        system.send(new Device.Install("NOSITE"), new Device.Reading(20));
+        system.send(Device.installed("NOSITE"), system.actors(Device.class).message(device -> device.reading(20)));
 
         await().atMost(Duration.ofMinutes(4)).until(system::panics, panics -> !panics.isEmpty());
         post("OSLO-2", 20).json("{\"readings\": 1}");

@@ -108,12 +108,12 @@ tests:
     input_series:
       - {series: 'kay_panics_unresolved{job="shop", type="Wallet"}', values: 0x28 1x200}
     alert_rule_test:
-      - {alertname: KayInstancesHeld, eval_time: 30m}
-      - alertname: KayInstancesHeld
+      - {alertname: KayInstancesPaused, eval_time: 30m}
+      - alertname: KayInstancesPaused
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: critical, job: shop, type: Wallet}
-            exp_annotations: {summary: "A failure holds instances, whose messages wait.", runbook_url: /manual/docs/on-call.html}
+            exp_annotations: {summary: "A failure pauses instances, whose messages wait.", runbook_url: /manual/docs/on-call.html}
   - interval: 1m
     external_labels: {kay_manual: /manual}
     input_series:

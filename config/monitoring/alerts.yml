@@ -65,12 +65,12 @@ groups:
         annotations:
           summary: Parked messages wait for an operator.
           runbook_url: "{{ $externalLabels.kay_manual }}/docs/parked-messages.html"
-      - alert: KayInstancesHeld
+      - alert: KayInstancesPaused
         expr: sum by (job, type) (kay_panics_unresolved) > 0
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: A failure holds instances, whose messages wait.
+          summary: A failure pauses instances, whose messages wait.
           runbook_url: "{{ $externalLabels.kay_manual }}/docs/on-call.html"
       - alert: KayMessagesLate
         expr: max by (job, type) (kay_inbox_oldest_message_age_seconds) > 30

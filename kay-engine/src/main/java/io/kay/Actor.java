@@ -1,7 +1,8 @@
 package io.kay;
 
 /**
- * Implemented by every actor type, with itself as {@code A}. An object of this type is a window onto one row of state,
+ * Implemented by an actor type with accessors, with itself as {@code A}. A plain class does not need it.
+ * An object of this type is a window onto one row of state,
  * and moves from instance to instance. Do not keep it, and call its accessors only inside a handler.
  *
  * <pre>{@code

@@ -16,9 +16,9 @@ import io.kay.annotation.CheckReturnValue;
  * handlers use their {@link World} instead.
  *
  * <pre>{@code
- * Id<Wallet> wallet = system.findOrSpawn(new Wallet.Open("ann")).join();
- * system.send(wallet, new Wallet.Deposit(500));
- * long balance = system.ask(wallet, new Wallet.Read()).join(); // 500
+ * Actors<Wallet> wallets = system.actors(Wallet.class);
+ * wallets.of("ann").deposit(500);
+ * system.sendAfter(Duration.ofDays(1), wallets.key("ann"), wallets.message(wallet -> wallet.deposit(5)));
  * }</pre>
  *
  * <p>Messages from outside are limited. While the recipient's inbox is full, the calling thread waits as long as

@@ -13,17 +13,9 @@ import io.kay.annotation.CheckReturnValue;
  *
  * <pre>{@code
  * @Service
- * public class Balances {
- *     private final ActorSystem system;
- *     private final Actors<Wallet> wallets;
- *
- *     Balances(ActorSystem system, Actors<Wallet> wallets) {
- *         this.system = system;
- *         this.wallets = wallets;
- *     }
- *
- *     public CompletableFuture<Long> of(String customer) {
- *         return system.ask(wallets.key(customer), new Wallet.Read());
+ * public record Balances(Actors<Wallet> wallets) {
+ *     public long of(String customer) {
+ *         return wallets.existing(customer).balance();
  *     }
  * }
  * }</pre>

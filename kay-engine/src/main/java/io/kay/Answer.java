@@ -9,15 +9,15 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * // In the cart, which passes the handle on:
  * @Receive void checkout(Checkout question, Answer<Receipt> answer, World world) {
- *     world.send(new Wallet.Open(customer()), new Wallet.Settle(total(), answer));
+ *     world.send(wallet, new Wallet.Settle(total, answer));
  * }
  * }</pre>
  *
  * <pre>{@code
  * // In the wallet, which answers whoever asked the cart:
  * @Receive void settle(Settle settle, World world) {
- *     balance(balance() - settle.cents());
- *     world.answer(settle.answer(), new Receipt(settle.cents(), balance()));
+ *     balance -= settle.cents();
+ *     world.answer(settle.answer(), new Receipt(settle.cents(), balance));
  * }
  * }</pre>
  *

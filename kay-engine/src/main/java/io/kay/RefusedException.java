@@ -4,15 +4,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown by a handler to refuse a birth or an answer, for example because what a user typed is invalid. That is no panic,
- * and nothing is paused. What the handler had sent before it threw is delivered, so check first and send afterwards.
+ * and nothing is paused. The policy {@code undo} withdraws what the handler has sent; without it, that is delivered.
  *
  * <pre>{@code
- * @Receive long withdraw(Withdraw withdraw) {
- *     if (withdraw.cents() > balance()) {
- *         throw new RefusedException("The wallet has only " + balance() + " cents");
+ * public long withdraw(long cents) {
+ *     if (cents > balance) {
+ *         throw new RefusedException("The wallet has only " + balance + " cents");
  *     }
- *     balance(balance() - withdraw.cents());
- *     return balance();
+ *     balance -= cents;
+ *     return balance;
  * }
  * }</pre>
  *

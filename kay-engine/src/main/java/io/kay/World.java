@@ -11,13 +11,15 @@ import java.util.stream.Collector;
 import io.kay.annotation.CheckReturnValue;
 
 /**
- * What a handler may do besides changing its own state. A handler that declares it as second parameter receives it. Use
+ * What a handler may do besides changing its own state. Declare it as a field, or as a handler's last parameter. Use
  * it only on the handler's thread and until the handler returns. No method blocks; messages leave when the turn ends.
  *
  * <pre>{@code
- * @Receive void invite(Invite invite, World world) {
- *     world.send(new Wallet.Open(invite.friend()), new Wallet.Deposit(500)); // opens the wallet if there is none
- *     world.sendAfter(Duration.ofDays(7), id(), new Remind(invite.friend()));
+ * private World world; // kay sets it
+ *
+ * public void give(String friend) {
+ *     world.of(Wallet.class, name).withdraw(500);                      // a call, which may refuse
+ *     world.send(Wallet.class, friend, wallet -> wallet.deposit(500)); // a message, which is handled later
  * }
  * }</pre>
  *
@@ -413,6 +415,21 @@ public interface World {
      *
      * <p>In a type with alarms, idle expiry or request ids, one reading serves up to 64 messages, or 1,024 instances of
      * a broadcast.
+     *
+     * <p>A jump of the machine's clock by a minute or more is large. This clock follows a jump ahead at once. After a
+     * small jump back, it stands still until the machine's clock has caught up. It goes back at once if a large jump
+     * ahead is taken back. After any other large jump back, it runs on from the former time, and goes back if the
+     * machine's clock has not returned after ten minutes. A start, also of a domain that has moved, begins with the
+     * time of its machine.
+     *
+     * <p>After a large jump ahead, each alarm and named timer that is due fires once; a repeating one does so within a
+     * second.
+     *
+     * <p>After this clock has gone back, an alarm that fires once keeps its time. A named {@code sendAfter} that is
+     * more than twice its delay ahead is due after that delay. Repeating alarms and named timers that are more than two
+     * periods ahead are pulled back to within one. An alarm is pulled back only if it is due within a period of the
+     * times that were taken back, so a first time that was set far ahead stays. All of this applies across restarts,
+     * crashes and replays.
      *
      * @return the current time
      */

@@ -15,23 +15,20 @@ import io.kay.bookings.protocol.Participant;
  *
  * <pre>{@code
  * @ActorType
- * public abstract class Section implements Actor<Section>, Holdable {
- *     public record Open(@Key String name) implements KeyedSpawning<Section> {}
+ * public abstract class Section implements Holdable { // abstract, as kay adds the state of the open holds
+ *     @Key private String name;
+ *     private Map<Long, String> seats; // the owner of each seat; empty while it is only held
  *
- *     @Key abstract String name();
- *     abstract LongMap<String> seats(); // the owner of each seat; empty while it is only held
- *
- *     @Spawn void open(Open open) {}
+ *     @Spawn public void open() {}
  *
  *     @Override public void hold(Hold hold, World world) {
- *         if (seats().contains(hold.item())) {
+ *         if (seats.putIfAbsent(hold.item(), "") != null) {
  *             throw new RefusedException("Seat " + hold.item() + " is taken");
  *         }
- *         seats().put(hold.item(), "");
  *     }
  *
- *     @Override public void confirm(Hold hold, World world) { seats().put(hold.item(), hold.owner()); }
- *     @Override public void release(Hold hold, World world) { seats().remove(hold.item()); }
+ *     @Override public void confirm(Hold hold, World world) { seats.put(hold.item(), hold.owner()); }
+ *     @Override public void release(Hold hold, World world) { seats.remove(hold.item()); }
  * }
  * }</pre>
  *

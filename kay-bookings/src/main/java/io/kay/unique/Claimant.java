@@ -26,6 +26,23 @@ import io.kay.annotation.ActorTrait;
  * adds 24 bytes to each row, and a change that waits takes about 1 KB. An application without a {@code Claimant} has
  * none of this.
  *
+ * <h2>Changed rules and lost claims</h2>
+ *
+ * <p>After a change of a rule or of its name, all instances must claim again. A dead owner's digest stays for a week or
+ * more, unless it has called {@code freeAll}.
+ *
+ * <p>After a crash without commits, claims and owners go back together, to the snapshot or the journal's end.
+ *
+ * <p>If a domain is given up, or restored alone from a backup, its claims are lost. Let all instances claim again. The
+ * values of a given-up domain's owners are free half a minute after the first attempt to claim them.
+ *
+ * <p>Claiming again under a changed rule frees the former claim. After you rename a {@code Unique}, also {@code free}
+ * the former one.
+ *
+ * <p>A claim stores a digest of its value, not the text, but a digest can confirm a guess. Its key is the first half of
+ * a SHA-256, written as a UUID. It is made from the type, the name and the canonical value, as in {@code
+ * Customer.email:ada@example.com}.
+ *
  * @deprecated annotate the field with {@link io.kay.transaction.Unique}, under which a refused sign-up has no effect
  */
 @Deprecated

@@ -32,7 +32,8 @@ import io.kay.route.GuestType;
  * <pre>{@code
  * ClusteredSystem clustered = ClusteredSystem.join(settings, types, List.of(), Optional.empty(), patience, factory);
  * clustered.start();
- * clustered.system().send(clustered.system().all(Car.class), new Tick(1)); // reaches the cars of all machines
+ * Actors<Car> cars = clustered.system().actors(Car.class);
+ * cars.send(cars.all(), car -> car.tick(1)); // reaches the cars of all machines
  * }</pre>
  *
  * <p>{@code join} calls its factory for the machine's own domain, and for each one that the machine takes over. A

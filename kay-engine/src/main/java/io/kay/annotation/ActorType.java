@@ -19,24 +19,8 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>An abstract class may instead declare its state by accessors. Its handlers take records, and are annotated with {@link Spawn} and {@link Receive}:
- *
- * <pre>{@code
- * @ActorType
- * public abstract class Wallet implements Actor<Wallet> {
- *     public record Open(@Key String customer) implements KeyedSpawning<Wallet> {}
- *     public record Deposit(long cents) implements Message<Wallet> {}
- *     public record Read() implements Question<Wallet, Long> {}
- *
- *     @Key abstract String customer();
- *     abstract long balance();
- *     abstract void balance(long value);
- *
- *     @Spawn void open(Open open) {}
- *     @Receive void deposit(Deposit deposit) { balance(balance() + deposit.cents()); }
- *     @Receive long read(Read read) { return balance(); }
- * }
- * }</pre>
+ * <p>An abstract class may instead declare its state by accessors. Its handlers take records, and are annotated with {@link Spawn} and {@link Receive}.
+ * {@link io.kay.Actor} has an example.
  *
  * <p>Instances are rows in off-heap memory. Constructor arguments
  * are shared by all instances; in a Spring application they are beans.

@@ -7,12 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks what users call an instance by, such as a serial number. No two living instances of a type have the same key. In a plain class, it goes on a field.
+ * Marks what users call an instance by, such as a serial number. No two living instances of a type have the same key.
+ * With accessors, it goes on the getter and on a component of the birth.
  *
  * <pre>{@code
- * public record Open(@Key String customer) implements KeyedSpawning<Wallet> {}
- *
- * @Key abstract String customer();
+ * @Key private String customer;
  * }</pre>
  *
  * <p>In an actor type it marks the getter of the key, which has no setter: an instance gets its key at birth and keeps

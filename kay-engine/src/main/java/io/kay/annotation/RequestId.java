@@ -7,17 +7,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the {@code UUID}, {@code String} or {@code long} component by which an instance recognises a repeated message or
+ * Marks the {@code UUID}, {@code String} or {@code long} parameter by which an instance recognises a repeated message or
  * question. The handler runs once. A repeated question gets the first answer or refusal, and waits for it if that comes
- * later; a repeated message is dropped. A handler that panics leaves no record. In a plain class, it goes on a parameter of a public method.
+ * later; a repeated message is dropped. A handler that panics leaves no record. In a record, it goes on a component.
  *
  * <pre>{@code
- * public record Pay(@RequestId String request, long cents) implements Question<Wallet, Long> {}
- *
- * // If new Pay("order-17", 150) is asked twice, this runs once, and both askers get the same balance.
- * @Receive long pay(Pay pay) {
- *     balance(balance() - pay.cents());
- *     return balance();
+ * // If pay("order-17", 150) is called twice, this runs once, and both callers get the same balance.
+ * public long pay(@RequestId String request, long cents) {
+ *     balance -= cents;
+ *     return balance;
  * }
  * }</pre>
  *

@@ -64,7 +64,7 @@ import io.kay.turn.transaction.UniqueRule;
  *
  * <pre>{@code
  * try (ActorSystem system = new ActorSystemBuilder().actorType(Car.class).start()) {
- *     Id<Car> car = system.spawn(new Enter(road));
+ *     Id<Car> car = system.actors(Car.class).create(born -> born.enter(road));
  * }
  * }</pre>
  *

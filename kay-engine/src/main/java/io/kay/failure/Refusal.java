@@ -12,9 +12,9 @@ import java.lang.annotation.Target;
  * <pre>{@code
  * @Refusal(status = 402) public record TooLittle(long missing) {}
  *
- * void require(long cents) {
- *     if (cents > balance()) {
- *         throw new RefusedException(new TooLittle(cents - balance()));
+ * private void require(long cents) {
+ *     if (cents > balance) {
+ *         throw new RefusedException(new TooLittle(cents - balance));
  *     }
  * }
  * }</pre>

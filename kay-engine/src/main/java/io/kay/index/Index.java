@@ -7,11 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the getter of a state field by which queries look instances up. A query for one value of the field, or for one
- * of several, then reads only the instances that have it. Its result is the same as without the index. In a plain class, it goes on a field.
+ * Marks a field, or its getter, by which queries look instances up. A query for one value of the field, or for one
+ * of several, then reads only the instances that have it. Its result is the same as without the index.
  *
  * <pre>{@code
- * @Index abstract String email();
+ * @Index private String email;
  * }</pre>
  *
  * <p>An index is not stored, but built from the instances after each start. So it can be added or removed in any

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * The parked messages of a system, in all domains of its cluster. Only kay implements it. Any thread; no method blocks.
  *
  * <pre>{@code
- * long retried = parked.retry(message -> message.is(Credit.class)).join();
+ * long retried = parked.retry(message -> message.type().equals("Wallet")).join();
  * }</pre>
  *
  * <p>The result of a retry or a drop is an acknowledgement: with commits, the change is durable by then. A result fails

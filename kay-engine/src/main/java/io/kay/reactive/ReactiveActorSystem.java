@@ -32,8 +32,8 @@ import io.kay.route.WatchedQuestion;
  * An actor system for reactive code. Any thread may use it.
  *
  * <pre>{@code
- * Mono<Long> balance = reactive.send(wallets.key("ann"), new Wallet.Deposit(500))
- *         .then(reactive.ask(wallets.key("ann"), new Wallet.Read()));
+ * Mono<Long> balance = reactive.send(wallets.key("ann"), wallets.message(wallet -> wallet.deposit(500)))
+ *         .then(reactive.ask(wallets.key("ann"), wallets.question(Wallet::balance)));
  * }</pre>
  *
  * <p>Nothing happens before a subscription, and every subscription repeats the operation. Cancelling a subscription

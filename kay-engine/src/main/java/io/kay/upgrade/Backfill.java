@@ -7,14 +7,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Gives a new state property, or a new component of a record, its initial value in all that was stored without it:
+ * Gives a new field, parameter or component of a record its initial value in all that was stored without it:
  * instances, elements of their lists and maps, messages and answers. Without this annotation it starts as zero or empty.
- * It has no effect on instances that are born later; their {@code @Spawn} handler sets their state. In a plain class, it goes on a field or a parameter.
+ * It has no effect on instances that are born later; their {@code @Spawn} handler sets their state.
  *
  * <pre>{@code
- * @Backfill("EUR") abstract Currency currency();
+ * @Backfill("EUR") private Currency currency;
  *
- * record Deposit(long cents, @Backfill("EUR") Currency currency) implements Message<Wallet> {}
+ * public void convert(@Backfill("EUR") Currency to) { currency = to; }
  * }</pre>
  *
  * <p>A property has it on its getter.

@@ -4,7 +4,7 @@ import java.io.IOException;
 
 import org.jspecify.annotations.Nullable;
 
-/** What code of users does instead of what it should; the columns of the table in docs/reference/failures.md. */
+/** What code of users does instead of what it should; the columns of the table in user-code.md. */
 public enum Misbehaviour {
 
     EXCEPTION, ERROR, UNPRINTABLE, ENDLESS, NULL, INTERRUPT, SEND, STOP, EXIT, STAY;

@@ -14,7 +14,7 @@ import io.kay.World;
 import io.kay.engine.Engine;
 import io.kay.guard.Culprit.Add;
 
-/** A system in which one piece of code misbehaves, in a way and at a place of docs/reference/failures.md. */
+/** A system in which one piece of code misbehaves, in a way and at a place of user-code.md. */
 final class Scene implements Misbehaviour.Surroundings {
 
     /** What an instance is told to do. */

@@ -31,7 +31,7 @@ import io.kay.test.ActorTestKit;
 /**
  * Knows every place where kay calls an object that a user may have made. The list beside this test names each of them and
  * says whose code that is; a new one fails the test until somebody has thought about what happens if it misbehaves, and
- * added it here and to docs/reference/failures.md.
+ * added it here and to user-code.md.
  */
 @FromTier(Tier.CI)
 class UserCodeCallsTest {

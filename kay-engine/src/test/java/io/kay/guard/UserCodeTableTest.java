@@ -65,12 +65,12 @@ import io.kay.guard.Culprit.Sum;
 import io.kay.inspect.Inspector;
 import io.kay.lifecycle.LifeCycle;
 
-/** Makes happen what the table in docs/reference/failures.md says, cell by cell, and looks at who is affected. */
+/** Makes happen what the table in user-code.md says, cell by cell, and looks at who is affected. */
 class UserCodeTableTest {
 
     /** The tests of a module run in its folder, or in that of the project. */
     private static final Path DOCUMENT = Stream.of("..", ".")
-            .map(folder -> Path.of(folder, "docs", "reference", "failures.md"))
+            .map(folder -> Path.of(folder, "kay-engine/src/test/resources/user-code.md"))
             .filter(Files::exists)
             .findFirst()
             .orElseThrow();

@@ -8,12 +8,13 @@ import java.lang.annotation.Target;
 
 /**
  * Marks the method of a bean that carries out a {@link Task}. It takes the task, and may also take its {@link EventId}. It
- * returns a message for the publisher, as a record or a sealed interface of records, or nothing.
+ * returns a message for the publisher, as a recorded call, a record or a sealed interface of records, or nothing.
  *
  * <pre>{@code
  * @KayTask(name = "charge", concurrency = 50)
- * Invoice.Charged charge(Invoice.Charge task, EventId id) {
- *     return new Invoice.Charged(provider.charge(task.cents(), id.toString())); // the id is the idempotency key
+ * Message<Invoice> charge(Invoice.Charge task, EventId id) {
+ *     boolean accepted = provider.charge(task.cents(), id.toString()); // the id is the idempotency key
+ *     return Calls.message(Invoice.class, invoice -> invoice.charged(accepted));
  * }
  * }</pre>
  *

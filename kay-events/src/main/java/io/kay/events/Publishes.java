@@ -12,15 +12,13 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * @ActorType
- * @OnFailure(FailurePolicy.UNDO)
  * @Publishes(Till.Sold.class)
- * public abstract class Till implements Actor<Till> {
- *     public record Open() implements Spawning<Till> {}
- *     public record Sell(long cents) implements Message<Till> {}
+ * public class Till {
  *     public record Sold(long cents) {}
  *
- *     @Spawn void open(Open open) {}
- *     @Receive void sell(Sell sell, World world) { world.publish(new Sold(sell.cents())); }
+ *     private World world;
+ *
+ *     public void sell(long cents) { world.publish(new Sold(cents)); }
  * }
  * }</pre>
  *

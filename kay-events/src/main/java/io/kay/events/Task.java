@@ -6,20 +6,17 @@ package io.kay.events;
  *
  * <pre>{@code
  * @ActorType
- * @OnFailure(FailurePolicy.UNDO)
  * @Publishes(Invoice.Charge.class)
- * public abstract class Invoice implements Actor<Invoice>, TaskPublisher {
+ * public class Invoice implements TaskPublisher {
  *     public enum State { CHARGING, PAID, DECLINED, UNKNOWN }
- *     public record Issue(long cents) implements Spawning<Invoice> {}
  *     public record Charge(long cents) implements Task {}
- *     public record Charged(boolean accepted) implements Message<Invoice> {}
  *
- *     abstract State state();
- *     abstract void state(State value);
+ *     private World world;
+ *     private State state;
  *
- *     @Spawn void issue(Issue issue, World world) { world.publish(new Charge(issue.cents())); }
- *     @Receive void charged(Charged charged) { state(charged.accepted() ? State.PAID : State.DECLINED); }
- *     @Receive void failed(TaskFailed failed) { state(State.UNKNOWN); }
+ *     @Spawn public void issue(long cents) { world.publish(new Charge(cents)); }
+ *     public void charged(boolean accepted) { state = accepted ? State.PAID : State.DECLINED; }
+ *     @Receive void failed(TaskFailed failed) { state = State.UNKNOWN; }
  * }
  * }</pre>
  */

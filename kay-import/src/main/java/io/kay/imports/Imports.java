@@ -24,8 +24,8 @@ import io.kay.message.MessageCodec;
  * Imports CSV and JSON Lines as births. A Spring application has it as a bean. Any thread may use it, but no handler.
  *
  * <pre>{@code
- * // Each row becomes one Product.Add, whose components the first line of the file names.
- * ImportResult result = imports.of(Product.Add.class).from(Path.of("products.csv")).orThrow();
+ * // Each row becomes a call of the @Spawn method, whose parameters the first line of the file names.
+ * ImportResult result = imports.into(Product.class).from(Path.of("products.csv")).orThrow();
  * }</pre>
  */
 public final class Imports {

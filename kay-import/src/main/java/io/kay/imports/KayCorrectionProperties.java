@@ -11,7 +11,7 @@ import io.kay.spring.boot.actuate.upload.Importer;
  * Corrections by an operator.
  *
  * @param enabled Whether the endpoint may call the handlers that are marked as corrections. It also needs unrestricted access.
- * @param maxSize Largest file of a correction. Its rows are held on the heap.
+ * @param maxSize Largest file of a correction. Its rows are kept on the heap.
  * @param concurrency Corrections that one machine runs at a time.
  */
 @ConfigurationProperties(Importer.CORRECTION_PROPERTIES)

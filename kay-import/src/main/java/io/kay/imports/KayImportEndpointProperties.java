@@ -11,7 +11,7 @@ import io.kay.spring.boot.actuate.upload.Importer;
  * Imports over HTTP.
  *
  * @param enabled Whether files may be posted to the endpoint. Its access must be unrestricted too.
- * @param maxSize Largest file that may be posted. kay.import.max-size holds too.
+ * @param maxSize Largest file that may be posted. kay.import.max-size applies too.
  * @param concurrency Most imports over HTTP that a process runs at a time.
  */
 @ConfigurationProperties(Importer.PROPERTIES)

@@ -34,7 +34,7 @@ import io.kay.storage.start.StateLocation;
  * <pre>{@code
  * try (JdbcStore store = JdbcStore.open(dataSource, JdbcStoreSettings.of("shop"));
  *         ActorSystem system = new ActorSystemBuilder().actorType(Cart.class).commits(true).store(store).start()) {
- *     system.spawn(new Open());
+ *     system.actors(Cart.class).of("ann").add("pear");
  * }
  * }</pre>
  */

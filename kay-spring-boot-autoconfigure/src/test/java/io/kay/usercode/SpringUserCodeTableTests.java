@@ -46,7 +46,6 @@ import io.kay.ResumeAction;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.inspect.Inspector;
 import io.kay.observation.KayObservationContext;
 import io.kay.observation.KayObservationConvention;
 import io.kay.observation.ObservedActorSystem;
@@ -61,13 +60,13 @@ import io.kay.usercode.Patient.End;
 import io.kay.usercode.Patient.Fall;
 import io.kay.usercode.Patient.Sum;
 
-/** Makes happen what the second table in docs/reference/failures.md says, cell by cell. */
+/** Makes happen what the second table in user-code.md says, cell by cell. */
 @ExtendWith(OutputCaptureExtension.class)
 @FromTier(Tier.CI)
 class SpringUserCodeTableTests {
 
     private static final Path DOCUMENT = Stream.of("..", ".")
-            .map(folder -> Path.of(folder, "docs", "reference", "failures.md"))
+            .map(folder -> Path.of(folder, "kay-engine/src/test/resources/user-code.md"))
             .filter(Files::exists)
             .findFirst()
             .orElseThrow();

@@ -1,4 +1,4 @@
-/** An actor type, and code around it that misbehaves as the table in docs/reference/failures.md says. */
+/** An actor type, and code around it that misbehaves as the table in user-code.md says. */
 @NullMarked
 package io.kay.usercode;
 

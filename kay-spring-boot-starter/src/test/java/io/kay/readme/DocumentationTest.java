@@ -44,14 +44,23 @@ class DocumentationTest {
     @ParameterizedTest
     @MethodSource("files")
     void javaCompiles(Path file, @TempDir Path folder) throws IOException {
-        Documentation.compile(Documentation.blocks(file, "java"), folder);
+        assertThat(Documentation.blocks(file, "java (?!fragment|shop)[^\\n]*")).as("blocks of no known kind").isEmpty();
+        Documentation.compile(Fragments.withClasses(file), folder);
+    }
+
+    @Test
+    void onlyOneGuideHasAccessorsAndRecords() {
+        assertThat(files()).filteredOn(file -> !file.getParent().endsWith("reference"))
+                .filteredOn(file -> Documentation.blocks(file, "java[^\\n]*")
+                        .stream()
+                        .anyMatch(Pattern.compile("implements (Actor|Question|(Keyed)?Spawning)<").asPredicate()))
+                .containsExactly(Documentation.root().resolve("docs/actors.md"));
     }
 
     @Test
     void excerptsOfTheShopAreInItsSources() throws IOException {
         StringBuilder sources = new StringBuilder();
-        for (String folder : List.of("samples/shop/src/main", "samples/shop/version-2",
-                "samples/shop/src/test/dogwood")) {
+        for (String folder : List.of("samples/shop/src/main", "samples/shop/version-2")) {
             try (Stream<Path> files = Files.walk(Documentation.root().resolve(folder))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     sources.append(Files.readString(file));

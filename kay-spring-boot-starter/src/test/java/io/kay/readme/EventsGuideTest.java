@@ -1,5 +1,6 @@
 package io.kay.readme;
 
+import static io.kay.readme.GuideActors.call;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import javax.sql.DataSource;
 
 import org.apache.kafka.clients.producer.MockProducer;
@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.BeanUtils;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -30,14 +29,9 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.kafka.core.KafkaTemplate;
-import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 
 import io.kay.ActorSystem;
-import io.kay.Id;
-import io.kay.KeyedSpawning;
-import io.kay.Message;
-import io.kay.Spawning;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -101,15 +95,15 @@ class EventsGuideTest {
     static void start() throws Exception {
         Path guide = Documentation.root().resolve("docs/events.md");
         List<String> sources = new ArrayList<>(List.of(APPLICATION));
-        Documentation.blocks(guide, "java").forEach(source -> sources.add(source.replace("\"30d\"", "\"2s\"")));
+        sources.addAll(Documentation.blocks(guide, "java"));
         Documentation.compile(sources, folder, "-parameters");
         classes = new URLClassLoader(new URL[] {folder.toUri().toURL()}, EventsGuideTest.class.getClassLoader());
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(classes);
         try {
             context = SpringApplication.run(new Class<?>[] {type("Application"), Surroundings.class},
-                    new String[] {"--spring.main.web-application-type=none", "--kay.commits.enabled=true",
-                            "--kay.snapshot.directory=" + data, "--kay.ask.timeout=1m"});
+                    new String[] {"--spring.main.web-application-type=none", "--kay.storage=file:" + data,
+                            "--kay.ask.timeout=1m"});
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
@@ -118,8 +112,7 @@ class EventsGuideTest {
         Path reference = Documentation.root().resolve("docs/reference/events.md");
         database.sql(Documentation.blocks(reference, "sql").getFirst() + """
                 ; create table revenue (order_number bigint, cents bigint);
-                create table mail (text varchar, id varchar);
-                create table ticket (id varchar primary key, answer varchar)""").update();
+                create table mail (text varchar, id varchar)""").update();
     }
 
     @AfterAll
@@ -132,12 +125,6 @@ class EventsGuideTest {
         return classes.loadClass("com.example." + name);
     }
 
-    /** A record of the guide. */
-    @SuppressWarnings("unchecked")
-    private static <T> T make(String name, Object... components) throws ClassNotFoundException {
-        return (T) BeanUtils.instantiateClass(type(name).getDeclaredConstructors()[0], components);
-    }
-
     private static Map<String, Object> awaitRow(String table) {
         return await()
                 .until(() -> database.sql("select * from " + table).query().listOfRows(), rows -> rows.size() == 1)
@@ -146,9 +133,7 @@ class EventsGuideTest {
 
     @Test
     void aPaymentIsMailedBookedAndSentToKafkaUntilThatTakesIt() throws Exception {
-        Id<Object> order = system.findOrSpawn(EventsGuideTest.<KeyedSpawning<Object>>make("Order$Place", 7L)).join();
-
-        system.send(order, EventsGuideTest.<Message<Object>>make("Order$Pay", 1200L));
+        system.actors(type("Order")).send(7L, call("pay", 1200L));
 
         assertThat(awaitRow("revenue").values()).containsExactly(7L, 1200L);
         Map<String, Object> mail = awaitRow("mail");
@@ -159,22 +144,5 @@ class EventsGuideTest {
             assertThat(record.key() + " " + record.value()).isEqualTo("7 1200");
             assertThat(new String(record.headers().lastHeader("id").value(), UTF_8)).isEqualTo(mail.get("ID"));
         });
-    }
-
-    @Test
-    void aSolvedTicketMovesToTheTableAndIsStillRead() throws Exception {
-        Id<Object> open = system.spawn(EventsGuideTest.<Spawning<Object>>make("Ticket$Open"));
-        Id<Object> solved = system.spawn(EventsGuideTest.<Spawning<Object>>make("Ticket$Open"));
-
-        system.send(solved, EventsGuideTest.<Message<Object>>make("Ticket$Solve", "Restart it"));
-
-        assertThat(awaitRow("ticket")).containsEntry("ID", solved.toString());
-        database.sql("update ticket set answer = answer || ' twice'").update();
-        assertThat(answer(solved)).contains("Restart it twice");
-        assertThat(answer(open)).contains("");
-    }
-
-    private static Optional<String> answer(Id<Object> ticket) throws ClassNotFoundException {
-        return ReflectionTestUtils.invokeMethod(context.getBean(type("Tickets")), "answer", ticket);
     }
 }

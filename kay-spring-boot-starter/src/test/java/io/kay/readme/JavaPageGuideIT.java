@@ -10,6 +10,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
@@ -31,6 +33,7 @@ import io.kay.fixtures.Tier;
 class JavaPageGuideIT {
 
     private static final Path GUIDE = Documentation.root().resolve("docs/browser.md");
+    private static final Path REFERENCE = Documentation.root().resolve("docs/reference/browser.md");
     private static final String MAIN = "com.example.KayPage";
     private static final int KILOBYTE = 1000;
 
@@ -41,8 +44,13 @@ class JavaPageGuideIT {
 
     @BeforeAll
     static void start() throws Exception {
-        application = new PageApplication(folder, Documentation.blocks(GUIDE, "java"),
-                Documentation.blocks(GUIDE, "html").getFirst(), Documentation.blocks(GUIDE, "js").getFirst(),
+        List<String> sources = new ArrayList<>(Documentation.blocks(REFERENCE, "java"));
+        Documentation.blocks(GUIDE, "java")
+                .stream()
+                .filter(block -> block.contains("RoomController"))
+                .forEach(sources::add);
+        application = new PageApplication(folder, sources,
+                Documentation.blocks(GUIDE, "html").getFirst(), Documentation.blocks(REFERENCE, "js").getFirst(),
                 "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'", "-Akay.page=" + MAIN);
         module = compiled(folder.resolve("static/kay"));
     }

@@ -1,5 +1,6 @@
 package io.kay.readme;
 
+import static io.kay.readme.GuideActors.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.BeanUtils;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -45,33 +45,47 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.KeyedSpawning;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
+import io.kay.plain.Calls;
 
 /** The application of the guide to modelling, taken from the guide. Each test has its own sections and customers. */
 @FromTier(Tier.CI)
 class ModellingGuideTest {
 
-    private static final String APPLICATION = """
-            package tickets;
+    private static final String APPLICATION =
+            """
+                    package tickets;
 
-            @org.springframework.boot.autoconfigure.SpringBootApplication
-            public class Application {
+                    import org.springframework.web.bind.annotation.*;
 
-                @org.springframework.beans.factory.annotation.Autowired java.util.Queue<String> refunds;
+                    @org.springframework.boot.autoconfigure.SpringBootApplication
+                    public class Application {
 
-                @io.kay.events.KayListener("refund")
-                void on(Order.Refund refund) {
-                    refunds.add(refund.number());
-                }
-            }
-            """;
+                        @org.springframework.beans.factory.annotation.Autowired java.util.Queue<String> refunds;
+
+                        @io.kay.events.KayListener("refund")
+                        void on(Order.Refund refund) {
+                            refunds.add(refund.number());
+                        }
+
+                        @RestController
+                        record Registration(io.kay.Actors<Customer> customers) {
+                            record Form(String login, String email) {}
+
+                            @PostMapping("/customers")
+                            void register(@RequestBody Form form) { customers.of(form.login()).register(form.email()); }
+
+                            @PutMapping("/customers/{login}/email")
+                            void move(@PathVariable String login, @RequestBody String email) { customers.of(login).move(email); }
+                        }
+                    }
+                    """;
     /** The only changes of the guide's text: time passes at once for two customers. */
     private static final Map<String, String> HASTE = Map.of(
             "Duration.ofMinutes(10)", "customer.equals(\"late\") ? Duration.ofMillis(1) : Duration.ofMinutes(10)",
-            "Duration.ofDays(365)", "customer().equals(\"former\") ? Duration.ZERO : Duration.ofDays(365)");
+            "Duration.ofDays(365)", "customer.equals(\"former\") ? Duration.ZERO : Duration.ofDays(365)");
     private static final int FREE = 0;
     private static final int HELD = 1;
     private static final int SOLD = 2;
@@ -118,7 +132,7 @@ class ModellingGuideTest {
         Documentation.compile(sources, folder, "-parameters");
         classes = new URLClassLoader(new URL[] {folder.toUri().toURL()}, ModellingGuideTest.class.getClassLoader());
         Stream<String> properties =
-                Documentation.blocks(guide, "properties").getFirst().replace("=data", "=" + data).lines();
+                Documentation.blocks(guide, "properties").getFirst().replace(":data", ":" + data).lines();
         String[] arguments = Stream
                 .concat(properties, Stream.of("server.port=0", "server.shutdown=immediate", "kay.ask.timeout=1m"))
                 .map(property -> "--" + property)
@@ -273,8 +287,7 @@ class ModellingGuideTest {
     }
 
     private static Id<?> section(String name, int seats) throws ClassNotFoundException {
-        Object open = BeanUtils.instantiateClass(type("Section$Open").getDeclaredConstructors()[0], name, seats);
-        return system().findOrSpawn((KeyedSpawning<?>) open).join();
+        return system().findOrSpawn(Calls.birth(type("Section"), name, call("open", seats))).join();
     }
 
     private static Map<String, Object> state(Id<?> instance) {

@@ -1,5 +1,6 @@
 package io.kay.readme;
 
+import static io.kay.readme.GuideActors.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -50,9 +51,8 @@ import org.springframework.web.reactive.socket.server.support.HandshakeWebSocket
 import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 
 import io.kay.ActorSystem;
+import io.kay.Actors;
 import io.kay.Id;
-import io.kay.Message;
-import io.kay.Spawning;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -128,25 +128,8 @@ class RecipesTest {
         return classes.loadClass("com.example." + name);
     }
 
-    /** A record of the guide. */
-    private static Object make(String name, Object... components) {
-        try {
-            var constructor = type(name).getDeclaredConstructors()[0];
-            constructor.setAccessible(true);
-            return constructor.newInstance(components);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    @SuppressWarnings("unchecked")
-    private static Id<Object> spawn(String type) {
-        return system.spawn((Spawning<Object>) make(type + "$Install"));
-    }
-
-    @SuppressWarnings("unchecked")
-    private static void send(Id<Object> to, String message, Object... components) {
-        system.send(to, (Message<Object>) make(message, components));
+    private static Actors<?> actors(String name) {
+        return system.types().stream().filter(type -> type.name().equals(name)).findFirst().orElseThrow();
     }
 
     private static ConditionFactory patiently() {
@@ -156,7 +139,7 @@ class RecipesTest {
     @Test
     @Timeout(60) // else it would wait for an event that never comes
     void changedReadingsLeaveAsEvents() throws Exception {
-        Id<Object> sensor = spawn("Sensor");
+        Id<?> sensor = actors("Sensor").create();
         int port = ((WebServerApplicationContext) context).getWebServer().getPort();
         URI readings = URI.create("http://localhost:" + port + "/sensors/" + sensor + "/readings");
 
@@ -165,7 +148,9 @@ class RecipesTest {
                         .send(HttpRequest.newBuilder(readings).build(), HttpResponse.BodyHandlers.ofLines())
                         .body()) {
             Stream<String> events =
-                    lines.filter(line -> !line.isEmpty()).peek(_ -> send(sensor, "Sensor$Measured", 20.5)).limit(2);
+                    lines.filter(line -> !line.isEmpty())
+                            .peek(_ -> actors("Sensor").send(sensor, call("measured", 20.5)))
+                            .limit(2);
 
             assertThat(events).containsExactly("data:{\"celsius\":0.0}", "data:{\"celsius\":20.5}");
         }
@@ -174,7 +159,7 @@ class RecipesTest {
     @Test
     @Timeout(60)
     void aSocketGetsChangedReadingsUntilItsClientLeaves() throws Exception {
-        Id<Object> sensor = spawn("Sensor");
+        Id<?> sensor = actors("Sensor").create();
         WebSocketHandler recipe = (WebSocketHandler) context.getBean("readings", SimpleUrlHandlerMapping.class)
                 .getUrlMap()
                 .get("/readings");
@@ -186,7 +171,7 @@ class RecipesTest {
                     .execute(URI.create("ws://localhost:" + server.getPort() + "/readings?" + sensor),
                             session -> session.receive()
                                     .doOnNext(message -> readings.add(message.getPayloadAsText()))
-                                    .doOnNext(_ -> send(sensor, "Sensor$Measured", 20.5))
+                                    .doOnNext(_ -> actors("Sensor").send(sensor, call("measured", 20.5)))
                                     .take(2)
                                     .then())
                     .block();
@@ -213,21 +198,21 @@ class RecipesTest {
     @Test
     void theDatabaseGetsTheNewestValueOnceItCanBeWritten(CapturedOutput output) {
         JdbcClient database = context.getBean(JdbcClient.class);
-        Id<Object> meter = spawn("Meter");
-        send(meter, "Meter$Add", 2L);
+        Id<?> meter = actors("Meter").create(call("install"));
+        actors("Meter").send(meter, call("add", 2L));
         patiently().until(() -> output.getAll().contains("bad SQL grammar [update meter "));
 
         database.sql("create table meter (id varchar primary key, total bigint)").update();
-        send(meter, "Meter$Add", 3L);
+        actors("Meter").send(meter, call("add", 3L));
 
         Callable<List<Long>> totals = () -> database.sql("select total from meter").query(Long.class).list();
         patiently().until(totals, List.of(5L)::equals);
 
         losesAnswers.set(true);
         try {
-            send(meter, "Meter$Add", 1L);
+            actors("Meter").send(meter, call("add", 1L));
             patiently().until(totals, List.of(6L)::equals);
-            send(meter, "Meter$Add", -1L);
+            actors("Meter").send(meter, call("add", -1L));
             patiently().until(totals, List.of(5L)::equals);
         } finally {
             losesAnswers.set(false);

@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,8 @@ import io.kay.test.ActorTestFailure;
 @FromTier(Tier.CI)
 class TestingGuideTest {
 
-    private static final String SENDS = "world.send(order.buyer(), new Buyer.Parcel(order.item()));";
-    private static final String PUBLISHES = "world.publish(new Sold(order.item()));";
+    private static final String SENDS = "world.send(Buyer.class, customer, buyer -> buyer.parcel(item));";
+    private static final String PUBLISHES = "world.publish(new Sold(item));";
 
     @TempDir Path folder;
 
@@ -35,12 +36,12 @@ class TestingGuideTest {
     @Test
     @FromTier(Tier.SOAK)
     void theTestOfSeveralMachinesPasses() throws Exception {
-        run(guide(), "ShopClusterTest", "anOrderArrivesOnceTheMachinesReachEachOther");
+        runFragment(1);
     }
 
     @Test
     void theCrashTestOfTheGuidePasses() throws Exception {
-        run(guide(), "ShopCrashTest", "anAcknowledgedOrderIsDeliveredOnce");
+        runFragment(0);
     }
 
     @Test
@@ -69,6 +70,13 @@ class TestingGuideTest {
 
     private static List<String> guide() {
         return Documentation.blocks(Documentation.root().resolve("docs/testing.md"), "java");
+    }
+
+    private void runFragment(int number) throws Exception {
+        List<String> sources = new ArrayList<>(Fragments.withClasses(Documentation.root().resolve("docs/testing.md")));
+        sources.add("package com.example;\npublic class Further extends ShopTest { void run() { Fragment.run" + number
+                + "(kit); } }");
+        run(sources, "Further", "run");
     }
 
     private void run(List<String> sources, String name, String run) throws Exception {

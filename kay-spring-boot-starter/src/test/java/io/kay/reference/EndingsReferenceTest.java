@@ -40,7 +40,7 @@ class EndingsReferenceTest {
                 .findFirst()
                 .orElseThrow()[3];
         return Stream
-                .of("paused type=panic", "paused instance=held and retried", "parked for retries=parked and retried",
+                .of("paused type=panic", "paused instance=paused and retried", "parked for retries=parked and retried",
                         "parked=parked", "told HandlerFailed=`HandlerFailedException`",
                         "told Refused=`RefusedException`", "retries=postponed", "remembered=logged and remembered")
                 .map(rule -> rule.split("="))

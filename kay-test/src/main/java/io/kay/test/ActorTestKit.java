@@ -51,10 +51,10 @@ import io.kay.transaction.Transactions;
  * @Test
  * void aDepositRaisesTheBalance() {
  *     ActorTestKit.of(Wallet.class).seeds(100, kay -> {
- *         Id<Wallet> wallet = kay.findOrSpawn(new Wallet.Open("ann"));
- *         kay.send(wallet, new Wallet.Deposit(500));
+ *         Wallet wallet = kay.actors(Wallet.class).of("ann");
+ *         wallet.deposit(500);
  *
- *         assertThat(kay.ask(wallet, new Wallet.Read())).isEqualTo(500);
+ *         assertThat(wallet.balance()).isEqualTo(500);
  *     });
  * }
  * }</pre>

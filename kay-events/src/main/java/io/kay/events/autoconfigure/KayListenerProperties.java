@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * @param linger How long a busy lane, one of the queues of a listener, waits for a fuller batch, 0 to 10s. An idle lane
  *     does not wait.
  * @param idleTransactionTimeout How long a listener's transaction may make no statement before PostgreSQL ends it, 1s
- *     to 1d. The events of a frozen pod wait that long. With 0, the database's own setting holds.
+ *     to 1d. The events of a frozen pod wait that long. With 0, the database's own setting applies.
  */
 @ConfigurationProperties("kay.events")
 record KayListenerProperties(@DefaultValue("20ms") Duration linger,

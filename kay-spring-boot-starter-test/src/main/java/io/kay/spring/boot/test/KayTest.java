@@ -28,13 +28,13 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * <pre>{@code
  * @KayTest
  * class WalletTests {
- *     @Autowired ActorTestKit kay;
+ *     @Autowired Actors<Wallet> wallets;
  *
  *     @Test
  *     void aDepositRaisesTheBalance() {
- *         kay.send(new Wallet.Open("ann"), new Wallet.Deposit(500));
+ *         wallets.of("ann").deposit(500);
  *
- *         assertThat(kay.ask(new Wallet.Open("ann"), new Wallet.Read())).isEqualTo(500);
+ *         assertThat(wallets.of("ann").balance()).isEqualTo(500);
  *     }
  * }
  * }</pre>

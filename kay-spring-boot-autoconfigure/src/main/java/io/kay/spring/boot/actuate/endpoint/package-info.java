@@ -44,6 +44,26 @@
  * digits, but JavaScript's {@code JSON.parse} and older versions of {@code jq} round them to 17. If one machine masks a
  * field, no query over all domains can filter by it.
  *
+ * <p>A column shows one field of all instances, with one byte for each slot, the third number of an id. The answer
+ * consists of the header's length as four big-endian bytes, the header as JSON, and the bytes of each domain in the
+ * header's order.
+ *
+ * <pre>
+ * {"type":"Car", "field":"speed", "from":0.0, "to":31.0, "slots":1000192, "sweepMillis":6.1,
+ *  "values":{"unset":0, "min":3.47, "p50":8.33, "p99":30.56, "max":30.56}, "unanswered":[],
+ *  "domains":[{"domain":0, "offset":0, "slots":1000192, "instances":1000000, "runs":[[0, 1000192]]}]}
+ * </pre>
+ *
+ * <p>Each of {@code runs} is a first slot and a number of bytes, as empty blocks of 256 slots are left out. The byte 0
+ * means no instance. Without a field, an instance is 1, or 2 if it matches {@code where}. A boolean is 1 for false and
+ * 2 for true, and an enum is its ordinal + 1, at most 255. A number is {@code 1 + round(254 * (value - from) / (to -
+ * from))}, within 1 to 255. NaN and an unset alarm are 1. Viewers share a column, unless they pass {@code
+ * shared=false}.
+ *
+ * <p>In a stream, a column's events are named {@code picture}. Each has the header, and as {@code chunks} the changed
+ * parts, each an {@code offset} with up to 4,096 {@code bytes} in Base64. The first has all chunks, and so has one with
+ * another number of {@code slots}.
+ *
  * <p>In a column, times count seconds since 1970, and durations seconds. Without {@code from} and {@code to}, the range
  * is that of the values in the picture before, so the first picture reads all instances twice. {@code trim=true} leaves
  * out values that are further from the middle 98 % than 50 times its width. To compress columns, add

@@ -17,7 +17,6 @@ if (unlisted.length > 0 || missing.length > 0) {
 
 files.forEach(file => fs.cpSync(path.join(ROOT, file), path.join(STAGE, file)));
 fs.cpSync(path.join(ROOT, "site/public"), path.join(STAGE, "public"), { recursive: true });
-fs.cpSync(path.join(ROOT, "docs/pictures/city.jpg"), path.join(STAGE, "public/city.jpg"));
 
 // The pages of the first part are the path, and become the cards of the start page. JSON is valid in YAML.
 const cards = parts[0].pages.map((page, index) => ({
@@ -26,5 +25,24 @@ const cards = parts[0].pages.map((page, index) => ({
     details: page.summary.replace(/^./, first => first.toUpperCase()),
     link: `/${page.file.replace(/\.md$/, ".html")}`,
 }));
-const start = fs.readFileSync(path.join(ROOT, "site/start.md"), "utf8");
-fs.writeFileSync(path.join(STAGE, "index.md"), start.replace("features: []", () => `features: ${JSON.stringify(cards)}`));
+
+/**
+ * The start page quotes the tested code and the measured figures, so that it cannot fall behind them.
+ *
+ * @param {string} file
+ * @param {RegExp} pattern
+ * @returns {string}
+ */
+function quote(file, pattern) {
+    const found = pattern.exec(fs.readFileSync(path.join(ROOT, file), "utf8"));
+    if (!found) {
+        throw new Error(`The start page quotes ${pattern} from ${file}, which has no such text. Adapt stage.js.`);
+    }
+    return found[0];
+}
+
+const updates = quote("kay-benchmarks/RESULTS.md", /^\| calls a second .*\n.*(\n\| updates.*)+/m);
+fs.writeFileSync(path.join(STAGE, "index.md"), fs.readFileSync(path.join(ROOT, "site/start.md"), "utf8")
+    .replace("features: []", () => `features: ${JSON.stringify(cards)}`)
+    .replace("<!-- actor -->", () => "```java\n" + quote("README.md", /^@ActorType\n.*?^```/ms))
+    .replace("<!-- figures -->", () => updates.replace(/[^|\n]*\|$/gm, ""))); // without the last column

@@ -57,7 +57,16 @@ export default defineConfig({
         editLink: { pattern: `${REPOSITORY}/edit/main/:path` },
         search: {
             provider: "local",
-            options: { detailedView: true, miniSearch: { searchOptions: { combineWith: "AND" } } },
+            options: {
+                detailedView: true,
+                miniSearch: {
+                    searchOptions: {
+                        combineWith: "AND",
+                        // The words of JPA come first, and the Javadoc and the engine's insides after the guides.
+                        boostDocument: id => id.includes("/from-jpa.") ? 2.5 : /javadoc\.html|internals/.test(id) ? 0.4 : 1,
+                    },
+                },
+            },
         },
     },
 });

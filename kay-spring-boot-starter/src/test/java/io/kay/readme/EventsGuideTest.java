@@ -34,6 +34,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import io.kay.ActorSystem;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.query.Query;
 
 /** An application made of the examples of the guide to events, taken from the guide. */
 @FromTier(Tier.CI)
@@ -96,6 +97,7 @@ class EventsGuideTest {
         Path guide = Documentation.root().resolve("docs/events.md");
         List<String> sources = new ArrayList<>(List.of(APPLICATION));
         sources.addAll(Documentation.blocks(guide, "java"));
+        sources.addAll(Documentation.blocks(guide.resolveSibling("into-kay.md"), "java").subList(0, 2));
         Documentation.compile(sources, folder, "-parameters");
         classes = new URLClassLoader(new URL[] {folder.toUri().toURL()}, EventsGuideTest.class.getClassLoader());
         ClassLoader before = Thread.currentThread().getContextClassLoader();
@@ -112,6 +114,7 @@ class EventsGuideTest {
         Path reference = Documentation.root().resolve("docs/reference/events.md");
         database.sql(Documentation.blocks(reference, "sql").getFirst() + """
                 ; create table revenue (order_number bigint, cents bigint);
+                create table correction (sensor varchar, reason varchar);
                 create table mail (text varchar, id varchar)""").update();
     }
 
@@ -130,6 +133,16 @@ class EventsGuideTest {
                 .until(() -> database.sql("select * from " + table).query().listOfRows(), rows -> rows.size() == 1)
                 .getFirst();
     }
+
+    @Test
+    void aDatabaseTransactionCreatesAndCallsAPlainActor() throws Exception {
+        call("correct", "s1", 4.5, "drift").accept(context.getBean(type("Corrections")));
+
+        Query<?> sensors = Query.from(system.actors(type("Sensor")));
+        await().until(() -> sensors.list(Measured.class).join(), List.of(new Measured("s1", 4.5))::equals);
+    }
+
+    record Measured(String serial, double celsius) {}
 
     @Test
     void aPaymentIsMailedBookedAndSentToKafkaUntilThatTakesIt() throws Exception {

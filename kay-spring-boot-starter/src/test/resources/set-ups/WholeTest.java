@@ -16,7 +16,7 @@ class WholeTest {
 
     @Test
     void anInvoiceIsCharged() {
-        system.spawn(new Invoice.Issue(500));
+        system.actors(Invoice.class).create(born -> born.issue(500));
 
         verify(provider, timeout(60_000)).charge(eq(500L), any());
     }

@@ -70,7 +70,7 @@ class TutorialIT {
                 Step.Save.class::isInstance);
         for (String rest : List
                 .of(Files.readString(Path.of("../docs/tasks.md")).split("```java\npackage com.example;", -1))) {
-            Matcher type = Pattern.compile("(?s)\\A\n.*?class (\\w+).*?(?=```)").matcher(rest);
+            Matcher type = Pattern.compile("(?s)\\A\n.*?public (?:class|record) (\\w+).*?(?=```)").matcher(rest);
             if (type.find()) {
                 reader.save(
                         "src/%s/java/shop/%s.java".formatted(type.group(1).endsWith("Test") ? "test" : "main",

@@ -10,6 +10,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.graphql.execution.DataFetcherExceptionResolver;
 import org.springframework.http.ProblemDetail;
+import reactor.core.publisher.Mono;
 
 import io.kay.web.GraphQlErrors;
 import io.kay.web.GraphQlKeys;
@@ -37,7 +38,7 @@ public final class KayApiAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass({DataFetcherExceptionResolver.class, ProblemDetail.class})
+    @ConditionalOnClass({DataFetcherExceptionResolver.class, Mono.class, ProblemDetail.class})
     static class GraphQl {
 
         @Bean

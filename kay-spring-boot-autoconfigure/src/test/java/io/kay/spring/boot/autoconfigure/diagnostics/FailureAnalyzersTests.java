@@ -95,23 +95,25 @@ class FailureAnalyzersTests {
         }
 
         assertThat(state).doesNotExist();
-        assertThat(report(output)).isEqualTo("""
-                Description:
+        assertThat(report(output)).isEqualTo(
+                """
+                        Description:
 
-                The code that was generated for shop.Order does not fit the loaded class shop.Status.
-                    generated for: OPEN, PAID
-                    loaded:        OPEN, CANCELLED, PAID
-                    loaded from:   %s
+                        The code that was generated for shop.Order does not fit the loaded class shop.Status.
+                            generated for: OPEN, PAID
+                            loaded:        OPEN, CANCELLED, PAID
+                            loaded from:   %s
 
-                A library has changed, or a class was compiled without kay's annotation processor. With such code, \
-                actors could read and store wrong values.
+                        A library has changed, or a class was compiled without kay's annotation processor. With such code, \
+                        actors could read and store wrong values.
 
-                Action:
+                        Action:
 
-                Compile shop.Order again in a clean build, with kay-processor and with the libraries that it runs \
-                with. Or run it with the versions that it was compiled against. In an IDE, turn annotation processing \
-                on and rebuild the project.
-                """.formatted(classes.toUri().toURL()));
+                        Compile shop.Order again in a clean build, with kay-processor and with the libraries that it runs \
+                        with; in Gradle, use --rerun-tasks. Or run it with the versions that it was compiled against. In an IDE, turn annotation processing \
+                        on and rebuild the project.
+                        """
+                        .formatted(classes.toUri().toURL()));
     }
 
     @Test

@@ -70,7 +70,7 @@ final class Registry {
         }
     }
 
-    /** One client. It has one customer at a time, whose key is born again after its death. */
+    /** One client. It has one customer at a time, whose key is mostly born again after its death. */
     private final class Visitor {
 
         private long number = customers.incrementAndGet();
@@ -148,6 +148,10 @@ final class Registry {
                 number = customers.incrementAndGet();
             } else {
                 assertThat(dead.value()).as("Customer %d is dead", number).isTrue();
+                // With fixed keys, a pod may have none of the clients' customers, and its trap would never spring.
+                if (ThreadLocalRandom.current().nextInt(4) == 0) {
+                    number = customers.incrementAndGet();
+                }
             }
             alive = false;
             address = NONE;

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.event.ContextClosedEvent;
 
 import io.kay.ActorSystem;
 import io.kay.RefusedException;
@@ -140,18 +138,17 @@ class TaskRestartTests {
         };
         String[] settings = {"attempts=1", "concurrency=40"};
         app("state", settings).run(context -> {
-            context.addApplicationListener(new ApplicationListener<ContextClosedEvent>() {
-                @Override
-                public void onApplicationEvent(ContextClosedEvent closed) {
-                    // After kay's own listener, which Spring has registered earlier.
-                    closing.countDown();
-                }
-            });
             pay(context, invoices(2500));
             eventually(() -> assertThat(running).hasValue(40));
             eventually(() -> assertThat(backlog(context).waiting()).isEqualTo(2500));
             eventually(() -> assertThat(count(context, WaitingRoom.class)).isEqualTo(3));
             copy("state", "crashed");
+            // A listener to the close would come too late, as kay's own waits for these calls.
+            EventsRuntime runtime = context.getBean(EventsRuntime.class);
+            Thread.startVirtualThread(() -> {
+                eventually(() -> assertThat(runtime.isRunning()).isFalse());
+                closing.countDown();
+            });
         });
         assertThat(provider.calls).hasSize(40);
 

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.IntStream;
 
 import io.kay.events.lane.Account.Changed;
 import io.kay.events.stored.StoredEvent;
@@ -24,6 +23,7 @@ final class Ledger {
     private final Map<Integer, Position> positions = new HashMap<>();
     private final List<Row> rows = new ArrayList<>();
     private final Set<UUID> maySkip = new HashSet<>();
+    private final List<Row> setAside = new ArrayList<>();
     private long maySkipThrough;
 
     Position position(int lane) {
@@ -47,6 +47,8 @@ final class Ledger {
     }
 
     void setAside(Batch batch) {
+        StoredEvent event = batch.events().getFirst();
+        setAside.add(new Row(Changed.parse(event.json()), event.id(), false));
         positions.put(batch.lane(), batch.setAside());
     }
 
@@ -58,15 +60,25 @@ final class Ledger {
         maySkipThrough = stamp;
     }
 
+    /** A lane drops a skipped event instead of moving it to a side lane, so the listener never sees it pass. */
+    private boolean isSkippedWhileSetAside(int account, long stamp) {
+        return setAside.stream()
+                .filter(row -> row.event.account() == account && row.event.stamp() <= stamp)
+                .anyMatch(row -> stamp <= maySkipThrough || (row.event.stamp() == stamp && maySkip.contains(row.id)));
+    }
+
     /** Demands each committed version of an account once and in order, and nothing else. */
     void check(int account, List<Long> committed) {
         List<Row> ofAccount = rows.stream().filter(row -> row.event.account() == account).toList();
         List<Long> stamps = ofAccount.stream().map(row -> row.event.stamp()).toList();
         Set<Long> kept = Set.copyOf(committed);
         assertThat(stamps).filteredOn(stamp -> !kept.contains(stamp)).as(LaneRun.UNDONE).isEmpty();
-        assertThat(stamps).as(LaneRun.MISSING).isEqualTo(committed);
+        List<Long> due = committed.stream()
+                .filter(stamp -> !isSkippedWhileSetAside(account, stamp) || stamps.contains(stamp))
+                .toList();
+        assertThat(stamps).as(LaneRun.MISSING).isEqualTo(due);
         assertThat(ofAccount).extracting(row -> row.event.version())
-                .isEqualTo(IntStream.rangeClosed(1, committed.size()).boxed().toList());
+                .isEqualTo(due.stream().map(stamp -> committed.indexOf(stamp) + 1).toList());
         assertThat(ofAccount).filteredOn(Row::skipped)
                 .as("only an operator drops an event")
                 .allMatch(row -> maySkip.contains(row.id) || row.event.stamp() <= maySkipThrough);

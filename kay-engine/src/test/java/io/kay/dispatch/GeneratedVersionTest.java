@@ -41,11 +41,11 @@ class GeneratedVersionTest {
     }
 
     @Test
-    void typesWithAccessorsKeepTheirVersion() {
+    void theProcessorWritesTheVersionOfItsEngine() {
         GeneratedVersion written =
                 ActorTypeDefinitions.of(Present.class).getClass().getAnnotation(GeneratedVersion.class);
 
-        assertThat(requireNonNull(written).value()).as("only plain classes need a later one").isEqualTo(6);
+        assertThat(requireNonNull(written).value()).isEqualTo(GeneratedVersion.CURRENT);
     }
 
     @Test

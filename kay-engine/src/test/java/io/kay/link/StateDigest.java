@@ -11,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReadWriteLock;
 
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,7 @@ final class StateDigest {
             case String text -> add(text.hashCode());
             case Enum<?> constant -> add(constant.ordinal());
             case ReadWriteLock _ -> add(4); // nobody holds it between two steps
+            case Future<?> _ -> add(5); // it wakes calls between domains, which the model does not make
             case Record record -> addFields(record);
             default -> addOnce(value);
         }

@@ -307,7 +307,7 @@ final class Callees {
     }
 
     /**
-     * Makes a refusal with the same HTTP status of an exception about a handler's callee. The handler's own caller
+     * Turns an exception about a handler's callee into a refusal, with the same HTTP status. The handler's own caller
      * would take the exception for one about the handler's instance.
      */
     static Throwable passedOn(Throwable thrown) {

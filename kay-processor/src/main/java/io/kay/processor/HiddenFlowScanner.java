@@ -2,13 +2,18 @@ package io.kay.processor;
 
 import java.util.List;
 import java.util.function.BiConsumer;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 
+import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
@@ -18,8 +23,8 @@ import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns where a component of a message that is not hidden goes straight into a field or a component that is: queues,
- * watches and panics would show the value all the same. It does not follow variables or computations.
+ * Warns where a parameter of a handler, or a component of a message, that is not hidden goes straight into a field or a component
+ * that is: queues, watches and panics would show the value all the same. It does not follow variables or computations.
  */
 final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
@@ -35,17 +40,21 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
         this.warnings = warnings;
     }
 
-    /** {@code hash(message.hash())} and {@code hashes().add(message.hash())}. */
+    /** {@code passwordHash = hash}. */
+    @Override
+    public @Nullable Void visitAssignment(AssignmentTree assignment, @Nullable Void unused) {
+        check(assignment.getExpression(), assignment.getVariable());
+        return super.visitAssignment(assignment, null);
+    }
+
+    /** {@code hashes.add(hash)}, {@code hash(message.hash())} and {@code hashes().add(message.hash())}. */
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
-        ExecutableElement shown = call.getArguments().isEmpty() ? null : shownComponent(call.getArguments().getLast());
-        if (shown != null) {
-            ExecutableElement state = call.getMethodSelect() instanceof MemberSelectTree member
-                    && member.getExpression() instanceof MethodInvocationTree getter
-                    && StoredTexts.INSERTIONS.contains(member.getIdentifier().toString()) ? method(getter)
-                            : method(call);
-            if (state != null && state.getModifiers().contains(Modifier.ABSTRACT) && isHidden(state)) {
-                warn(call.getArguments().getLast(), shown, Members.path(state));
+        if (!call.getArguments().isEmpty()) {
+            check(call.getArguments().getLast(), call);
+            if (call.getMethodSelect() instanceof MemberSelectTree member
+                    && StoredTexts.INSERTIONS.contains(member.getIdentifier().toString())) {
+                check(call.getArguments().getLast(), member.getExpression());
             }
         }
         return super.visitMethodInvocation(call, null);
@@ -59,7 +68,7 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
             TypeElement record = Members.declaring(constructor);
             List<? extends RecordComponentElement> components = record.getRecordComponents();
             for (int i = 0; i < Math.min(components.size(), creation.getArguments().size()); i++) {
-                ExecutableElement shown = shownComponent(creation.getArguments().get(i));
+                String shown = shown(creation.getArguments().get(i));
                 if (shown != null && marks.hides(record, components.get(i))) {
                     warn(creation.getArguments().get(i), shown,
                             Names.display(record) + "." + components.get(i).getSimpleName());
@@ -69,8 +78,19 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
         return super.visitNewClass(creation, null);
     }
 
-    /** The class around the call may mark a field that it inherits. */
-    private boolean isHidden(ExecutableElement state) {
+    private void check(ExpressionTree value, ExpressionTree target) {
+        String shown = shown(value);
+        Element state = element(target);
+        if (shown != null && state != null && isHidden(state)) {
+            warn(value, shown, Members.path(state));
+        }
+    }
+
+    private boolean isHidden(Element state) {
+        if (state.getKind() != ElementKind.METHOD || !state.getModifiers().contains(Modifier.ABSTRACT)) {
+            return state.getKind() == ElementKind.FIELD && mirrors.has(state, Names.HIDDEN);
+        }
+        // The class around the call may mark an accessor that it inherits.
         TreePath around = getCurrentPath();
         while (!(around.getLeaf() instanceof ClassTree)) {
             around = around.getParentPath();
@@ -80,29 +100,42 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
                 && mirrors.hierarchy(heir).contains(declaring) ? heir : declaring, state.getSimpleName());
     }
 
-    /** The last accessor of {@code message.a().b()}, if neither of them is hidden or a key; else null. */
-    private @Nullable ExecutableElement shownComponent(ExpressionTree value) {
+    /** The name of a parameter, or of the last accessor of {@code message.a().b()}, if no step to it is hidden or a key; else null. */
+    private @Nullable String shown(ExpressionTree value) {
+        if (value instanceof IdentifierTree name) {
+            return element(name) instanceof VariableElement variable
+                    && variable.getEnclosingElement() instanceof ExecutableElement method
+                    && isShownParameter(variable, method) ? Members.path(method) + "(" + name + ")"
+                            : null;
+        }
         if (!(value instanceof MethodInvocationTree call && call.getArguments().isEmpty()
                 && call.getMethodSelect() instanceof MemberSelectTree member)) {
             return null;
         }
-        ExecutableElement accessor = method(call);
-        if (accessor == null || !HiddenMarks.isAccessor(accessor) || mirrors.has(accessor, Names.KEY)
+        if (!(element(call) instanceof ExecutableElement accessor) || !HiddenMarks.isAccessor(accessor)
+                || mirrors.has(accessor, Names.KEY)
                 || marks.hides(Members.declaring(accessor), accessor.getSimpleName())) {
             return null;
         }
         return MessageDeclaration.of(Members.declaring(accessor), mirrors).isPresent()
-                || shownComponent(member.getExpression()) != null ? accessor : null;
+                || shown(member.getExpression()) != null ? Members.path(accessor) : null;
     }
 
-    private @Nullable ExecutableElement method(MethodInvocationTree call) {
-        return trees.getElement(new TreePath(getCurrentPath(), call)) instanceof ExecutableElement method ? method
-                : null;
+    /** Whether a variable is an unmarked parameter that becomes a component of a generated message. */
+    private boolean isShownParameter(VariableElement variable, ExecutableElement method) {
+        return method.getKind() == ElementKind.METHOD
+                && method.getModifiers().contains(Modifier.PUBLIC) && !method.getModifiers().contains(Modifier.STATIC)
+                && method.getParameters().contains(variable) && !mirrors.has(variable, Names.HIDDEN)
+                && !mirrors.has(method, Names.RECEIVE) && mirrors.isPlain(Members.declaring(method));
     }
 
-    private void warn(ExpressionTree where, ExecutableElement shown, String hidden) {
-        warnings.accept(new TreePath(getCurrentPath(), where), Members.path(shown) + " goes into " + hidden
+    private @Nullable Element element(ExpressionTree expression) {
+        return trees.getElement(new TreePath(getCurrentPath(), expression));
+    }
+
+    private void warn(ExpressionTree where, String shown, String hidden) {
+        warnings.accept(new TreePath(getCurrentPath(), where), shown + " goes into " + hidden
                 + ", which is @Hidden, but queues, watches and panics show the message; annotate "
-                + Members.path(shown) + " with @Hidden too");
+                + shown + " with @Hidden too");
     }
 }

@@ -88,6 +88,36 @@ class MistakesTest {
                 "compile Base with -parameters");
     }
 
+    @Test
+    void theCompilerWarnsOfAShownParameterThatGoesIntoAHiddenField() throws IOException {
+        String output = compile("1", """
+                import io.kay.hidden.Hidden;
+                @ActorType public class Cart {
+                    public record Lock(int size, @Hidden int pin) {}
+                    @Hidden private int pin;
+                    @Hidden private List<Integer> former;
+                    private Lock lock;
+                    private int size;
+                    public void set(int pin, Lock next, @Hidden int secret) {
+                        this.pin = pin;
+                        former.add(next.size());
+                        lock = new Lock(1, pin);
+                        size = pin;
+                        this.pin = secret;
+                        this.pin = next.pin();
+                        former.forEach(each -> this.pin = each);
+                    }
+                    private void keep(int value) { pin = value; }
+                }
+                """);
+
+        assertThat(output).contains("annotate Cart.set(pin) with @Hidden too").doesNotContain("error");
+        assertThat(output.lines().filter(line -> line.contains("warning: ")))
+                .map(line -> line.replaceAll(".*warning: |, which.*", ""))
+                .containsExactly("Cart.set(pin) goes into Cart.pin", "Cart.Lock.size goes into Cart.former",
+                        "Cart.set(pin) goes into Cart.Lock.pin");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             private Instant at = Instant.now();                                       | Cart.at    | @Spawn

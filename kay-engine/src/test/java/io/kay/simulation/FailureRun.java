@@ -302,9 +302,19 @@ final class FailureRun {
             if (drops) {
                 selected.add(call);
                 model.perhapsDropped.add(call);
+                message.birth().ifPresent(_ -> model.perhapsDropped.addAll(call.parts));
             }
             return drops;
-        }).thenAccept(count -> model.dropped.addAll(count == selected.size() ? selected : List.of()));
+        })
+                .thenAccept(count -> model.dropped.addAll(
+                        count == selected.size() ? selected.stream().map(this::remainder).toList() : List.of()));
+    }
+
+    /** If a retry succeeds with a birth but not with its message, that message is parked again under the same id. */
+    private Call remainder(Call parked) {
+        boolean born = parked.way == Way.BIRTH_WITH_MESSAGE
+                && script.attempts.stream().anyMatch(attempt -> attempt.call().equals(parked) && !attempt.fails());
+        return born ? parked.parts.getFirst() : parked;
     }
 
     /** Retries until only the calls are left that always fail. Skips those that hold an instance. */

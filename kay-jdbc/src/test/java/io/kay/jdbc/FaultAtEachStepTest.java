@@ -47,7 +47,7 @@ import io.kay.fixtures.Tier;
 @FromTier(Tier.SOAK)
 class FaultAtEachStepTest {
 
-    /** Each case needs up to five of the server's hundred connections. */
+    /** A case has up to three stores with three connections each, besides those that it has abandoned. */
     private static final int LANES = 14;
     private static final int CASES_IN_CI = 2;
     private static final int CASES_OF_RARE_OPERATIONS = 14;

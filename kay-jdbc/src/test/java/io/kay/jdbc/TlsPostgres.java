@@ -29,6 +29,8 @@ final class TlsPostgres {
 
     static {
         SERVER.setPortBindings(List.of("127.0.0.1::" + PORT));
+        // A login beyond the limit would be repeated, and shift the numbers by which tests name the connections of a store.
+        SERVER.setCommand("postgres", "-c", "fsync=off", "-c", "max_connections=300");
         SERVER.start();
         try {
             switchTlsOn();

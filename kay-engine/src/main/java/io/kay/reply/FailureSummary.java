@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.InboxFullException;
 import io.kay.KayException;
 import io.kay.Panic;
 import io.kay.PanicScope;
@@ -49,9 +48,15 @@ public final class FailureSummary {
 
     /** What an asker gets for a failure. A call that was {@link Throttled} is nobody's fault, and can be repeated later. */
     public static KayException forAsker(HandlerFailedException failure) {
-        return !failure.mayTakeEffect() && classOfCause(failure.panic()).equals(Throttled.class.getName())
-                ? new InboxFullException(String.valueOf(failure.getMessage()))
-                : failure;
+        if (failure.mayTakeEffect()) {
+            return failure;
+        }
+        String cause = classOfCause(failure.panic());
+        String text = String.valueOf(failure.getMessage());
+        if (cause.equals(Throttled.Unavailable.class.getName())) {
+            return new Throttled.Unavailable(text).forAsker();
+        }
+        return cause.equals(Throttled.class.getName()) ? new Throttled(text).forAsker() : failure;
     }
 
     private static String classOfCause(Panic where) {

@@ -39,6 +39,7 @@ import io.kay.UnknownMessageException;
 import io.kay.failure.HandlerFailedException;
 import io.kay.query.InvalidQueryException;
 import io.kay.redact.HiddenValues;
+import io.kay.reply.Throttled;
 import io.kay.scroll.InvalidPositionException;
 
 /**
@@ -131,6 +132,9 @@ final class Problems {
             case AskTimeoutException _ -> problem(HttpStatus.GATEWAY_TIMEOUT, "The answer did not arrive in time.");
             case InboxFullException full when full.mayTakeEffect() -> // clients repeat what got 429
                 problem(HttpStatus.SERVICE_UNAVAILABLE, "Too many messages are pending. Only a part was accepted.");
+            case InboxFullException late when late.getCause() instanceof Throttled.Unavailable ->
+                problem(HttpStatus.SERVICE_UNAVAILABLE,
+                        "Something that the request needs is unavailable at the moment. Try again later.");
             case InboxFullException _ ->
                 problem(HttpStatus.TOO_MANY_REQUESTS, "Too many messages are pending. Try again later.");
             case MessageTooLargeException _ ->

@@ -45,6 +45,7 @@ import io.kay.city.RoadUser;
 import io.kay.city.Where;
 import io.kay.failure.HandlerFailedException;
 import io.kay.failure.Refusal;
+import io.kay.reply.Throttled;
 
 /** Controllers as applications write them, without a line about kay's exceptions. */
 @RestController
@@ -157,6 +158,7 @@ class CityController {
             case "taken" -> new KeyTakenException(message, Id.none());
             case "late" -> new AskTimeoutException(message);
             case "full" -> new InboxFullException(message);
+            case "callee" -> new Throttled.Unavailable(message).forAsker();
             case "large" -> new MessageTooLargeException(message);
             case "stopped" -> new ActorSystemStoppedException(message);
             case "snapshot" -> new SnapshotException(message);

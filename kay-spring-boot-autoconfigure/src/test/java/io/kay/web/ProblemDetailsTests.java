@@ -75,6 +75,7 @@ class ProblemDetailsTests {
         var statuses = List.<List<Object>>of(List.of("dead", 404), List.of("refused", 422), List.of("taken", 409),
                 List.of("late", 504), List.of("toll", 402), List.of("failed", 500),
                 List.of("full", 429),
+                List.of("callee", 503),
                 List.of("large", 413), List.of("stopped", 503), List.of("snapshot", 503), List.of("journal", 503),
                 List.of("inspection", 503), List.of("lost", 503), List.of("unknown", 503),
                 List.of("database", 503), List.of("pipe", 422));

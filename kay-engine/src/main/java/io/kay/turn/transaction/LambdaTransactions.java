@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
 import io.kay.Id;
-import io.kay.InboxFullException;
 import io.kay.KayException;
 import io.kay.KeyAddress;
 import io.kay.Spawning;
@@ -165,7 +164,10 @@ public final class LambdaTransactions {
                 throw Suspended.SIGNAL;
             }
             if (outcome.kind() == Outcome.Kind.UNAVAILABLE) {
-                throw new InboxFullException(outcome.text());
+                throw new Throttled.Unavailable(outcome.text()).forAsker();
+            }
+            if (outcome.kind() == Outcome.Kind.THROTTLED) {
+                throw new Throttled(outcome.text()).forAsker();
             }
             return outcome.get(registry, blocks, call);
         }
@@ -215,7 +217,7 @@ public final class LambdaTransactions {
             retries.note(last);
             RuntimeException failure = retries.failure(ingress.time().nanoTime());
             if (failure != null) {
-                throw failure instanceof Throttled ? new InboxFullException(String.valueOf(failure.getMessage()))
+                throw failure instanceof Throttled late ? late.forAsker()
                         : failure;
             }
             if (retries.needsPause(ingress.time())) {

@@ -32,10 +32,12 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
     /** Their order is part of the protocol. */
     enum Kind {
         ANSWER, ID, REFUSED, NO_INSTANCE, KEY_TAKEN, FAILED,
-        /** The call may succeed later. */
+        /** The callee is paused, or runs another version. The call may succeed later. */
         UNAVAILABLE,
         /** The call breaks a rule of transactions. */
-        ILLEGAL
+        ILLEGAL,
+        /** The call would add to something full, and may succeed later. */
+        THROTTLED
     }
 
     static Outcome answer(BlockShelf blocks, MessageType asked, Object answer) {
@@ -66,7 +68,8 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
     }
 
     static Outcome unavailable(Throwable reason) {
-        return new Outcome(Kind.UNAVAILABLE, text(Kind.UNAVAILABLE, reason.getMessage()).bytes, reason);
+        Kind kind = reason instanceof Throttled.Unavailable ? Kind.UNAVAILABLE : Kind.THROTTLED;
+        return new Outcome(kind, text(kind, reason.getMessage()).bytes, reason);
     }
 
     boolean isSuccess() {
@@ -92,7 +95,8 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
                 throw new KeyTakenException(String.valueOf(registry.typeAnywhere(readId().bits())), readId());
             case FAILED -> throw original instanceof HandlerFailedException known ? known
                     : Objects.requireNonNull(FailureSummary.read(bytes));
-            case UNAVAILABLE -> throw new Throttled(text());
+            case UNAVAILABLE -> throw new Throttled.Unavailable(text());
+            case THROTTLED -> throw new Throttled(text());
             case ILLEGAL -> throw new IllegalStateException(text());
         };
     }

@@ -59,7 +59,7 @@ final class Retries {
                     + " let it take the time and UUIDs from its World, and all else from its state and arguments");
         }
         return nanosLeft(now) > 0 && last.kind() != Setback.Kind.TIMEOUT ? null
-                : new Throttled("The transaction did not end within " + timeout
+                : new Throttled.Unavailable("The transaction did not end within " + timeout
                         + " (kay.ask.timeout), and nothing was changed. It was waiting for " + last.reason()
                         + ". Try again");
     }

@@ -17,6 +17,7 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.RequestId;
 import io.kay.failure.Refusal;
 import io.kay.plain.Calls;
+import io.kay.reply.Throttled;
 
 /** A plain class that calls and is called. */
 @ActorType
@@ -124,5 +125,13 @@ public class Purse {
     @Essential
     public long seize() {
         return book(-cents);
+    }
+
+    public void overfill(String other) {
+        world.of(Purse.class, other).meetLimit();
+    }
+
+    public void meetLimit() {
+        throw new Throttled("The backlog is full");
     }
 }

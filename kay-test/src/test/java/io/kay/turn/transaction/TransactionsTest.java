@@ -43,6 +43,7 @@ import io.kay.link.DomainIdentity;
 import io.kay.plain.Calls;
 import io.kay.plain.OpenTransaction;
 import io.kay.query.Query;
+import io.kay.reply.Throttled;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 import io.kay.transaction.Missing;
@@ -319,7 +320,8 @@ class TransactionsTest {
                 kay.advance(Duration.ofMinutes(1));
                 assertThat(purse(kay, "ann").cents()).isEqualTo(10);
             })).isInstanceOfSatisfying(InboxFullException.class, late -> assertThat(late.mayTakeEffect()).isFalse())
-                    .hasMessageContaining("kay.ask.timeout");
+                    .hasMessageContaining("kay.ask.timeout")
+                    .hasCauseInstanceOf(Throttled.Unavailable.class);
         });
     }
 
@@ -339,7 +341,8 @@ class TransactionsTest {
             kay.network().heal();
 
             assertThat(asked.exceptionNow()).isInstanceOf(InboxFullException.class)
-                    .hasMessageContaining("a call of Purse in domain 1");
+                    .hasMessageContaining("a call of Purse in domain 1")
+                    .hasCauseInstanceOf(Throttled.Unavailable.class);
             assertThat(kay.parked()).hasSize(1);
             assertThat(purses.of(byDomain.get(0)).bookings()).isEmpty();
         });
@@ -362,6 +365,18 @@ class TransactionsTest {
     }
 
     @Test
+    void aCalleeThatMeetsALimitIsNotTakenForUnavailable() {
+        kit().machines(2)
+                .seeds(1,
+                        kay -> IntStream.range(0, 8)
+                                .forEach(number -> assertThatThrownBy(
+                                        () -> kay.allowFailures().actors(Purse.class).of("ann").overfill("p" + number))
+                                        .isInstanceOf(InboxFullException.class)
+                                        .hasMessageContaining("The backlog is full")
+                                        .hasNoCause()));
+    }
+
+    @Test
     void aCallToAnOlderKayFailsWithoutEffect() {
         kit().machines(2).seeds(1, kay -> {
             List<String> all = IntStream.range(0, 20).mapToObj(number -> "p" + number).toList();
@@ -372,7 +387,8 @@ class TransactionsTest {
                                     new DomainCallException(DomainCallException.Reason.UNSUPPORTED, "older"))));
 
             assertThatThrownBy(() -> purse(kay, "ann").giveEach(all)).isInstanceOf(InboxFullException.class)
-                    .hasMessageContaining("another version");
+                    .hasMessageContaining("another version")
+                    .hasCauseInstanceOf(Throttled.Unavailable.class);
 
             assertThat(all).allMatch(owner -> purse(kay, owner).cents() == 0);
         });

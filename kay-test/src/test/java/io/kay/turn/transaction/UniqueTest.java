@@ -26,6 +26,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.index.Explanation;
 import io.kay.query.Query;
+import io.kay.reply.Throttled;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
@@ -222,7 +223,8 @@ class UniqueTest {
                 var _ = simulation.step() || simulation.moveToTimer(Long.MAX_VALUE);
             }
             assertThat(early.exceptionNow()).isInstanceOf(InboxFullException.class)
-                    .hasMessageContaining("claim their stored values of Member.mail");
+                    .hasMessageContaining("claim their stored values of Member.mail")
+                    .hasCauseInstanceOf(Throttled.Unavailable.class);
 
             domains.all().getLast().crash();
             domains.all().getLast().resume(1);

@@ -365,6 +365,23 @@ class TransactionsTest {
     }
 
     @Test
+    void aCallOfAPausedInstanceFailsAsUnavailableAndWithoutEffect() {
+        kit().settings(builder -> builder.keepOrder("Purse", true)).seeds(1, kay -> {
+            Actors<Purse> purses = kay.allowFailures().allowPanics().actors(Purse.class);
+            purses.of("ann").book(10);
+            purses.of("bob").book(1);
+            purses.send("bob", bob -> bob.book(Long.MAX_VALUE)); // overflows, which pauses an instance that keeps order
+            kay.run();
+
+            assertThatThrownBy(() -> purses.of("ann").give("bob", 4)).isInstanceOf(InboxFullException.class)
+                    .hasMessageContaining("paused by a panic")
+                    .hasCauseInstanceOf(Throttled.Unavailable.class);
+
+            assertThat(purses.of("ann").bookings()).containsExactly(10L);
+        });
+    }
+
+    @Test
     void aCalleeThatMeetsALimitIsNotTakenForUnavailable() {
         kit().machines(2)
                 .seeds(1,

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +54,10 @@ final class Resolutions {
     private final Map<Call, List<Failure>> expected = new LinkedHashMap<>();
     /**
      * The records that the replay has reached and not yet carried out. One panic may pause the partition of another
-     * before that is met; it is then resolved as soon as it is.
+     * before that is met; it is then resolved as soon as it is. A retry that threw again has an equal failure, so one
+     * failure may have several records. Their lists are never changed, only replaced.
      */
-    private final Map<Failure, Due> due = new ConcurrentHashMap<>();
+    private final Map<Failure, List<Due>> due = new ConcurrentHashMap<>();
     /** The failures that were thrown again and are still open. Their records mean no other panic. */
     private final Collection<Failure> thrown = new ConcurrentLinkedQueue<>();
     /** The ids in recorded failures that handlers gave out after the snapshot. Complete before the first turn. */
@@ -156,7 +158,8 @@ final class Resolutions {
 
     /** The replay has reached a record. */
     void replay(Resolved event, Moment moment) {
-        due.put(event.failure(), new Due(event.action(), moment));
+        due.merge(event.failure(), List.of(new Due(event.action(), moment)),
+                (earlier, added) -> Stream.concat(earlier.stream(), added.stream()).toList());
         for (OfPartition each : ofType(event.failure().call())) {
             Pace.inTurn(each.partition, () -> each.resolve(event.failure()));
         }
@@ -380,13 +383,17 @@ final class Resolutions {
         }
 
         private void resolve(Failure recorded) {
-            Due resolution = due.get(recorded);
-            if (resolution == null) { // another partition had the panic
+            List<Due> reached = due.get(recorded);
+            if (reached == null) { // another partition had the panic
                 return;
             }
             for (PanicCase open : panics.open()) {
-                if (isMeant(open, recorded) && due.remove(recorded, resolution)) {
-                    if (open.evidence().cause() instanceof ReplayedPanic) {
+                // The replay throws once for each record. A handler that threw by itself gets the final decision.
+                boolean replayed = open.evidence().cause() instanceof ReplayedPanic;
+                int used = replayed ? 1 : reached.size();
+                if (isMeant(open, recorded) && takeDue(recorded, reached, used)) {
+                    Due resolution = reached.get(used - 1);
+                    if (replayed) {
                         thrown.remove(recorded);
                     } else {
                         take(recorded);
@@ -398,9 +405,15 @@ final class Resolutions {
                 }
             }
             noteDeferred(recorded);
-            if (resolution.action() == ResumeAction.KILL_INSTANCE && !partition.isPaused()) {
+            if (reached.getLast().action() == ResumeAction.KILL_INSTANCE && !partition.isPaused()) {
                 kill(recorded.call().instance());
             }
+        }
+
+        /** Removes the oldest records of a failure, unless another thread has changed them meanwhile. */
+        private boolean takeDue(Failure recorded, List<Due> reached, int count) {
+            return count == reached.size() ? due.remove(recorded, reached)
+                    : due.replace(recorded, reached, reached.subList(count, reached.size()));
         }
 
         private void noteDeferred(Failure recorded) {

@@ -151,6 +151,28 @@ class PodRunsTest {
     }
 
     @Test
+    void aPodCallsOffALateMoveOfADomainThatItHasDeclined() {
+        sizes(60, 60, 10, 10, 10, 10, 10, 10);
+        startAndSettle();
+        Member pod = startAndSettle();
+        ClusterMachine full =
+                pod.table().machines().values().stream().filter(one -> !one.unfit().isEmpty()).findAny().orElseThrow();
+        ClusterDomain declined = full.unfit()
+                .stream()
+                .map(pod.table().domains()::get)
+                .filter(one -> one.isRunning() && !one.owner().equals(full.name()))
+                .findAny()
+                .orElseThrow();
+        long version = pod.table().version();
+
+        pod.propose(new ClusterEntry.Move(declined.number(), declined.epoch(), full.name(), false));
+        pods.awaitSettled(pods.running);
+
+        assertThat(pod.table().version()).as("the move and its end").isEqualTo(version + 2);
+        assertThat(pod.table().domains()).containsEntry(declined.number(), declined);
+    }
+
+    @Test
     void aDomainLargerThanAnyPodWaitsAndAsksForNoFurtherPod() {
         sizes(200, 10, 10, 10, 10, 10, 10, 10);
         startAndSettle();

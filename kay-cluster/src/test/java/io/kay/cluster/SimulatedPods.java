@@ -169,6 +169,10 @@ final class SimulatedPods {
             consensus.connect(true);
         }
 
+        void propose(ClusterEntry entry) {
+            var _ = membership.propose(entry);
+        }
+
         void leave() {
             leaving = true;
             pod.leave();

@@ -124,7 +124,9 @@ final class PodDomain {
             return new Stopping(domain.epoch(), CompletableFuture.completedFuture(false));
         }
         ClusterMachine self = step.table().machines().get(pod);
-        if (refusal != null && (refusal.epoch() != domain.epoch() || self == null || self.unfit().contains(number))) {
+        // A move that was proposed from an older table can make this pod the target although it is known to be unfit.
+        if (refusal != null && (refusal.epoch() != domain.epoch() || self == null
+                || (self.unfit().contains(number) && !isTarget(step)))) {
             refusal = null;
         }
         if (!isTarget(step)) {

@@ -20,7 +20,10 @@ final class SimulatedMachine implements RaftFile {
     /** Whether the next start finds an empty directory in place of the volume. */
     boolean unmounted;
     boolean losesPowerAtNextWrite;
-    /** Whether its Raft log was emptied, and it has not joined since. */
+    /**
+     * Whether its Raft log was emptied, and it has not served beside three voters since. Until it votes again, only two
+     * may be left, and the loss of a second log would be that of their majority.
+     */
     boolean amnesic;
     /** The supervisor starts no process before this millisecond. */
     long downUntil;

@@ -128,7 +128,6 @@ final class SimulatedProcess implements Cluster.Listener {
 
     @Override
     public void changed(ClusterTable table) {
-        machine.amnesic = false;
         machine.acceptLoss = "";
         wake();
     }
@@ -146,6 +145,9 @@ final class SimulatedProcess implements Cluster.Listener {
         loop.schedule(this::tick, Membership.TICK_MILLIS);
         if (phase.compareTo(Phase.LEAVING) < 0) {
             membership.step(time.nanos());
+        }
+        if (phase == Phase.SERVING && membership.voters().size() >= 3) {
+            machine.amnesic = false;
         }
         step();
     }

@@ -41,6 +41,7 @@ class EqualCallsTest {
     @TempDir private Path directory;
 
     private PanicScope scope = PanicScope.SYSTEM;
+    private Duration settling = Duration.ofMillis(100);
     private Simulation simulation = Simulation.inOrder();
     private Engine system;
 
@@ -74,7 +75,7 @@ class EqualCallsTest {
     }
 
     private void settle() {
-        long end = simulation.time() + Duration.ofMillis(100).toNanos();
+        long end = simulation.time() + settling.toNanos();
         for (int steps = 0; simulation.step() || simulation.moveToTimer(end); steps++) {
             assertThat(steps).isLessThan(100_000);
         }
@@ -182,6 +183,25 @@ class EqualCallsTest {
         if (alive) {
             assertThat(balance(1)).isEqualTo(10);
         }
+    }
+
+    /** The first deposit throws only in the replay. So all records of the second are read before it is handled. */
+    @ParameterizedTest
+    @CsvSource({"SKIP_MESSAGE, 1", "RETRY_MESSAGE, 11"})
+    void equalFailuresBehindAPausedReplayEachKeepTheirResolution(ResumeAction last, long balance) {
+        settling = Duration.ZERO; // failures in the first moment have no position, so nothing tells them apart
+        open(2, 3);
+        sendAtOnce(List.of(new Deposit(1)));
+        sendAtOnce(List.of(new Deposit(10)));
+        resume(ResumeAction.RETRY_MESSAGE);
+        resume(last);
+        assertThat(balance(1)).isEqualTo(balance);
+
+        crash(1);
+        resume(ResumeAction.RETRY_MESSAGE);
+
+        assertThat(system.panics()).isEmpty();
+        assertThat(balance(1)).isEqualTo(balance);
     }
 
     /** A snapshot does not keep the moments of deferred messages, so these are compared with all records before it. */

@@ -47,6 +47,32 @@ class VoterChangesTest {
         assertThat(group.awaitEqual()).hasSize(102);
     }
 
+    /** Neither the names of the voters nor a join alone show that a voter is replaced, so the runbook awaits both. */
+    @Test
+    void anEmptiedVoterThatCannotVoteYetIsEitherKeptOutOrNotListed() {
+        VirtualGroup group = VirtualGroup.running("abc", "");
+        group.wipe("c");
+        group.lost = packet -> packet.to().equals("c") && packet.has(Message.Raft.class);
+        group.start("c");
+        CompletableFuture<String> join = group.propose("c", "join");
+        group.run(20_000);
+        assertThat(group.get("c").raft.voters()).containsExactly("a", "b", "c");
+        assertThat(join).isNotDone();
+
+        group.lost = _ -> false;
+        group.until(() -> !group.get("a").raft.voters().contains("c"));
+        group.file("c").writesUntilFull = 0; // after the old voter has gone, and before the new one votes
+        group.commit("a", "finds the disk full");
+        group.until(join::isDone);
+        assertThat(join).isCompletedWithValue("3");
+        assertThat(group.get("c").raft.voters()).containsExactly("a", "b");
+
+        group.file("c").writesUntilFull = Integer.MAX_VALUE;
+        group.until(() -> group.get("c").raft.voters().contains("c"));
+        group.kill("a");
+        assertThat(group.commit("c", "with its vote")).isEqualTo("4");
+    }
+
     @Test
     void anEmptiedVoterDoesNotElectOneThatLacksAnEntry() {
         VirtualGroup group = VirtualGroup.running("abc", "");

@@ -68,7 +68,8 @@ class MillionEventsTests {
         assertAllWait();
 
         process.get(Backlog.Seen.class, "recover");
-        EVENTUALLY.alias("an end of the backlog").until(() -> process.get(Long.class, "waiting") == 0);
+        EVENTUALLY.alias("an end of the backlog")
+                .until(() -> seen().events() >= EVENTS && process.get(Long.class, "waiting") == 0);
         assertThat(seen().events()).isEqualTo(EVENTS);
         assertThat(seen().outOfOrder()).isZero();
 
@@ -94,7 +95,8 @@ class MillionEventsTests {
 
     private void assertAllWait() {
         EVENTUALLY.alias("a call of the listener").until(() -> seen().refusedCalls() > 0);
-        assertThat(process.get(Long.class, "waiting")).isEqualTo(EVENTS);
+        // No lane counts the events on their way to a side lane. Nothing is published now, so a lost one stays missing.
+        EVENTUALLY.untilAsserted(() -> assertThat(process.get(Long.class, "waiting")).isEqualTo(EVENTS));
     }
 
     private Api.Usage usage() {

@@ -50,9 +50,10 @@
         <module>kay-import</module>
         <module>kay-spring-boot-inspector</module>
         <module>kay-spring-boot-starter</module>
+        <!-- Its long tests run in one process, so they start first, and the other applications are built beside them. -->
+        <module>samples/shop</module>
         <module>demo-app</module>
         <module>kay-benchmarks</module>
-        <module>samples/shop</module>
         <module>samples/telemetry</module>
     </modules>
 

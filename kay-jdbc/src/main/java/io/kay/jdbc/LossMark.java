@@ -25,8 +25,10 @@ final class LossMark {
 
     static void set(Sql sql) throws SQLException {
         while (!isSet(sql)) { // an entry may take its place
+            // The statement looks again, as another connection may have set the mark meanwhile.
             sql.update("insert into kay_entry select coalesce(max(seq), 0) + 1, ?, ? from kay_entry"
-                    + " on conflict do nothing", TOKEN, Body.of(new byte[0]));
+                    + " having count(*) filter (where token = ?) = 0 on conflict do nothing",
+                    TOKEN, Body.of(new byte[0]), TOKEN);
         }
     }
 }

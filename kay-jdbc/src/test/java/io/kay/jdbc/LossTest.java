@@ -251,4 +251,20 @@ class LossTest extends StoreFixture {
         assertThatThrownBy(() -> membership.call("No poll", poll)).isInstanceOf(ClusterException.class);
         assertThat(count("kay_entry where token = 2")).isOne();
     }
+
+    @Test
+    void twoConnectionsThatBothFoundNoMarkSetOne() {
+        Session slower = closing(store().session("membership"));
+        sql("begin; lock kay_entry in share mode"); // others can read, but their inserts wait
+        var marked = CompletableFuture.runAsync(() -> slower.call("No mark", sql -> {
+            LossMark.set(sql);
+            return true;
+        }), Thread::startVirtualThread);
+        await().until(() -> count("pg_locks where not granted and relation = 'kay_entry'::regclass") > 0);
+
+        sql("insert into kay_entry values (1, 2, ''); commit");
+
+        marked.join();
+        assertThat(count("kay_entry where token = 2")).isOne();
+    }
 }

@@ -21,6 +21,8 @@
         <!-- An application, not a library for others. -->
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.install.skip>true</maven.install.skip>
+        <!-- Only for the tests, which end before the JIT's second tier has paid for itself. -->
+        <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
     </properties>
 
     <dependencyManagement>

@@ -27,6 +27,7 @@ class MachineFailureIT {
     @TempDir Path directory;
 
     @Test
+    @FromTier(Tier.SOAK)
     void nothingIsLostWhenMachinesLeaveAndComeBackOneAfterTheOther() throws IOException, InterruptedException {
         try (Bank bank = new Bank(directory)) {
             bank.awaitPayments("a");

@@ -34,6 +34,7 @@ class InliningDirectivesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"collect", "send"})
+    @FromTier(Tier.SOAK)
     void theJitMustInlineTheHandlersOfALaterSystemIntoTheirLoops(String way) throws Exception {
         Process jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xbatch",
                 "-XX:-TieredCompilation", "-XX:CompileCommand=compileonly,*Voter*::*", "-XX:+UnlockDiagnosticVMOptions",

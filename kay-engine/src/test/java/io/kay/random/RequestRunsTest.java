@@ -41,6 +41,7 @@ class RequestRunsTest {
     @CsvSource({"a refusal is not kept, turn.request.Requests, rememberRefusal, ONE_OUTCOME",
             "a kept refusal undoes nothing, turn.request.Requests, undo, ONE_EFFECT",
             "each start numbers its asks from zero, engine.Past, ofStart, OWN_ANSWER"})
+    @FromTier(Tier.SOAK)
     void aPlantedFaultIsFound(String fault, String caller, String omitted, Invariant broken) throws Exception {
         FaultyClasses classes = new FaultyClasses("io.kay.", omitted, List.of(caller));
         Method violations =

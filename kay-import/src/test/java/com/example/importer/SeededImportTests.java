@@ -47,6 +47,7 @@ class SeededImportTests {
 
     @ParameterizedTest
     @EnumSource
+    @FromTier(Tier.SOAK)
     void instancesSpreadOverTheDomainsAndAnyMachineKnowsTheRecord(Kind kind) {
         int rows = 8 * 1024;
         ActorTestKit.of(Item.class, Visit.class).settings(Imports::addTo).machines(3).seeds(1, kay -> {

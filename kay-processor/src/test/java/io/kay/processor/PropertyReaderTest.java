@@ -185,6 +185,7 @@ class PropertyReaderTest extends RefusalTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void theLargestBoundIsAccepted() {
         assertAccepted("""
                 @ActorType

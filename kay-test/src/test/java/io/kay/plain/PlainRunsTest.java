@@ -35,6 +35,7 @@ class PlainRunsTest {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void aFaultInEachOfTheThreeRulesIsFound() throws Exception {
         PlainRun.compile(Compiler.JAVAC, 1, directory);
         PlainRun.withCrashes(1, directory, false);

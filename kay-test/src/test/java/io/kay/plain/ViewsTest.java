@@ -38,7 +38,7 @@ import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 
 /** Runs Guava's tests of the contracts of {@code java.util} on each kind of stored collection, inside a handler. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ViewsTest {
 
     record Line(int pieces, @MaxLength(5) String sku) {}

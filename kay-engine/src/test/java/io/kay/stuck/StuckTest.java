@@ -141,6 +141,7 @@ class StuckTest {
 
         try (Engine system = Report.in(directory).park(Set.of(entry)).start()) {
             assertThat(pages(system, good)).isOne();
+            assertThat(pages(system, bad)).isZero(); // unlike the count, this waits behind both messages
             assertThat(system.parked().count().join()).isEqualTo(2);
             awaitNoNotes();
         }

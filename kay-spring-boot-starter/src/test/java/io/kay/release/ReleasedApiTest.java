@@ -42,7 +42,7 @@ import org.springframework.util.ClassUtils;
 class ReleasedApiTest {
 
     private static final Path RELEASED = Path.of("src/test/released");
-    private static final String LAST_RELEASE = "2ee4a7f3";
+    private static final String LAST_RELEASE = "e5226ad6";
 
     /** The types that the release under comparison has offered. */
     private final Set<String> offered = new HashSet<>();

@@ -5,7 +5,11 @@ import java.io.UncheckedIOException;
 import java.lang.AutoCloseable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
@@ -32,9 +37,12 @@ import io.kay.storage.start.StoredNumbers;
  */
 public final class StateCopy implements DomainStore, AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(StateCopy.class);
+
     private final Path root;
     private final Instant time = Instant.now();
     private final SortedMap<Integer, Path> folders = new TreeMap<>();
+    private @Nullable Instant storedAt;
 
     /** Writes the files of a state into an empty directory, with a folder for each domain. */
     @FunctionalInterface
@@ -55,6 +63,7 @@ public final class StateCopy implements DomainStore, AutoCloseable {
             try {
                 source.copyTo(copy.root);
                 copy.findDomains();
+                copy.findAge();
                 return copy;
             } catch (IOException | RuntimeException e) {
                 copy.close();
@@ -81,6 +90,24 @@ public final class StateCopy implements DomainStore, AutoCloseable {
                     + (known.isEmpty() ? "a snapshot" : known)
                     + ". Let all domains start once, or put all their folders into one directory");
         }
+    }
+
+    private void findAge() {
+        List<Instant> times = folders.values().stream().flatMap(folder -> StoredTime.of(folder).stream()).toList();
+        if (times.size() < folders.size()) {
+            LOG.info("The state does not tell when it was last stored");
+            return;
+        }
+        storedAt = Collections.max(times);
+        // A running application goes on committing after the copying has begun.
+        Duration age = storedAt.isBefore(time) ? Duration.between(storedAt, time) : Duration.ZERO;
+        LOG.info("The state was last stored at {}, which is {} h {} min {} s ago",
+                storedAt.truncatedTo(ChronoUnit.SECONDS), age.toHours(), age.toMinutesPart(), age.toSecondsPart());
+    }
+
+    /** The time of the newest commit or snapshot of any domain, by the clock of its writer; empty if it is unknown. */
+    public Optional<Instant> storedAt() {
+        return Optional.ofNullable(storedAt);
     }
 
     /** When the copying began. */
@@ -121,8 +148,7 @@ public final class StateCopy implements DomainStore, AutoCloseable {
                 Disk.REAL.deleteTree(root);
             }
         } catch (IOException e) {
-            LoggerFactory.getLogger(StateCopy.class)
-                    .warn("The copy in {} cannot be removed: {}", root, FileProblems.of(e));
+            LOG.warn("The copy in {} cannot be removed: {}", root, FileProblems.of(e));
         }
     }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 import org.jspecify.annotations.Nullable;
@@ -174,6 +175,13 @@ public final class ClockJumps {
             out.putLong(revoked.from()).putLong(revoked.until()).putLong(revoked.uptime());
         }
         return out.array();
+    }
+
+    /** What the wall clock showed at an uptime, according to a result of {@link #save}; empty if it was never read. */
+    public static Optional<Instant> wallTime(ByteBuffer saved, long uptime) {
+        ClockJumps jumps = new ClockJumps(false);
+        jumps.restore(saved);
+        return jumps.skew == UNKNOWN ? Optional.empty() : Optional.of(Instant.ofEpochSecond(0, uptime + jumps.skew));
     }
 
     /** Forgets all readings: their uptime did not continue the stored one. Before the first turn. */

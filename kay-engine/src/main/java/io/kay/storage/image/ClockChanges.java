@@ -1,12 +1,19 @@
 package io.kay.storage.image;
 
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
+import io.kay.storage.snapshot.Manifest;
+import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.timer.ClockJumps;
 import io.kay.timer.Outages;
 import io.kay.timer.SystemTime;
 import io.kay.timer.Ticks;
@@ -58,6 +65,19 @@ public final class ClockChanges implements CommitPart {
     static void restore(StoredCommits commits, Ticks ticks) {
         commits.sections(Section.CLOCK, 0).forEach(section -> read(section, ticks.time()));
         commits.sections(Section.CLOCK, OUTAGES).forEach(ticks.outages()::restore);
+    }
+
+    /** When the last commit after a snapshot was made; empty if their format lacks the wall clock. */
+    public static Optional<Instant> timeOfLast(SnapshotReader snapshot, StoredCommits commits) {
+        List<ByteBuffer> sections = commits.sections(Section.CLOCK, 0);
+        if (sections.isEmpty()) {
+            return Optional.empty();
+        }
+        Stream<ByteBuffer> ofSnapshot = snapshot.section(Manifest.CLOCK).map(ByteBuffer::wrap).stream();
+        return Stream.concat(sections.reversed().stream(), ofSnapshot)
+                .filter(section -> section.remaining() > Long.BYTES)
+                .findFirst()
+                .flatMap(section -> ClockJumps.wallTime(section.position(Long.BYTES), sections.getLast().getLong()));
     }
 
     /** Reads the section of a commit, or that of a snapshot. */

@@ -20,6 +20,7 @@ final class Postgres {
     static {
         SERVER.addExposedPort(COPY_PORT);
         SERVER.setPortBindings(List.of("127.0.0.1::" + PORT, "127.0.0.1::" + COPY_PORT));
+        SERVER.setCommand("postgres", "-c", "fsync=off", "-c", "wal_level=logical");
         SERVER.start();
     }
 

@@ -200,6 +200,9 @@ class TablesTest extends StoreFixture {
         }
         assertThat(sql("select to_jsonb(o) from " + report + ".order o").toString()).doesNotContain(MARKER, "pin",
                 "place_y");
+        List<String> versions = sql("select xmin from " + report + ".order");
+        write();
+        assertThat(sql("select xmin from " + report + ".order")).isEqualTo(versions);
         assertThat(primaryKeys()).containsExactly("PRIMARY KEY (\"select\")", "PRIMARY KEY (instance_id)");
         assertThat(temp.resolve("copies")).isEmptyDirectory();
     }
@@ -213,6 +216,7 @@ class TablesTest extends StoreFixture {
     void whatPostgresCannotHoldIsCountedAndCostsNoRow() {
         Actors<Order> orders = run(orders());
         orders.of("a\0").exceed();
+        write();
         orders.of("a\ud800").add(1, "");
 
         assertThat(write()).isEqualTo(new Tables.Report(2, 0, 6));
@@ -255,14 +259,10 @@ class TablesTest extends StoreFixture {
         holding.execute("begin; select from " + report + ".tally");
         older.execute("begin isolation level repeatable read; select 1");
 
-        CompletableFuture<?> second = CompletableFuture.supplyAsync(this::write);
-        await().until(() -> count("pg_locks where not granted and relation = '" + report + ".tally'::regclass") > 0);
-        assertThat(total(holding)).isOne();
-        assertThatThrownBy(this::write).hasMessageContaining("Another run");
-        holding.execute("commit");
-        second.join();
+        write();
 
-        assertThat(total(older)).isEqualTo(2);
+        assertThat(total(holding)).isEqualTo(2);
+        assertThat(total(older)).isOne();
         assertThat(sql("select has_table_privilege('public', '" + report + ".order', 'select')")).containsExactly("t");
         assertThat(count("pg_tables where schemaname = '" + report + "'")).isEqualTo(4);
     }
@@ -285,7 +285,8 @@ class TablesTest extends StoreFixture {
         sql("drop table " + report + ".order");
         write();
         sql("create materialized view " + report + ".kept as select cents from " + report + ".order");
-        assertThatThrownBy(this::write).hasMessageContainingAll("kept", "Drop what depends");
+        write();
+        assertThat(count(report + ".kept")).isOne();
         assertThat(cents()).containsExactly("1");
     }
 

@@ -36,7 +36,8 @@ public final class Tables implements StateWriter {
     private static final Table MESSAGES =
             Table.of("kay_message", "actor_type", "text", Table.ID, Table.ID_TYPE, "key", "text",
                     "message", "text", "content", "jsonb", "failed", "boolean");
-    private static final Table RUN = Table.of("kay_tables", "read_at", "timestamptz", "altered_values", "bigint");
+    private static final Table RUN = Table.of(LastRun.TABLE, "read_at", "timestamptz", "altered_values", "bigint",
+            "stored_at", "timestamptz", "application", "text", "layout", "jsonb");
 
     private final SqlValues values = new SqlValues();
     private final Cells cells = new Cells(values);
@@ -55,7 +56,7 @@ public final class Tables implements StateWriter {
      */
     public record Report(long instances, long messages, long altered) {}
 
-    private Tables(List<ActorTypeDefinition<?>> all, Replacement target, CopyRows rows) throws SQLException {
+    private Tables(List<ActorTypeDefinition<?>> all, Refresh target, CopyRows rows) throws SQLException {
         this.rows = rows;
         this.messageTable = target.stage(MESSAGES);
         Set<String> names = new HashSet<>(Set.of(MESSAGES.name(), RUN.name()));
@@ -77,7 +78,7 @@ public final class Tables implements StateWriter {
     }
 
     /**
-     * Replaces the tables in a schema.
+     * Brings the tables in a schema up to date.
      *
      * @param builders makes builders with the actor types of the application
      * @throws SnapshotException if it fails
@@ -89,19 +90,21 @@ public final class Tables implements StateWriter {
                 throw new SnapshotException("The tables need PostgreSQL, but the DataSource leads to "
                         + connection.getMetaData().getDatabaseProductName() + ". Set kay.tables.url");
             }
-            try (Replacement target = new Replacement(connection, schema, application);
+            try (Refresh target = new Refresh(connection, schema, application);
                     CopyRows rows = new CopyRows(connection)) {
                 target.begin();
                 String runTable = target.stage(RUN);
                 Tables tables = new Tables(builders.get().actorTypes(), target, rows);
+                String layout = target.layout();
                 Copies.write(copy, builders, tables);
-                tables.add(runTable, copy.time(), tables.values.altered());
+                tables.add(runTable, copy.time(), tables.values.altered(), copy.storedAt().orElse(null), application,
+                        layout);
                 rows.finish();
                 target.commit();
                 return new Report(tables.instances, tables.messages, tables.values.altered());
             }
         } catch (SQLException e) {
-            throw failure(e);
+            throw Refusals.of(e);
         }
     }
 
@@ -136,19 +139,7 @@ public final class Tables implements StateWriter {
         try {
             rows.add(table, row);
         } catch (SQLException e) {
-            throw failure(e);
+            throw Refusals.of(e);
         }
-    }
-
-    private static SnapshotException failure(SQLException cause) {
-        String wayOut = switch (String.valueOf(cause.getSQLState())) {
-            case "25006" -> "Set kay.tables.url to a database that takes writes";
-            case "42501" -> "Let this role own the schema kay.tables.schema, and the views of its tables";
-            case "2BP01", "42P16", "42703", "42P01" ->
-                "Drop what depends on the old tables, and create it again after the run";
-            case "55P03" -> "End the transactions that read the old tables";
-            default -> "Check the database and kay.tables.url, and run it again";
-        };
-        return new SnapshotException("The tables cannot be written: " + cause.getMessage() + ". " + wayOut, cause);
     }
 }

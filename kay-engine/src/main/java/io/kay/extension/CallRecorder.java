@@ -1,5 +1,7 @@
 package io.kay.extension;
 
+import java.util.function.Supplier;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
@@ -8,6 +10,11 @@ import io.kay.World;
 /** Hears of each handler of one actor type that returns. It runs as the end of that handler, so what it sends is undone with it. */
 @FunctionalInterface
 public interface CallRecorder {
+
+    /** Runs before a handler, which may change its message. The result comes back as {@link Call#noted}. */
+    default @Nullable String note(int handler, Supplier<@Nullable Object> message) {
+        return null;
+    }
 
     void returned(Call call, World world);
 
@@ -22,6 +29,10 @@ public interface CallRecorder {
         /** Null for an alarm. */
         @Nullable
         Object message();
+
+        /** What {@link CallRecorder#note} has returned for this call. */
+        @Nullable
+        String noted();
 
         boolean dies();
 

@@ -24,6 +24,7 @@ public final class RecordedCalls extends SingleCalls {
     private final TurnState turn;
     private final CallRecorder recorder;
     private int running;
+    private @Nullable String noted;
     private Supplier<@Nullable Object> message = () -> null;
 
     public RecordedCalls(TurnState turn, Dispatcher handlers, CallRecorder recorder) {
@@ -45,6 +46,7 @@ public final class RecordedCalls extends SingleCalls {
     @Override
     protected void beforeCall(int handler) {
         running = handler;
+        noted = recorder.note(handler, message);
     }
 
     @Override
@@ -55,6 +57,7 @@ public final class RecordedCalls extends SingleCalls {
     @Override
     protected void afterCall() {
         message = () -> null;
+        noted = null;
     }
 
     private final class Returned implements CallRecorder.Call {
@@ -90,6 +93,11 @@ public final class RecordedCalls extends SingleCalls {
         @Override
         public @Nullable Object message() {
             return message.get();
+        }
+
+        @Override
+        public @Nullable String noted() {
+            return noted;
         }
 
         @Override

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -34,7 +36,9 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
@@ -42,6 +46,7 @@ import io.kay.Actor;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Fate;
+import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.RefusedException;
@@ -56,6 +61,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 import io.kay.query.Query;
+import io.kay.spring.boot.actuate.repair.CorrectionBegins;
 import io.kay.transaction.Transactions;
 
 @FromTier(Tier.CI)
@@ -140,8 +146,12 @@ class HistoryTests {
     }
 
     @BeforeAll
-    void start(@TempDir Path folder) {
+    void start(@TempDir Path folder) throws IOException {
         data = folder;
+        // So these tests also show that H2 upgrades the tables of Elm.
+        new JdbcTemplate(new DriverManagerDataSource("jdbc:h2:mem:history;DB_CLOSE_DELAY=-1", "sa", ""))
+                .execute(new ClassPathResource("stored/history-elm.sql").getContentAsString(StandardCharsets.UTF_8)
+                        .replace("jsonb", "varchar(65536)"));
         context = application().sources(Traces.class).run("--kay.tracing.enabled=true");
         accounts = context.getBean(ActorSystem.class).actors(Account.class);
         history = context.getBean(History.class);
@@ -197,7 +207,8 @@ class HistoryTests {
                 .allSatisfy(change -> {
                     assertThat(change.kind()).isEqualTo(place.number() == 7 ? Change.Kind.DIED : Change.Kind.CHANGED);
                     assertThat(change.fields())
-                            .isEqualTo(Map.of("price", new Change.Difference(0L, new BigDecimal("1.50"), null),
+                            .hasSize(place.number() == 7 ? 6 : 2) // a death also has the four parts of the key
+                            .containsAllEntriesOf(Map.of("price", new Change.Difference(0L, new BigDecimal("1.50"), null),
                                     "raises", new Change.Difference(0L, 1L, null)));
                 })));
     }
@@ -264,6 +275,16 @@ class HistoryTests {
     }
 
     @Test
+    void aCorrectionNamesItsOperator() {
+        context.publishEvent(new CorrectionBegins("correction:2", "olga", "why").calling("Account", "Transfer",
+                List.of(new KeyAddress<>(Account.class, "ida"))));
+        accounts.of("ida").transfer("correction:2", "jo", 1);
+
+        assertThat(awaitNewest("ida", "Transfer").getFirst().operators())
+                .containsExactly(new Change.Operator("olga", "why"));
+    }
+
+    @Test
     void changesExpire() {
         accounts.of("gus").write("old");
         awaitNewest("gus", "Write");
@@ -304,6 +325,8 @@ class HistoryTests {
                     () -> system.sendAfter(Duration.ZERO, all.all(), all.message(account -> account.write("x"))))
                     .hasMessageContaining("kay.read-only");
             assertThatThrownBy(() -> copy.getBean(Transactions.class).run(() -> all.of("hal").write("x")))
+                    .hasMessageContaining("kay.read-only");
+            assertThatThrownBy(() -> copy.getBean(History.class).erase(Account.class, "hal"))
                     .hasMessageContaining("kay.read-only");
             assertThat(Bank.get(copy, "kay/types/Account/history?key=hal&limit=999")).contains("Secure", "******")
                     .doesNotContain("example.com");

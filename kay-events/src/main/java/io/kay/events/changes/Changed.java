@@ -6,10 +6,12 @@ import io.kay.events.history.Change;
 
 /**
  * The event of one change. Waiting events are stored under the name of this class. An empty text stands for none.
+ * The release Elm lacks the last two components: its events are read with empty ones, and it drops those of ours.
  *
  * @param instance see {@link RecordedType#nameOf}
  * @param fields JSON, as {@link Differences} writes it; empty if an erasure is to leave no row
+ * @param version that of the application which ran the call, as another may write the row
+ * @param arguments JSON, as {@link Arguments} writes it
  */
 public record Changed(String type, String instance, String id, Instant time, Change.Kind kind, String message,
-        String requestId, String traceId,
-        String fields) {}
+        String requestId, String traceId, String fields, String version, String arguments) {}

@@ -2,13 +2,16 @@ package io.kay.events.changes;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
@@ -21,7 +24,7 @@ import io.kay.redact.SqlValues;
 /** Collects the changed fields of one call, as a JSON object with a {@link Change.Difference} for each. */
 final class Differences {
 
-    /** Within the JSON of an event, each character may become two. */
+    /** For fields and arguments together. Within the JSON of an event, each character may become two. */
     static final int MAX_CHARS = 30_000;
 
     private static final String TOO_LARGE = "{}";
@@ -34,9 +37,22 @@ final class Differences {
 
     private final SqlValues values = new SqlValues();
     private final Map<String, String> fields = new LinkedHashMap<>();
+    /** What stands for a field if its whole form is too large. */
+    private final Map<String, String> shorter = new HashMap<>();
 
     void addWhole(String field, Object value) {
         fields.put(field, "{\"after\":" + values.json(value) + "}");
+    }
+
+    /** Adds a field of an instance that dies, with its whole values if they fit. */
+    void addLast(String field, Object before, Object after) {
+        if (Objects.deepEquals(before, after)) {
+            addWhole(field, after);
+        } else {
+            add(field, before, after);
+        }
+        shorter.put(field, fields.get(field));
+        put(field, before, after, "");
     }
 
     void add(String field, Object before, Object after) {
@@ -73,18 +89,29 @@ final class Differences {
         fields.put(field, "{\"before\":" + values.json(before) + ",\"after\":" + values.json(after) + more + "}");
     }
 
-    /** The largest values are left out until it fits, as the history must not make a handler fail. */
-    String json() {
-        String json = fields.entrySet()
+    String json(int mostChars) {
+        return fitted(fields, shorter::remove, mostChars);
+    }
+
+    /** A JSON object. The largest members are shortened or left out until it fits, as no handler must fail for it. */
+    static String fitted(Map<String, String> members, Function<String, @Nullable String> shorter, int mostChars) {
+        String json = members.entrySet()
                 .stream()
-                .map(field -> '"' + field.getKey() + "\":" + field.getValue())
+                .map(member -> '"' + member.getKey() + "\":" + member.getValue())
                 .collect(Collectors.joining(",", "{", "}"));
-        if (json.length() <= MAX_CHARS) {
+        if (json.length() <= mostChars) {
             return json;
         }
         Map.Entry<String, String> largest =
-                Collections.max(fields.entrySet(), Comparator.comparingInt(field -> field.getValue().length()));
-        return largest.setValue(TOO_LARGE).equals(TOO_LARGE) ? json : json();
+                Collections.max(members.entrySet(), Comparator.comparingInt(member -> member.getValue().length()));
+        String replaced = largest.setValue(Objects.requireNonNullElse(shorter.apply(largest.getKey()), TOO_LARGE));
+        return replaced.equals(TOO_LARGE) ? json : fitted(members, shorter, mostChars);
+    }
+
+    static Map<String, @Nullable Object> parseArguments(String json) {
+        Map<String, @Nullable Object> arguments = new TreeMap<>();
+        JSON.readTree(json).forEachEntry((name, value) -> arguments.put(name, value.isNull() ? null : value(value)));
+        return Collections.unmodifiableMap(arguments);
     }
 
     static Map<String, Change.Difference> parse(String json) {

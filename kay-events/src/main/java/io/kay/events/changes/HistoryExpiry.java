@@ -25,6 +25,7 @@ final class HistoryExpiry implements SmartLifecycle {
 
     private final HistoryTable table;
     private final boolean writes;
+    private final List<String> withArguments;
     private final Map<String, Duration> keep = new TreeMap<>();
     /** Volatile: set by the threads that start and stop the application, read by its own. */
     private volatile @Nullable Thread thread;
@@ -32,6 +33,7 @@ final class HistoryExpiry implements SmartLifecycle {
     HistoryExpiry(HistoryTable table, List<Class<?>> types, Environment environment, boolean writes) {
         this.table = table;
         this.writes = writes;
+        this.withArguments = types.stream().filter(RecordedType::recordsArguments).map(Class::getSimpleName).toList();
         for (Class<?> type : types) {
             String time = environment.resolvePlaceholders(type.getAnnotation(KeepHistory.class).value());
             if (!time.matches("[1-9]\\d{0,4}[smhd]")) {
@@ -55,7 +57,7 @@ final class HistoryExpiry implements SmartLifecycle {
 
     @Override
     public void start() {
-        table.createIfMissing();
+        table.schema().prepare(withArguments);
         Thread purging = Thread.ofVirtual().name("kay-history").unstarted(this::run);
         thread = purging;
         purging.start();
@@ -66,7 +68,9 @@ final class HistoryExpiry implements SmartLifecycle {
             try {
                 keep.forEach(this::purge);
                 // The changes of a correction are a little younger than its own row.
-                table.purgeCorrections(Instant.now().minus(Collections.max(keep.values())).minus(PERIOD));
+                Instant expired = Instant.now().minus(Collections.max(keep.values())).minus(PERIOD);
+                table.purgeCorrections(expired);
+                table.erasures().purge(expired);
             } catch (RuntimeException e) {
                 if (isRunning()) {
                     LogFactory.getLog(KeepHistory.class)

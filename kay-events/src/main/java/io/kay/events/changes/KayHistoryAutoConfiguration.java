@@ -19,6 +19,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 
 import io.kay.Actors;
+import io.kay.events.lane.Lanes;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.SetupException;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -51,8 +52,8 @@ public final class KayHistoryAutoConfiguration {
     }
 
     @Bean
-    StoredHistory kayHistory(HistoryTable table) {
-        return new StoredHistory(table);
+    StoredHistory kayHistory(HistoryTable table, EventsRuntime runtime, ObjectProvider<Lanes> lanes) {
+        return new StoredHistory(table, new Eraser(table, runtime, lanes::getObject));
     }
 
     @Bean

@@ -38,27 +38,35 @@ public final class RecordedType implements CallRecorder {
 
     private final ActorTypeDefinition<?> type;
     private final Supplier<String> traceId;
+    private final String version;
     private final List<Recorded> fields = new ArrayList<>();
     private final List<Recorded> key = new ArrayList<>();
     private final List<Handler> handlers = new ArrayList<>();
 
     private record Recorded(int number, String name, HiddenFields hidden) {}
 
-    /** The codec is null unless the message has a request id that may be shown. */
-    private record Handler(String name, Change.Kind kind, @Nullable MessageCodec<Object> codec) {}
+    /** The codec is null unless the message has a request id that may be shown, and the arguments unless recorded. */
+    private record Handler(String name, Change.Kind kind, @Nullable MessageCodec<Object> codec,
+            @Nullable Arguments arguments) {}
 
-    public RecordedType(ActorTypeDefinition<?> type, Supplier<String> traceId) {
+    public RecordedType(ActorTypeDefinition<?> type, String version, Supplier<String> traceId) {
+        this.version = storable(version);
         this.type = type;
         this.traceId = traceId;
         type.layout().fields().forEach(this::add);
         List<Method> erasing = HandlerMethods.with(ErasesHistory.class, type.type()).toList();
         erasing.forEach(this::requireHandler);
         type.handled().forEach(codec -> add(codec, erasing));
-        type.alarms().forEach(alarm -> handlers.add(new Handler("alarm " + alarm.name(), Change.Kind.CHANGED, null)));
+        type.alarms()
+                .forEach(alarm -> handlers.add(new Handler("alarm " + alarm.name(), Change.Kind.CHANGED, null, null)));
     }
 
     public static boolean isRecorded(Class<?> type) {
         return type.isAnnotationPresent(KeepHistory.class);
+    }
+
+    static boolean recordsArguments(Class<?> type) {
+        return type.getAnnotation(KeepHistory.class).arguments();
     }
 
     private void add(StateField field) {
@@ -88,7 +96,17 @@ public final class RecordedType implements CallRecorder {
         Change.Kind kind =
                 erasing.stream().anyMatch(method -> HandlerMethods.handles(method, codec.type())) ? Change.Kind.ERASED
                         : codec.kind() == MessageCodec.Kind.SPAWNING ? Change.Kind.BORN : Change.Kind.CHANGED;
-        handlers.add(new Handler(codec.type().getSimpleName(), kind, showsId ? (MessageCodec<Object>) codec : null));
+        // The arguments of an erasing call often name what is to be forgotten.
+        boolean withArguments = recordsArguments(type.type()) && kind != Change.Kind.ERASED;
+        handlers.add(new Handler(codec.type().getSimpleName(), kind, showsId ? (MessageCodec<Object>) codec : null,
+                withArguments ? new Arguments(codec, HiddenFields.of(type.type())) : null));
+    }
+
+    @Override
+    public @Nullable String note(int handler, Supplier<@Nullable Object> message) {
+        Arguments arguments = handlers.get(handler).arguments;
+        return arguments != null && arguments.areMutable() ? arguments.json(Objects.requireNonNull(message.get()))
+                : null;
     }
 
     @Override
@@ -96,25 +114,37 @@ public final class RecordedType implements CallRecorder {
         Handler handler = handlers.get(call.handler());
         boolean begins = handler.kind != Change.Kind.CHANGED;
         Differences differences = new Differences();
-        boolean changed = begins || call.dies();
+        boolean getsRow = begins || call.dies() || (handler.arguments != null && handler.arguments.haveRequestId());
         for (Recorded field : fields) {
             if (begins && !field.hidden.isWhole()) {
                 differences.addWhole(field.name, field.hidden.mask(call.after(field.number)));
+            } else if (call.dies() && !field.hidden.isWhole()) {
+                Object last = field.hidden.mask(call.after(field.number));
+                differences.addLast(field.name,
+                        call.isWritten(field.number) ? field.hidden.mask(call.before(field.number)) : last, last);
             } else if (!begins && call.isWritten(field.number)) {
                 Object before = call.before(field.number);
                 Object after = call.after(field.number);
-                changed |= !Objects.deepEquals(before, after);
+                getsRow |= !Objects.deepEquals(before, after);
                 differences.add(field.name, field.hidden.mask(before), field.hidden.mask(after));
             }
         }
-        if (changed) {
+        if (getsRow) {
+            String arguments = arguments(handler, call);
             String id = call.id().toString();
             world.publish(new Changed(type.name(),
                     key.isEmpty() ? id : nameOf(key.stream().map(part -> call.after(part.number)).toList()), id,
                     world.now(), call.dies() && !begins ? Change.Kind.DIED : handler.kind, handler.name,
                     requestId(handler, call), traceId.get(),
-                    begins && call.dies() ? "" : differences.json()));
+                    begins && call.dies() ? "" : differences.json(Differences.MAX_CHARS - arguments.length()), version,
+                    arguments));
         }
+    }
+
+    private static String arguments(Handler handler, CallRecorder.Call call) {
+        String noted = call.noted();
+        return handler.arguments == null ? ""
+                : noted != null ? noted : handler.arguments.json(Objects.requireNonNull(call.message()));
     }
 
     private static String requestId(Handler handler, CallRecorder.Call call) {

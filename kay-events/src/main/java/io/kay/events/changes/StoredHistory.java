@@ -4,6 +4,8 @@ import java.lang.IllegalArgumentException;
 import java.util.List;
 import java.util.Optional;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -14,10 +16,15 @@ import io.kay.events.history.History;
 import io.kay.spring.boot.actuate.repair.Timelines;
 
 /** Finds the rows of an instance for Java and for the endpoint. */
-record StoredHistory(HistoryTable table) implements History, Timelines {
+record StoredHistory(HistoryTable table, Eraser eraser) implements History, Timelines {
 
     @Override
     public List<Change> before(long number, Class<?> type, Object instance, int limit) {
+        return calls(number, type, instance, limit).stream().map(History.Call::change).toList();
+    }
+
+    @Override
+    public List<History.Call> calls(long number, Class<?> type, Object instance, int limit) {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw new IllegalArgumentException("limit is " + limit + "; use 1 to " + MAX_LIMIT);
         }
@@ -29,7 +36,7 @@ record StoredHistory(HistoryTable table) implements History, Timelines {
     @Override
     public int erase(Class<?> type, Object instance) {
         ActorTypeDefinition<?> definition = recorded(type);
-        return nameOf(definition, instance).map(name -> table.delete(definition.name(), name)).orElse(0);
+        return eraser.erase(definition, instance, () -> nameOf(definition, instance));
     }
 
     private ActorTypeDefinition<?> recorded(Class<?> type) {
@@ -59,21 +66,31 @@ record StoredHistory(HistoryTable table) implements History, Timelines {
 
     @Override
     public List<Timelines.Entry> read(Class<?> type, Object instance, long before, int limit, Timelines.Mask mask) {
-        return before(before, type, instance, limit).stream()
-                .map(change -> new Timelines.Entry(change.number(), change.time(), change.id().toString(),
-                        change.kind().name(), change.message(),
-                        mask.apply("history.requestId", change.requestId()), change.traceId(),
-                        change.fields()
-                                .entrySet()
-                                .stream()
-                                .map(field -> shown(field.getKey(), field.getValue(), mask))
-                                .toList(),
-                        change.operators()
-                                .stream()
-                                .map(one -> new Timelines.Operator(mask.apply("history.user", one.user()),
-                                        mask.apply("history.reason", one.reason())))
-                                .toList()))
-                .toList();
+        return calls(before, type, instance, limit).stream().map(call -> shown(call, mask)).toList();
+    }
+
+    private static Timelines.Entry shown(History.Call call, Timelines.Mask mask) {
+        Change change = call.change();
+        return new Timelines.Entry(change.number(), change.time(), change.id().toString(), change.kind().name(),
+                change.message(), mask.apply("history.requestId", change.requestId()), change.traceId(),
+                change.fields().entrySet().stream().map(one -> shown(one.getKey(), one.getValue(), mask)).toList(),
+                change.operators()
+                        .stream()
+                        .map(one -> new Timelines.Operator(mask.apply("history.user", one.user()),
+                                mask.apply("history.reason", one.reason())))
+                        .toList(),
+                call.version(), arguments(call, mask));
+    }
+
+    /** They are masked under the keys that they have in a queue, such as {@code Wallet.Deposit.cents}. */
+    private static @Nullable List<Timelines.Argument> arguments(History.Call call, Timelines.Mask mask) {
+        return call.arguments() == null ? null
+                : call.arguments()
+                        .entrySet()
+                        .stream()
+                        .map(one -> new Timelines.Argument(one.getKey(),
+                                mask.apply(call.change().message() + "." + one.getKey(), one.getValue())))
+                        .toList();
     }
 
     private static Timelines.Difference shown(String field, Change.Difference difference, Timelines.Mask mask) {

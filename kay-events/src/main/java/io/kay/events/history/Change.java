@@ -19,7 +19,7 @@ import io.kay.Id;
  * @param requestId null if the message had none, or a hidden one
  * @param traceId null if the handler ran in no trace
  * @param fields those that have changed, by name
- * @param operators if it is a correction, all who have run that; otherwise empty
+ * @param operators if it is a correction, those who had begun that for this instance; otherwise empty
  */
 public record Change(long number, Instant time, Id<?> id, Kind kind, String message, @Nullable String requestId,
         @Nullable String traceId,
@@ -31,7 +31,7 @@ public record Change(long number, Instant time, Id<?> id, Kind kind, String mess
         BORN,
         /** It lives on. */
         CHANGED,
-        /** It has died. */
+        /** It has died. The change has all fields, with their last values. */
         DIED,
         /** Its earlier history was erased. The change has all fields, as that of a birth. */
         ERASED
@@ -41,7 +41,7 @@ public record Change(long number, Instant time, Id<?> id, Kind kind, String mess
      * The change of one field. Values are those of JSON: a {@code String}, {@code Boolean}, {@code Long}, {@code BigDecimal}, {@code List}
      * or {@code Map}. Of a list they have only the elements that were replaced, and of a map only the entries that differ.
      *
-     * @param before null at a birth
+     * @param before null at a birth, and at a death for a large value that the call has not changed
      * @param after null only if the values were too large to record
      * @param at for a part of a list, the index of its first element; otherwise null
      */

@@ -64,7 +64,8 @@ public final class Routes implements EventSink {
             throw new SetupException(type.name() + " has @KeepHistory, but nothing would write its history.",
                     "Add spring-boot-starter-jdbc, and let kay find the type in the application's packages or in kay.packages.");
         }
-        recorders.put(type.type(), new RecordedType(type, () -> runtime.observer().traceId()));
+        recorders.put(type.type(),
+                new RecordedType(type, runtime.applicationVersion(), () -> runtime.observer().traceId()));
     }
 
     @Override

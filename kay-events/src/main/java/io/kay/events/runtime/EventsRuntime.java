@@ -162,6 +162,11 @@ public final class EventsRuntime
         return inspector.get().memory();
     }
 
+    /** Spring Boot takes it from the jar's manifest, unless the property is set. Empty if there is none. */
+    public String applicationVersion() {
+        return context.getEnvironment().getProperty("spring.application.version", "");
+    }
+
     public EventJson json() {
         return json;
     }

@@ -10,8 +10,10 @@ public interface Timelines {
 
     /** One change as the endpoint shows it. */
     record Entry(long number, Instant time, String id, String kind, String message, @Nullable Object requestId,
-            @Nullable String traceId,
-            List<Difference> fields, List<Operator> operators) {}
+            @Nullable String traceId, List<Difference> fields, List<Operator> operators, @Nullable String version,
+            @Nullable List<Argument> arguments) {}
+
+    record Argument(String name, @Nullable Object value) {}
 
     record Difference(String field, @Nullable Object before, @Nullable Object after, @Nullable Integer at) {}
 

@@ -72,7 +72,8 @@ class MarkerTests {
         @Override
         public List<Entry> read(Class<?> type, Object instance, long before, int limit, Mask mask) {
             List<Difference> fields = List.of(new Difference("note", null, mask.apply("note", TEXT), null));
-            return List.of(new Entry(1, Instant.EPOCH, "safe", "change", "Fill", null, null, fields, List.of()));
+            return List.of(new Entry(1, Instant.EPOCH, "safe", "change", "Fill", null, null, fields, List.of(), "1",
+                    List.of(new Argument("note", mask.apply("Fill.note", TEXT)))));
         }
     }
 

@@ -1,0 +1,50 @@
+package io.kay.events.changes;
+
+import java.lang.reflect.RecordComponent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.springframework.beans.BeanUtils;
+
+import io.kay.guard.HiddenComponents;
+import io.kay.message.MessageCodec;
+import io.kay.redact.HiddenFields;
+import io.kay.redact.SqlValues;
+
+/** Writes the arguments of one class of message as a JSON object, without the request id and hidden ones. Immutable. */
+final class Arguments {
+
+    private static final int MAX_CHARS = 10_000;
+
+    private final List<RecordComponent> shown;
+    private final boolean mutable;
+    private final boolean request;
+
+    /** A parameter with the name of a hidden field counts as hidden, as a forgotten mark would store the secret. */
+    Arguments(MessageCodec<?> codec, HiddenFields fields) {
+        this.shown = Stream.of(codec.type().getRecordComponents())
+                .filter(part -> !part.getName().equals(codec.requestIdName()) && !HiddenComponents.isHidden(part)
+                        && !fields.at(part.getName()).isWhole())
+                .toList();
+        this.mutable = !shown.stream().map(RecordComponent::getType).allMatch(BeanUtils::isSimpleValueType);
+        this.request = codec.requestIdName() != null;
+    }
+
+    /** Whether a handler might change them, as by sorting an array. */
+    boolean areMutable() {
+        return mutable;
+    }
+
+    boolean haveRequestId() {
+        return request;
+    }
+
+    String json(Object message) {
+        SqlValues values = new SqlValues();
+        Map<String, String> members = new LinkedHashMap<>();
+        shown.forEach(part -> members.put(part.getName(), values.json(HiddenComponents.read((Record) message, part))));
+        return Differences.fitted(members, _ -> null, MAX_CHARS);
+    }
+}

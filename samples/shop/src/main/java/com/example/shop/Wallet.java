@@ -5,9 +5,12 @@ import java.util.List;
 import io.kay.*;
 import io.kay.annotation.*;
 import io.kay.events.*;
+import io.kay.events.history.KeepHistory;
 import io.kay.failure.Refusal;
+import io.kay.imports.correction.Correction;
 
 @ActorType
+@KeepHistory(value = "90d", arguments = true)
 @Publishes({Wallet.Charge.class, Wallet.Paid.class})
 public class Wallet implements TaskPublisher {
 
@@ -53,6 +56,9 @@ public class Wallet implements TaskPublisher {
         world.publish(new Paid(customer, lines, total));
         return new Receipt(lines, total, balance);
     }
+
+    @Correction
+    public void adjust(@RequestId(keep = "30d") String request, long cents) { balance += cents; }
 
     public long read() { return balance; }
 

@@ -148,8 +148,8 @@ public interface ActorSystem extends AutoCloseable {
      *
      * @param <A> an actor type
      * @param key the key of an instance
-     * @return its id; empty if no instance has the key
-     * @throws IllegalArgumentException if instances of the type have no such key
+     * @return its id; empty if no instance has the key, also if it is too long for any
+     * @throws IllegalArgumentException if the type has no key, or one of another class
      */
     <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key);
 

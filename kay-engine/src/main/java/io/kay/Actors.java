@@ -77,8 +77,8 @@ public interface Actors<A> {
      * {@link ActorSystem#find}.
      *
      * @param key the key of an instance
-     * @return its id; empty if no instance has the key
-     * @throws IllegalArgumentException if instances of the type have no such key
+     * @return its id; empty if no instance has the key, also if it is too long for any
+     * @throws IllegalArgumentException if the type has no key, or one of another class
      */
     CompletableFuture<Optional<Id<A>>> find(Object key);
 

@@ -286,7 +286,10 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
-        KeyedRecipient recipient = parts.registry.recipient(key);
+        KeyedRecipient recipient = parts.registry.possibleRecipient(key);
+        if (recipient == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         return parts.asks.<A>find(recipient)
                 .exceptionallyCompose(failure -> failure.getCause() instanceof PanickedException
                         ? findWhilePaused(key, recipient)

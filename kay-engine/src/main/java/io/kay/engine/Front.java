@@ -38,6 +38,7 @@ import io.kay.door.outside.Asks;
 import io.kay.guard.StoredName;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.message.Envelope;
+import io.kay.route.KeyedRecipient;
 import io.kay.timer.FrontTimers;
 import io.kay.timer.TimerSetter;
 import io.kay.timer.Timers;
@@ -284,7 +285,11 @@ public final class Front extends Engine {
                     .reduce(CompletableFuture.completedFuture(Optional.empty()),
                             (one, next) -> one.thenCombine(next, (a, b) -> a.or(() -> b)));
         }
-        return route(key, key, asks -> asks.find(parts().registry.recipient(key)));
+        KeyedRecipient recipient = parts().registry.possibleRecipient(key);
+        if (recipient == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return route(key, key, asks -> asks.find(recipient));
     }
 
     @Override

@@ -252,7 +252,10 @@ public final class Inspection {
      * @return the id of the instance; empty if no instance has the key
      */
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> address) {
-        KeyedRecipient key = registry.recipient(address);
+        KeyedRecipient key = registry.possibleRecipient(address);
+        if (key == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
         long here = Id.bits(registry.domain(), Id.type(key.to()), Id.slot(key.to()), 0);
         Partition partition = Objects.requireNonNull(partitions.of(here));
         return lookAt(partition, "the " + partition.type().name() + " with a key", owner -> !owner.find(key).isNone(),

@@ -20,6 +20,7 @@ import io.kay.Actor;
 import io.kay.Id;
 import io.kay.InvalidIdException;
 import io.kay.KeyAddress;
+import io.kay.LimitExceededException;
 import io.kay.PanicScope;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.inbox.Inbox;
@@ -504,6 +505,15 @@ public final class Registry {
             throw new IllegalArgumentException(address.type().getName() + " is a trait; only an actor type has a key");
         }
         return type.recipient(address.key());
+    }
+
+    /** As {@link #recipient(KeyAddress)}, for those who only look: null if the key is too long for any instance. */
+    public @Nullable KeyedRecipient possibleRecipient(KeyAddress<?> address) {
+        try {
+            return recipient(address);
+        } catch (LimitExceededException _) {
+            return null;
+        }
     }
 
     /** The address of all instances of a type or trait, in all domains. */

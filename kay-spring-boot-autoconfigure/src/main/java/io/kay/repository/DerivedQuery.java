@@ -29,7 +29,6 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.Actors;
 import io.kay.Id;
-import io.kay.LimitExceededException;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.query.Condition;
 import io.kay.query.FieldPath;
@@ -244,11 +243,7 @@ final class DerivedQuery<A> {
         if (key instanceof Id<?> id) {
             return CompletableFuture.completedFuture(Optional.of(new Id<>(id.bits())));
         }
-        try {
-            return actors.find(key);
-        } catch (LimitExceededException _) { // nobody has a key that is too long
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
+        return actors.find(key);
     }
 
     private Query<A> sorted(Query<A> query, Sort sort) {

@@ -1,14 +1,18 @@
 package io.kay.query;
 
+import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Implements an interface of getters by values. Two results are equal if their values are. Immutable. */
 record Getters(Class<?> type, Map<String, @Nullable Object> values) implements InvocationHandler {
 
+    private static final String SPRING_VALUE = "org.springframework.beans.factory.annotation.Value";
     private static final Pattern BEAN_PREFIX = Pattern.compile("^(?:get|is)(\\p{Lu})");
 
     /** Whether a class is an interface of the application, and no collection or other type of the JDK. */
@@ -26,6 +31,7 @@ record Getters(Class<?> type, Map<String, @Nullable Object> values) implements I
 
     /** Its abstract methods, by their names. */
     static List<Method> of(Class<?> type) {
+        refuseExpressions(type);
         List<Method> getters = Stream.of(type.getMethods())
                 .filter(method -> Modifier.isAbstract(method.getModifiers()))
                 .sorted(Comparator.comparing(Method::getName))
@@ -37,6 +43,36 @@ record Getters(Class<?> type, Map<String, @Nullable Object> values) implements I
             }
         }
         return getters;
+    }
+
+    static void refuseExpressions(Class<?> type) {
+        Stream.of(type.getMethods())
+                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                .flatMap(getter -> declarations(type, getter.getName()))
+                .forEach(getter -> refuseExpression(type, getter.getName(), getter));
+    }
+
+    /** Spring also finds an annotation on a method that a getter overrides. */
+    private static Stream<Method> declarations(Class<?> type, String getter) {
+        return Stream.concat(
+                Stream.of(type.getDeclaredMethods())
+                        .filter(method -> method.getName().equals(getter) && method.getParameterCount() == 0),
+                Stream.of(type.getInterfaces()).flatMap(parent -> declarations(parent, getter)));
+    }
+
+    /** Spring Data evaluates {@code @Value}. The expression may mask a value, so the field must not take its place. */
+    static void refuseExpression(Class<?> result, String name, AnnotatedElement member) {
+        if (hasExpression(member, new HashSet<>())) {
+            throw new InvalidQueryException(result.getSimpleName() + "." + name
+                    + " has @Value, which kay does not evaluate; remove it, and compute the value in the constructor"
+                    + " of a record", null);
+        }
+    }
+
+    private static boolean hasExpression(AnnotatedElement element, Set<Class<?>> seen) {
+        return Stream.of(element.getAnnotations())
+                .map(Annotation::annotationType)
+                .anyMatch(type -> type.getName().equals(SPRING_VALUE) || (seen.add(type) && hasExpression(type, seen)));
     }
 
     static String field(Method getter) {

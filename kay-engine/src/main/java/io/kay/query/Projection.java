@@ -91,6 +91,16 @@ public final class Projection<R> {
         return new Projection<>(schema, name, type, List.of());
     }
 
+    /**
+     * Checks an interface that the caller implements by itself.
+     *
+     * @param result the interface
+     * @throws InvalidQueryException if a getter has Spring's {@code @Value}
+     */
+    public static void refuseExpressions(Class<?> result) {
+        Getters.refuseExpressions(result);
+    }
+
     /** {@return the fields that a query must select} */
     public List<String> fields() {
         return selected;
@@ -248,10 +258,17 @@ public final class Projection<R> {
             return getters(prefix, type, collection);
         }
         List<RecordComponent> components = List.of(type.getRecordComponents());
+        Constructor<?> constructor = constructor(type, components);
+        // The record that a field stores is only read back. It may have @Value because it also serves as a bean.
+        if (raw(Referent.declaredType(schema.definition.type(), name)) != type) {
+            for (int i = 0; i < components.size(); i++) {
+                Getters.refuseExpression(type, components.get(i).getName(), components.get(i).getAccessor());
+                Getters.refuseExpression(type, components.get(i).getName(), constructor.getParameters()[i]);
+            }
+        }
         List<Conversion> parts = components.stream()
                 .map(component -> conversion(prefix + component.getName(), component.getGenericType(), collection))
                 .toList();
-        Constructor<?> constructor = constructor(type, components);
         return from -> {
             @Nullable
             Object[] arguments = new Object[parts.size()];

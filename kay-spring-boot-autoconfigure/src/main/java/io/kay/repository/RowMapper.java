@@ -46,6 +46,7 @@ record RowMapper(List<String> fields, Reader reader) {
     }
 
     private static RowMapper ofGetters(QuerySchema schema, Class<?> type) {
+        Projection.refuseExpressions(type);
         SpelAwareProxyProjectionFactory proxies = new SpelAwareProxyProjectionFactory();
         proxies.setBeanClassLoader(type.getClassLoader());
         ProjectionInformation projection = proxies.getProjectionInformation(type);

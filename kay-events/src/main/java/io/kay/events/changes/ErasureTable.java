@@ -68,7 +68,7 @@ record ErasureTable(JdbcTemplate jdbc, TransactionTemplate transaction, HistoryS
         }
         jdbc.execute(schema.isPostgres()
                 ? "select pg_advisory_xact_lock_shared(" + LOCK + "); select 1 from kay_history_version for share"
-                : "select 1 from kay_history_version for update");
+                : "select 1 from kay_history_version for update wait 30");
         Map<String, Subject> byDigest = new HashMap<>();
         changes.stream()
                 .flatMap(change -> Stream.of(Subject.named(change.type(), change.instance()),

@@ -43,6 +43,7 @@ import io.kay.failure.OnFailure;
 import io.kay.guard.Invariants;
 import io.kay.hidden.Hidden;
 import io.kay.lifecycle.Pauses;
+import io.kay.state.ExpiryClock;
 
 /**
  * One booking. It collects a vote for each part, decides once, and collects an acknowledgement for each part.
@@ -68,6 +69,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     /** The period of the alarm. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
     private static final Pauses PAUSES = Pauses.doubling(Duration.ofSeconds(1), LONGEST_PAUSE);
+    private static final Duration CLOCK_CHECK = Duration.ofMinutes(10);
     private static final Duration GRACE = Duration.ofMinutes(1);
     /** While a booking is stuck, its callers time out and try again. The oldest are dropped. */
     private static final int MAX_CALLERS = 1_000;
@@ -161,7 +163,10 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     abstract void digest(UUID value);
 
-    /** Zero to confirm as soon as all have voted. */
+    /**
+     * Zero to confirm as soon as all have voted. Once the booking is over, this is the time of the {@link ExpiryClock}
+     * at which it is forgotten: pods of older releases would decline a domain that has a further field.
+     */
     abstract long holdMillis();
 
     abstract void holdMillis(long value);
@@ -215,7 +220,10 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     abstract Alarm alarm();
 
-    /** Set while it is held, as kay does not pull the deadline back after a clock that was ahead. */
+    /**
+     * Set while it is held, or kept over a jump of the clock, as kay does not pull a distant alarm back after a clock
+     * that was ahead.
+     */
     abstract Alarm clockCheck();
 
     // Callers
@@ -396,7 +404,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         conclude(State.HELD);
         deadline(world.now().plusMillis(holdMillis()));
         alarm().at(deadline());
-        clockCheck().after(Duration.ofMinutes(10));
+        clockCheck().after(CLOCK_CHECK);
         announce(State.HELD, world);
     }
 
@@ -569,6 +577,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
                 ? declined().by() + " "
                         + (declined().kind() == Kind.FAILED ? declined().why() : "has ended before it could confirm")
                 : "");
+        holdMillis(ExpiryClock.now(alarm()).plus(settings.keep()).toEpochMilli());
         alarm().after(settings.keep());
         announce(decision(), world);
         if (state() == State.INCOMPLETE) {
@@ -593,8 +602,15 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
     @OnAlarm(value = "alarm", every = "30s")
     Fate wake(World world) {
         switch (phase()) {
-            case BLANK, OVER -> {
+            case BLANK -> {
                 return Fate.DIE;
+            }
+            case OVER -> {
+                if (!timeToKeep().isPositive()) {
+                    return Fate.DIE;
+                }
+                alarm().after(timeToKeep());
+                clockCheck().after(CLOCK_CHECK);
             }
             case HELD -> {
                 alarm().at(deadline());
@@ -612,8 +628,17 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
         return Fate.LIVE;
     }
 
+    /** If an older release has ended the booking, the field still has a duration, which reads as a time long past. */
+    private Duration timeToKeep() {
+        return Duration.ofMillis(holdMillis() - ExpiryClock.now(alarm()).toEpochMilli());
+    }
+
     @OnAlarm(value = "clockCheck", every = "10m")
     void checkClock(World world) {
+        if (phase() == Phase.OVER) {
+            alarm().after(timeToKeep());
+            return;
+        }
         Instant latest = world.now().plusMillis(holdMillis());
         if (deadline().isAfter(latest)) {
             deadline(latest);

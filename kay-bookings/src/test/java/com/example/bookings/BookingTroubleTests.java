@@ -110,6 +110,30 @@ class BookingTroubleTests {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"365, 0", "2, 2"})
+    void anEndedBookingKeepsItsTimeWhenTheClockJumpsAhead(int daysBetween, int daysAfter) {
+        Simulation simulation = Simulation.inOrder();
+        MachineClock clock = new MachineClock(simulation);
+        ActorSystemBuilder builder = new ActorSystemBuilder().workers(1).actorType(Wallet.class);
+        BookingSettings.defaults().withKeep(Duration.ofMinutes(15)).addTo(builder);
+        try (Engine system = clock.drive(builder).start()) {
+            Bookings bookings = Bookings.of(system);
+            List<Hold> allMoney = List.of(Hold.of(system.spawn(new Wallet.Open(10))).withAmount(-10));
+            pass(simulation, Duration.ofSeconds(1));
+            for (int days : List.of(0, daysBetween, daysAfter)) {
+                clock.wrongBy(Duration.ofDays(days));
+                pass(simulation, Duration.ofSeconds(5));
+                assertThat(bookings.allOrNone("r", allMoney).join().state()).isEqualTo(Booking.State.CONFIRMED);
+            }
+
+            pass(simulation, Duration.ofMinutes(14));
+            assertThat(bookings.find("r").join()).isPresent();
+            pass(simulation, Duration.ofMinutes(1));
+            assertThat(bookings.find("r").join()).isEmpty();
+        }
+    }
+
     private static void pass(Simulation simulation, Duration time) {
         long end = simulation.time() + time.toNanos();
         boolean goesOn = true;

@@ -31,6 +31,7 @@ import io.kay.events.runtime.Operated.Repair;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.guard.Invariants;
+import io.kay.state.ExpiryClock;
 
 /**
  * One schedule of the cluster. It stores up to which time it is done, so no time runs twice. That goes back only after
@@ -156,12 +157,12 @@ public abstract class Schedule implements Actor<Schedule> {
 
     abstract void failingSince(Instant value);
 
-    /** Since when its pod has no method for it; the start of 1970 if it has. */
+    /** Since when its pod has no method for it, by the {@link ExpiryClock}; the start of 1970 if it has. */
     abstract Instant orphanedSince();
 
     abstract void orphanedSince(Instant value);
 
-    /** The last declaration while it was orphaned. */
+    /** The last declaration while it was orphaned, by the same clock. */
     abstract Instant wantedAt();
 
     abstract void wantedAt(Instant value);
@@ -179,6 +180,10 @@ public abstract class Schedule implements Actor<Schedule> {
         return new Times.Text(cron(), zone());
     }
 
+    private Instant expiryTime() {
+        return ExpiryClock.now(deadline());
+    }
+
     private boolean isOrphaned() {
         return !orphanedSince().equals(Instant.EPOCH);
     }
@@ -190,7 +195,7 @@ public abstract class Schedule implements Actor<Schedule> {
         followClock(now);
         boolean contested = !contestedSince().equals(Instant.EPOCH);
         if (isOrphaned()) {
-            wantedAt(now);
+            wantedAt(expiryTime());
         }
         if (declared.times().equals(times())) {
             if (contested) {
@@ -215,8 +220,8 @@ public abstract class Schedule implements Actor<Schedule> {
         if (contestedSince().isAfter(limit)) {
             contestedSince(now);
         }
-        if (orphanedSince().isAfter(limit)) {
-            orphanedSince(now);
+        if (orphanedSince().isAfter(expiryTime().plus(FAR_AHEAD))) {
+            orphanedSince(expiryTime());
         }
         ScheduleMethod method = methods.named(name());
         if (isAhead(now) && phase() != Phase.CALLING && !now.isBefore(gapStart()) && now.isBefore(gapEnd())) {
@@ -281,7 +286,7 @@ public abstract class Schedule implements Actor<Schedule> {
         }
         ScheduleMethod method = methods.named(name());
         if (method == null) {
-            return awaitMethod(world.now());
+            return awaitMethod(expiryTime());
         }
         orphanedSince(Instant.EPOCH);
         if (!runtime.isRunning()) {
@@ -439,14 +444,15 @@ public abstract class Schedule implements Actor<Schedule> {
                                     + " behind. Check the clock. Then retry, which runs the times from now on again",
                             true, false)));
         }
-        boolean wanted = now.isBefore(wantedAt().plus(ABANDONED));
+        boolean wanted = expiryTime().isBefore(wantedAt().plus(ABANDONED));
         Instant oldest = isOrphaned() && !wanted ? null : oldest(now);
         if (oldest == null || (failure().isEmpty() && !isOrphaned())) {
             return new Status(name(), times(), now, Optional.ofNullable(oldest), Optional.empty());
         }
         String reason = isOrphaned() ? "The pod that has the schedule has no @KaySchedule with its name" : failure();
+        Instant since = isOrphaned() ? now.minus(Duration.between(orphanedSince(), expiryTime())) : failingSince();
         return new Status(name(), times(), now, Optional.of(oldest),
                 Optional.of(new Failure(idOf(oldest).toString(), Instant.class.getName(), attempts(),
-                        isOrphaned() ? orphanedSince() : failingSince(), reason, isOrphaned(), false)));
+                        since, reason, isOrphaned(), false)));
     }
 }

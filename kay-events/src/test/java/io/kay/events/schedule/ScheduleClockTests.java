@@ -67,4 +67,19 @@ class ScheduleClockTests {
         assertThat(ask(new Schedule.Mend(failure.id(), Operated.Repair.RETRY))).isTrue();
         assertThat(runsInThreeMinutes()).isEqualTo(3);
     }
+
+    @Test
+    void aScheduleThatWaitsForItsMethodIsNotForgottenByAJump() {
+        machine.correct();
+        machine.pass(Duration.ofSeconds(2));
+        machine.system()
+                .send(new Schedule.Open("new"), new Schedule.Declare(new Times.Text("0 * * * * *", "UTC"), true));
+        machine.pass(Duration.ofMinutes(2));
+
+        machine.jump();
+        machine.pass(Duration.ofMinutes(1));
+        assertThat(machine.system().actors(Schedule.class).find("new").join()).isPresent();
+        machine.pass(Duration.ofMinutes(10));
+        assertThat(machine.system().actors(Schedule.class).find("new").join()).isEmpty();
+    }
 }

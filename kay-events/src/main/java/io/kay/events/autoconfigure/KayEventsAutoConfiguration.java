@@ -3,6 +3,7 @@ package io.kay.events.autoconfigure;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -14,6 +15,7 @@ import io.kay.events.route.Destinations;
 import io.kay.events.route.Routes;
 import io.kay.events.route.Unheard;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.events.runtime.MadeBeans;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.LateCustomizer;
 
@@ -22,6 +24,11 @@ import io.kay.spring.boot.autoconfigure.LateCustomizer;
 public final class KayEventsAutoConfiguration {
 
     KayEventsAutoConfiguration() {}
+
+    @Bean
+    static MadeBeans kayMadeBeans(ConfigurableListableBeanFactory beans) {
+        return new MadeBeans(beans);
+    }
 
     @Bean
     EventsRuntime kayEventsRuntime(ApplicationContext context) {

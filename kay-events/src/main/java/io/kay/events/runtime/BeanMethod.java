@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -38,23 +39,37 @@ public record BeanMethod<A extends Annotation>(ConfigurableListableBeanFactory b
         List<BeanMethod<A>> found = new ArrayList<>();
         for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> known = ScopedProxyUtils.isScopedTarget(bean) ? null : targetClass(beans, bean);
-            if (known != null && AnnotationUtils.isCandidateClass(known, annotation)) {
-                Class<?> type = ClassUtils.getUserClass(known);
-                MethodIntrospector.MetadataLookup<A> lookup =
-                        method -> AnnotatedElementUtils.findMergedAnnotation(method, annotation);
-                try {
-                    MethodIntrospector.selectMethods(type, lookup)
-                            .forEach((method, on) -> found.add(new BeanMethod<>(beans, bean, type, method, on)));
-                } catch (IllegalStateException _) {
-                    // Some beans of libraries have methods that name classes which are not on the class path.
-                }
+            if (known != null) {
+                found.addAll(of(beans, bean, known, annotation));
             }
         }
         found.sort(Comparator.comparing((BeanMethod<A> one) -> one.bean).thenComparing(one -> one.method.toString()));
         return found;
     }
 
+    /** Those of one bean, as far as a class shows them. */
+    static <A extends Annotation> List<BeanMethod<A>> of(ConfigurableListableBeanFactory beans, String bean,
+            Class<?> known, Class<A> annotation) {
+        List<BeanMethod<A>> found = new ArrayList<>();
+        if (AnnotationUtils.isCandidateClass(known, annotation)) {
+            Class<?> type = ClassUtils.getUserClass(known);
+            MethodIntrospector.MetadataLookup<A> lookup =
+                    method -> AnnotatedElementUtils.findMergedAnnotation(method, annotation);
+            try {
+                MethodIntrospector.selectMethods(type, lookup)
+                        .forEach((method, on) -> found.add(new BeanMethod<>(beans, bean, type, method, on)));
+            } catch (IllegalStateException _) {
+                // Some beans of libraries have methods that name classes which are not on the class path.
+            }
+        }
+        return found;
+    }
+
     private static @Nullable Class<?> targetClass(ConfigurableListableBeanFactory beans, String bean) {
+        String scoped = ScopedProxyUtils.getTargetBeanName(bean);
+        if (beans.containsBeanDefinition(scoped)) { // The proxy of a scope does not tell its type before it is made.
+            return beans.getType(scoped, false);
+        }
         return beans.containsSingleton(bean) ? AutoProxyUtils.determineTargetClass(beans, bean)
                 : beans.getType(bean, false);
     }
@@ -65,8 +80,18 @@ public record BeanMethod<A extends Annotation>(ConfigurableListableBeanFactory b
             throw new SetupException(
                     "@" + annotation.annotationType().getSimpleName() + " on " + this
                             + " would never be called, as the declared type of the bean " + bean + " does not show it.",
-                    "Declare " + type.getSimpleName() + " as the return type of its @Bean method.");
+                    wayToShow());
         }
+    }
+
+    private String wayToShow() {
+        if (BeanFactoryUtils.isFactoryDereference(bean)) {
+            return "Move the method from the FactoryBean to a @Component.";
+        }
+        boolean isProduct = beans.isFactoryBean(bean) && !beans.containsBean(ScopedProxyUtils.getTargetBeanName(bean));
+        return "Declare " + type.getSimpleName()
+                + (isProduct ? " as the type argument and the object type of its FactoryBean."
+                        : " as the return type of its @Bean method.");
     }
 
     /** Refuses the start unless calls reach the bean. Creates the bean if it is lazy, as only then its proxy is known. */

@@ -101,11 +101,14 @@ public final class EventsRuntime
         return running;
     }
 
-    /** The beans' methods with an annotation. The start is refused if a bean turns out to have more once it is made. */
+    /** The beans' methods with an annotation. A bean that turns out to have more fails the start, or its creation. */
     public <A extends Annotation> List<BeanMethod<A>> methods(ConfigurableListableBeanFactory beans,
             Class<A> annotation) {
         List<BeanMethod<A>> known = BeanMethod.find(beans, annotation);
         lateChecks.add(() -> BeanMethod.find(beans, annotation).forEach(method -> method.requireAmong(known)));
+        lateChecks.add(() -> beans.getBeanProvider(MadeBeans.class)
+                .ifAvailable(made -> made.checkEach(bean -> BeanMethod.of(beans, bean.name(), bean.type(), annotation)
+                        .forEach(method -> method.requireAmong(known)))));
         lateChecks.add(() -> known.forEach(BeanMethod::checkProxy));
         return known;
     }

@@ -32,7 +32,7 @@ packages:
   servlet: [jakarta.servlet]
   servlet-websocket: [jakarta.websocket]
   session: [~session]
-  springdoc: [org.springdoc, io.swagger]
+  springdoc: [org.springdoc, io.swagger, com.fasterxml.jackson.core]
   tracing: [io.micrometer.tracing]
   tx: [~transaction, ~dao]
   validation: [jakarta.validation]

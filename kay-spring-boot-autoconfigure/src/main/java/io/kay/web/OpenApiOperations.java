@@ -47,7 +47,7 @@ public final class OpenApiOperations implements GlobalOperationCustomizer, Globa
         this.answersProblems = answersProblems;
         SpringDocUtils.getConfig()
                 .replaceWithClass(Id.class, String.class)
-                .replaceWithClass(KeyAddress.class, String.class)
+                .addSimpleTypesForParameterObject(Id.class, KeyAddress.class)
                 .addAnnotationsToIgnore(ByKey.class, IdempotencyKey.class);
     }
 

@@ -10,20 +10,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import graphql.execution.DataFetcherResult;
+import io.swagger.v3.oas.annotations.media.Schema;
 import org.junit.jupiter.api.Test;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.graphql.data.method.annotation.Argument;
 import org.springframework.graphql.data.method.annotation.QueryMapping;
+import org.springframework.graphql.data.method.annotation.SubscriptionMapping;
+import org.springframework.http.MediaType;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
+import reactor.core.publisher.Flux;
 import tools.jackson.databind.JsonNode;
 
 import io.kay.ActorSystem;
@@ -85,6 +92,33 @@ class ApiTests {
         }
     }
 
+    @ActorType
+    public static class Shelf {
+
+        public record Code(int aisle, String type) {}
+
+        @Key private Code code;
+
+        public void fill() {}
+    }
+
+    @ActorType
+    public static class Door {
+
+        /** Spring makes it from a text by its constructor, but its own text is another. */
+        public record Code(String text) {}
+
+        @Key private Code code;
+
+        public void open() {}
+    }
+
+    public record Plan(KeyAddress<Shelf> shelf, List<KeyAddress<Shelf>> list, Map<String, KeyAddress<Shelf>> map,
+            Optional<KeyAddress<Shelf>> optional, KeyAddress<Door> door, KeyAddress<?> any,
+            @Schema(description = "The nearest") KeyAddress<Till> till) {}
+
+    public record Filter(Id<Till> till, KeyAddress<Door> exit) {}
+
     @SpringBootApplication
     @RestController
     static class Application {
@@ -105,6 +139,30 @@ class ApiTests {
         @GetMapping("/link/{id}")
         Link link(@PathVariable Id<Till> id, @ByKey Id<Till> other, @IdempotencyKey Optional<Long> request) {
             return byId(id);
+        }
+
+        @PostMapping("/plan/{door}")
+        KeyAddress<Shelf> plan(@PathVariable KeyAddress<Door> door, @RequestParam List<KeyAddress<Door>> more,
+                @ParameterObject Filter filter, @RequestBody Plan plan) {
+            return plan.shelf();
+        }
+
+        @QueryMapping
+        @GetMapping("/shelf")
+        KeyAddress<Shelf> shelf() {
+            return new KeyAddress<>(Shelf.class, new Shelf.Code(3, "cold"));
+        }
+
+        @QueryMapping
+        DataFetcherResult<Object> nested() {
+            return DataFetcherResult.newResult()
+                    .data(Stream.<Object>of(List.of(tills.key(1L)), new Object[] {tills.key(2L)}))
+                    .build();
+        }
+
+        @SubscriptionMapping
+        Flux<KeyAddress<Till>> opened() {
+            return Flux.just(tills.key(3L));
         }
 
         @QueryMapping
@@ -155,6 +213,26 @@ class ApiTests {
                 .noneMatch(reference -> api.at(reference.substring(1)).isMissingNode());
     }
 
+    @Test
+    void aKeyWithPartsIsDescribedAsAnObjectInJsonAndAsATextInParameters() {
+        JsonNode api = client().get().uri("/v3/api-docs").retrieve().body(JsonNode.class);
+        JsonNode plan = api.at("/components/schemas/Plan/properties");
+
+        assertThat(api.at("/components/schemas/ShelfAddress/properties").propertyNames()).containsExactlyElementsOf(
+                client().get().uri("/shelf").retrieve().body(JsonNode.class).propertyNames());
+        assertThat(List.of("/shelf", "/list/items", "/map/additionalProperties", "/optional"))
+                .map(place -> plan.at(place + "/$ref").asString(place))
+                .containsOnly("#/components/schemas/ShelfAddress");
+        assertThat(api.at("/paths/~1shelf/get/responses/200").findValuesAsString("$ref"))
+                .containsExactly("#/components/schemas/ShelfAddress");
+        assertThat(List.of("door", "any", "till")).map(name -> plan.get(name).toString().replace("\"", ""))
+                .containsExactly("{anyOf:[{type:string},{type:object,properties:{text:{type:string}}}]}",
+                        "{anyOf:[{type:string},{type:object}]}", "{type:string,description:The nearest}");
+        assertThat(describe(api, "/plan/{door}")).startsWith("path door string true", "query more array true",
+                "query till string false", "query exit string false");
+        assertThat(api.at("/paths/~1plan~1{door}/post/parameters/1/schema/items/type").asString()).isEqualTo("string");
+    }
+
     private static List<String> describe(JsonNode api, String path) {
         JsonNode operation = api.get("paths").get(path).iterator().next();
         return Stream.concat(
@@ -198,5 +276,17 @@ class ApiTests {
         assertThat(graphQl("take(till: 7, cents: -5)")).contains("BAD_REQUEST", "100 % wrong");
         assertThat(graphQl("take(till: 8, cents: 0)")).contains("NOT_FOUND");
         assertThat(graphQl("take(till: 'x', cents: 0)")).contains("BAD_REQUEST", "till");
+    }
+
+    @Test
+    void graphQlGivesThePartsOfAKeyAndFindsKeysInEachContainer() {
+        assertThat(graphQl("shelf { aisle type }")).isEqualTo("{data:{it:{aisle:3,type:cold}}}");
+        assertThat(graphQl("nested")).isEqualTo("{data:{it:[[1],[2]]}}");
+        assertThat(client().post()
+                .uri("/graphql")
+                .accept(MediaType.TEXT_EVENT_STREAM)
+                .body(Map.of("query", "subscription { opened }"))
+                .retrieve()
+                .body(String.class)).contains("{\"opened\":\"3\"}");
     }
 }

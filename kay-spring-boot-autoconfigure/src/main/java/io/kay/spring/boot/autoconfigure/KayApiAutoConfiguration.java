@@ -16,6 +16,7 @@ import io.kay.web.GraphQlErrors;
 import io.kay.web.GraphQlKeys;
 import io.kay.web.IdConverter;
 import io.kay.web.KeyAddressConverter;
+import io.kay.web.OpenApiKeys;
 import io.kay.web.OpenApiOperations;
 
 /** Auto-configuration for springdoc and Spring for GraphQL. */
@@ -34,6 +35,11 @@ public final class KayApiAutoConfiguration {
         OpenApiOperations kayOpenApiOperations(ObjectProvider<ActorTypeClasses> types, Environment environment) {
             return new OpenApiOperations(() -> types.stream().flatMap(some -> some.list().stream()).toList(),
                     environment.getProperty(PROBLEMS, Boolean.class, true));
+        }
+
+        @Bean
+        OpenApiKeys kayOpenApiKeys(ObjectProvider<KeyAddressConverter> keys) {
+            return new OpenApiKeys(() -> keys.getIfAvailable(KeyAddressConverter::new).keys());
         }
     }
 

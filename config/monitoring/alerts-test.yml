@@ -1,6 +1,42 @@
 # Each alert is silent during half an hour of normal work, and fires on the trouble that follows: promtool test rules alerts-test.yml
 rule_files: [alerts.yml]
 tests:
+  # One pod of the shop leaves, and the other restarts. Then that one is gone too, while another service goes on.
+  - interval: 1m
+    external_labels: {kay_manual: /manual}
+    input_series:
+      - {series: 'kay_memory_used_bytes{job="shop", instance="a"}', values: 1x10 stale}
+      - {series: 'kay_memory_used_bytes{job="shop", instance="b"}', values: 1x29 stale 1x9 stale}
+      - {series: 'kay_memory_used_bytes{job="bank", instance="c"}', values: 1x240}
+    alert_rule_test:
+      - {alertname: KayNoProcessAnswers, eval_time: 30m}
+      - alertname: KayNoProcessAnswers
+        eval_time: 43m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: shop}
+            exp_annotations: {summary: "No process answers with the meters of kay.", runbook_url: /manual/docs/watching.html}
+      - alertname: KayNoProcessAnswers
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: critical, job: shop}
+            exp_annotations: {summary: "No process answers with the meters of kay.", runbook_url: /manual/docs/watching.html}
+  # The only service answers late for the first time, and then no more.
+  - interval: 1m
+    external_labels: {kay_manual: /manual}
+    input_series:
+      - {series: 'kay_memory_used_bytes{job="shop"}', values: _x10 1x30 stale}
+    alert_rule_test:
+      - alertname: KayNoProcessAnswers
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: "No process answers with the meters of kay.", runbook_url: /manual/docs/watching.html}
+      - {alertname: KayNoProcessAnswers, eval_time: 30m}
+      - alertname: KayNoProcessAnswers
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: critical, job: shop}
+            exp_annotations: {summary: "No process answers with the meters of kay.", runbook_url: /manual/docs/watching.html}
   - interval: 1m
     external_labels: {kay_manual: /manual}
     input_series:

@@ -2,6 +2,17 @@
 groups:
   - name: kay
     rules:
+      # All other alerts need a process that reports. This one knows a job by its meters of the last week. Without any
+      # such job it fires too, as then nothing is watched.
+      - alert: KayNoProcessAnswers
+        expr: >-
+          (group by (job) (last_over_time(kay_memory_used_bytes[1w])) unless on (job) kay_memory_used_bytes)
+          or on () absent(kay_memory_used_bytes)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: No process answers with the meters of kay.
+          runbook_url: "{{ $externalLabels.kay_manual }}/docs/watching.html"
       - alert: KayMemoryHigh
         expr: kay_memory_used_bytes / kay_memory_limit_bytes > 0.8
         for: 10m

@@ -19,6 +19,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.fixtures.FromTier;
@@ -60,6 +61,20 @@ class MonitoringFilesTest {
         assertThat(Stream.of(rules.split("- alert:")).skip(1)).isNotEmpty()
                 .allSatisfy(alert -> assertThat(
                         Path.of("..", alert.replaceFirst("(?s).*/(docs/[\\w-]+)\\.html.*", "$1.md"))).exists());
+    }
+
+    @Test
+    void theDashboardLeavesOutTheTypesOfKayByDefault() {
+        JsonNode json = JsonMapper.shared().readTree(dashboard);
+        String hidden = json.at("/templating/list/2/current/value").asString();
+
+        assertThat(Sources.find(Sources.with("(?m)^@ActorType"), "(?:ActorType\\(name|NAME|TYPE) = \"(\\w+)\""))
+                .contains("KayBooking", "KayEventLane")
+                .allMatch(type -> type.matches(hidden));
+        assertThat(List.of("Wallet", "Kayak")).noneMatch(type -> type.matches(hidden));
+        assertThat(json.findValuesAsString("expr")).filteredOn(query -> query.contains("by (type)"))
+                .isNotEmpty()
+                .allMatch(query -> query.contains("type!~\"${own:raw}\""));
     }
 
     @Test

@@ -5,21 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
 
-@FromTier(Tier.SOAK)
+@FromTier(Tier.CI)
 class TrainingRunTests {
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void itNeedsNoDatabase(boolean onPods, @TempDir Path folder) throws IOException {
+    @Test
+    void oneProcessNeedsNoDatabase(@TempDir Path folder) throws IOException {
+        train(false, folder);
+    }
+
+    @Test
+    @FromTier(Tier.SOAK)
+    void aPodNeedsNoDatabase(@TempDir Path folder) throws IOException {
+        train(true, folder);
+    }
+
+    private static void train(boolean onPods, Path folder) throws IOException {
         ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-Dspring.context.exit=onRefresh", "-Djava.io.tmpdir=" + folder, "-cp",

@@ -208,7 +208,8 @@ class HistoryTests {
                     assertThat(change.kind()).isEqualTo(place.number() == 7 ? Change.Kind.DIED : Change.Kind.CHANGED);
                     assertThat(change.fields())
                             .hasSize(place.number() == 7 ? 6 : 2) // a death also has the four parts of the key
-                            .containsAllEntriesOf(Map.of("price", new Change.Difference(0L, new BigDecimal("1.50"), null),
+                            .containsAllEntriesOf(Map.of("price",
+                                    new Change.Difference(0L, new BigDecimal("1.50"), null),
                                     "raises", new Change.Difference(0L, 1L, null)));
                 })));
     }

@@ -25,6 +25,8 @@ final class HistoryExpiry implements SmartLifecycle {
 
     private final HistoryTable table;
     private final boolean writes;
+    private final Instant started = Instant.now();
+    private final long startedNanos = System.nanoTime();
     private final List<String> withArguments;
     private final Map<String, Duration> keep = new TreeMap<>();
     /** Volatile: set by the threads that start and stop the application, read by its own. */
@@ -68,7 +70,7 @@ final class HistoryExpiry implements SmartLifecycle {
             try {
                 keep.forEach(this::purge);
                 // The changes of a correction are a little younger than its own row.
-                Instant expired = Instant.now().minus(Collections.max(keep.values())).minus(PERIOD);
+                Instant expired = now().minus(Collections.max(keep.values())).minus(PERIOD);
                 table.purgeCorrections(expired);
                 table.erasures().purge(expired);
             } catch (RuntimeException e) {
@@ -81,8 +83,13 @@ final class HistoryExpiry implements SmartLifecycle {
         }
     }
 
+    /** Leaves out jumps ahead since the start, as a clock that is wrong for a moment would delete rows for good. */
+    private Instant now() {
+        return Collections.min(List.of(Instant.now(), started.plusNanos(System.nanoTime() - startedNanos)));
+    }
+
     private void purge(String type, Duration kept) {
-        Instant before = Instant.now().minus(kept);
+        Instant before = now().minus(kept);
         boolean more = true;
         while (more && isRunning()) {
             more = table.purge(type, before);

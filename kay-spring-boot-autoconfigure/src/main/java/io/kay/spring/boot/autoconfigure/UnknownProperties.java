@@ -67,7 +67,8 @@ final class UnknownProperties {
         boolean known = declared.stream()
                 .anyMatch(one -> covers(one, one.name(), name) || covers(one, one.name().replace('-', '.'), name));
         if (!known && property != null && beginsLikeAProperty(variable)
-                && !SERVICE_LINK.matcher(variable + "=" + property.getValue()).find() && !fillsAPlaceholder(variable)) {
+                && !SERVICE_LINK.matcher(variable + "=" + property.getValue()).find()
+                && !fillsAPlaceholder(sources, variable)) {
             report(variable, nearest(name.toString()).map(UnknownProperties::variable), " (environment variable)");
         }
     }
@@ -97,7 +98,7 @@ final class UnknownProperties {
         return variable.split("_", -1)[1];
     }
 
-    private boolean fillsAPlaceholder(String variable) {
+    static boolean fillsAPlaceholder(Iterable<ConfigurationPropertySource> sources, String variable) {
         Pattern placeholder = Pattern.compile("\\$\\{" + Pattern.quote(variable) + "[:}]");
         for (ConfigurationPropertySource source : sources) {
             if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> values) {
@@ -129,7 +130,7 @@ final class UnknownProperties {
     }
 
     /** The Levenshtein distance between two texts. */
-    private static int distance(String one, String other) {
+    static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j < row.length; j++) {
             row[j] = j;

@@ -50,7 +50,8 @@ class CompletedRunReporterTests {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(output).contains("This was a dry run").doesNotContain("FAILED TO START", "\tat ");
+        assertThat(output).contains("This was a dry run")
+                .doesNotContain("FAILED TO START", "Error starting", "Exception", "\tat ");
         assertThat(process.waitFor()).isZero();
     }
 }

@@ -36,6 +36,7 @@ import io.kay.RequestConflictException;
 import io.kay.SendInterruptedException;
 import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
+import io.kay.durability.ReadOnly;
 import io.kay.failure.HandlerFailedException;
 import io.kay.query.InvalidQueryException;
 import io.kay.redact.HiddenValues;
@@ -128,6 +129,8 @@ final class Problems {
                             + " To retry that request, send it unchanged.");
             case RefusedException refusal when refusal.getCause() instanceof LimitExceededException exceeded ->
                 invalid(exceeded);
+            case RefusedException refusal when refusal.getCause() instanceof ReadOnly.OnCopy ->
+                problem(HttpStatus.SERVICE_UNAVAILABLE, "This process shows a read-only copy, and takes no calls.");
             case RefusedException refusal -> RefusalProblems.of(refusal);
             case AskTimeoutException _ -> problem(HttpStatus.GATEWAY_TIMEOUT, "The answer did not arrive in time.");
             case InboxFullException full when full.mayTakeEffect() -> // clients repeat what got 429

@@ -12,6 +12,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
+import io.kay.durability.ReadOnly;
 import io.kay.events.TransactionalSender;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Host;
@@ -37,6 +38,7 @@ public final class Poller implements SmartLifecycle {
     private final TableSource source;
     private final String name;
     private final boolean lazyBeans;
+    private final boolean readOnly;
     private final Semaphore wakes = new Semaphore(0);
     /** Volatile: written under the monitor, read by any thread. */
     private volatile boolean used;
@@ -56,10 +58,18 @@ public final class Poller implements SmartLifecycle {
         this.source = source;
         this.name = name;
         this.lazyBeans = lazyBeans;
+        this.readOnly = runtime.isReadOnly();
     }
 
     String name() {
         return name;
+    }
+
+    /** The table of a copy may be production's, whose poller would deliver the row. */
+    void requireWritable() {
+        if (readOnly) {
+            throw ReadOnly.refusal();
+        }
     }
 
     boolean isUsed() {
@@ -167,6 +177,6 @@ public final class Poller implements SmartLifecycle {
 
     @Override
     public boolean isAutoStartup() {
-        return !runtime.isReadOnly();
+        return !readOnly;
     }
 }

@@ -34,6 +34,7 @@ public final class TableSender implements TransactionalSender {
         TransactionSynchronization wake = new WakeAfterCommit(poller);
         poller.use();
         return new TableSender(messages, message -> {
+            poller.requireWritable();
             requireTransaction(source.table());
 
             source.table().insert(poller.name(), message);

@@ -8,6 +8,10 @@ import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -24,7 +28,7 @@ import io.kay.jdbc.JdbcStoreSettings;
 import io.kay.jdbc.tables.Tables;
 
 /** Auto-configuration for {@code kay.read-only} and {@code kay.tables}. A copy of the state takes the place of the store. */
-@AutoConfiguration(before = KayStoreAutoConfiguration.class)
+@AutoConfiguration(before = {KayStoreAutoConfiguration.class, ApplicationAvailabilityAutoConfiguration.class})
 @Conditional(StartOnCopy.class)
 @EnableConfigurationProperties({KayProperties.class, KayTablesProperties.class})
 public final class KayCopyAutoConfiguration {
@@ -34,6 +38,25 @@ public final class KayCopyAutoConfiguration {
     @Bean
     static SkippedJobs kaySkippedJobs() {
         return new SkippedJobs();
+    }
+
+    @Bean
+    static SkippedConsumers kaySkippedConsumers() {
+        return new SkippedConsumers();
+    }
+
+    /** {@link Probes} would take the readiness back only after a moment, in which a load balancer could see it. */
+    @Bean
+    @Primary
+    ApplicationAvailabilityBean kayNeverReady() {
+        return new ApplicationAvailabilityBean() {
+            @Override
+            public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+                super.onApplicationEvent(event.getState() == ReadinessState.ACCEPTING_TRAFFIC
+                        ? new AvailabilityChangeEvent<>(this, ReadinessState.REFUSING_TRAFFIC)
+                        : event);
+            }
+        };
     }
 
     @Bean

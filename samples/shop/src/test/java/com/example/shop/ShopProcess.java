@@ -68,10 +68,22 @@ final class ShopProcess implements Shop, AutoCloseable {
     }
 
     void start(String... settings) throws IOException {
-        startFrom(classes() + File.pathSeparator + System.getProperty("java.class.path"), settings);
+        startFrom(classPath(), settings);
     }
 
-    void startFrom(String classPath, String... settings) throws IOException {
+    /** Runs a command that must end without starting the shop, and returns its exit status. */
+    int run(String... settings) throws IOException {
+        launch(classPath(), settings);
+        EVENTUALLY.until(() -> !process.isAlive() || PORT.matcher(log()).find());
+        assertThat(log()).doesNotContainPattern(PORT);
+        return process.exitValue();
+    }
+
+    private String classPath() {
+        return classes() + File.pathSeparator + System.getProperty("java.class.path");
+    }
+
+    private void launch(String classPath, String... settings) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
                 "-cp", classPath,
@@ -80,11 +92,15 @@ final class ShopProcess implements Shop, AutoCloseable {
         command.addAll(List.of(settings));
         Path log = folder.resolve("shop.log");
         process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    }
+
+    void startFrom(String classPath, String... settings) throws IOException {
+        launch(classPath, settings);
         address = EVENTUALLY.until(() -> {
             if (!process.isAlive()) {
-                throw new IllegalStateException("The shop did not start:\n" + Files.readString(log));
+                throw new IllegalStateException("The shop did not start:\n" + log());
             }
-            Matcher port = PORT.matcher(Files.readString(log));
+            Matcher port = PORT.matcher(log());
             return port.find() ? "http://127.0.0.1:" + port.group(1) : null;
         }, Objects::nonNull);
     }
@@ -111,6 +127,12 @@ final class ShopProcess implements Shop, AutoCloseable {
                 .header("Idempotency-Key", key)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json)));
+    }
+
+    /** Asks once, whatever the answer is. */
+    int status(String path) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address + path)).build();
+        return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
     Outcome put(String path, String json) {

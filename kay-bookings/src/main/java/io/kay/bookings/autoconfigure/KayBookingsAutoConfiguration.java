@@ -28,6 +28,7 @@ import io.kay.bookings.Bookings;
 import io.kay.bookings.Holdable;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.spring.boot.actuate.repair.ParameterCheck;
+import io.kay.spring.boot.actuate.repair.WriteRoles;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.LateCustomizer;
 
@@ -95,6 +96,7 @@ public final class KayBookingsAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
+    @EnableConfigurationProperties(WriteRoles.class)
     static final class WithEndpoint {
 
         @Bean

@@ -3,6 +3,7 @@ package io.kay.events.operate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -51,10 +52,10 @@ class KayEventsEndpoint {
     private final Repairs repairs;
     private final KayEndpointProperties values;
     private final Sanitizer sanitizer;
-    private final boolean writable;
+    private final Predicate<SecurityContext> writable;
 
     KayEventsEndpoint(Overview overview, Repairs repairs, KayEndpointProperties values, Sanitizer sanitizer,
-            boolean writable) {
+            Predicate<SecurityContext> writable) {
         this.writable = writable;
         this.overview = overview;
         this.repairs = repairs;
@@ -94,7 +95,7 @@ class KayEventsEndpoint {
         return respond(() -> {
             if (path.length == 1 && path[0].equals(GROUPS)) {
                 boolean shown = values.showValues().isShown(user, values.roles());
-                return Groups.of(overview, (name, failure) -> describe(name, failure, shown), writable);
+                return Groups.of(overview, (name, failure) -> describe(name, failure, shown), writable.test(user));
             }
             SharedLook look = kind(path);
             Sight.Known known = require(look);

@@ -29,6 +29,7 @@ import org.springframework.core.env.Environment;
 import io.kay.events.runtime.OnCommits;
 import io.kay.events.runtime.Operated;
 import io.kay.spring.boot.actuate.repair.ParameterCheck;
+import io.kay.spring.boot.actuate.repair.WriteRoles;
 import io.kay.spring.boot.autoconfigure.actuate.endpoint.KayEndpointProperties;
 
 /** The meters, the health {@code kayEvents} and the endpoint {@code kayevents}, each if its library is there. */
@@ -83,19 +84,19 @@ public final class KayEventsOperationAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
-    @EnableConfigurationProperties(KayEndpointProperties.class)
+    @EnableConfigurationProperties({KayEndpointProperties.class, WriteRoles.class})
     static class WithEndpoint {
 
         @Bean
         @ConditionalOnAvailableEndpoint
         KayEventsEndpoint kayEventsEndpoint(Overview overview, KayEndpointProperties values,
                 ObjectProvider<SanitizingFunction> functions, ApplicationEventPublisher audit,
-                ObjectProvider<EndpointAccessResolver> access) {
+                ObjectProvider<EndpointAccessResolver> access, WriteRoles writeRoles) {
+            boolean unrestricted = access.stream()
+                    .anyMatch(resolver -> resolver.accessFor(EndpointId.of(KayEventsEndpoint.ID),
+                            Access.READ_ONLY) == Access.UNRESTRICTED);
             return new KayEventsEndpoint(overview, new Repairs(audit), values,
-                    new Sanitizer(functions.orderedStream().toList()),
-                    access.stream()
-                            .anyMatch(resolver -> resolver.accessFor(EndpointId.of(KayEventsEndpoint.ID),
-                                    Access.READ_ONLY) == Access.UNRESTRICTED));
+                    new Sanitizer(functions.orderedStream().toList()), user -> unrestricted && writeRoles.allow(user));
         }
 
         @Bean

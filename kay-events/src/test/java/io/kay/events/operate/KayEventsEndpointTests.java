@@ -48,7 +48,7 @@ class KayEventsEndpointTests {
         return new KayEventsEndpoint(overview,
                 new Repairs(event -> audited.add(((AuditApplicationEvent) event).getAuditEvent())),
                 new KayEndpointProperties(show, Set.of("OPS"), Duration.ofSeconds(5)),
-                new Sanitizer(List.of(functions)), true);
+                new Sanitizer(List.of(functions)), _ -> true);
     }
 
     private String post(String path, String action, String id) {

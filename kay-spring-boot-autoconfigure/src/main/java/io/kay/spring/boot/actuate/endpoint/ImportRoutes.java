@@ -61,8 +61,8 @@ final class ImportRoutes {
     DataMapping.@Nullable Handler handler(String method, List<String> path,
             Function<String, @Nullable String> headers) {
         if (method.equals("GET") && path.equals(List.of(kind.noun + "s"))) {
-            return refusing((parameters, _, _) -> {
-                Importer allowed = allowed();
+            return refusing((parameters, user, _) -> {
+                Importer allowed = allowed(user);
                 KnownParameters.require(parameters.all().keySet(), List.of("seconds"));
                 return StreamedAnswer.json(Map.of("maxBytes", allowed.settings().maxBytes(),
                         kind == Importer.Kind.IMPORT ? "births" : "handlers", allowed.offers()));
@@ -87,7 +87,7 @@ final class ImportRoutes {
         };
     }
 
-    private Importer allowed() {
+    private Importer allowed(SecurityContext user) {
         String enable = kind.properties + ".enabled=true";
         String unrestrict = "management.endpoint.kay.access=unrestricted";
         String needed = routes.isWritable() ? enable : enable + " and " + unrestrict;
@@ -102,13 +102,14 @@ final class ImportRoutes {
         } else if (!routes.isWritable()) {
             throw KayEndpointException.forbidden("The endpoint is read-only; to " + kind.verb + ", set " + unrestrict);
         }
+        routes.requireRoles(user, kind);
         return importer;
     }
 
     private StreamedAnswer post(String type, Parameters parameters, SecurityContext user, Upload.Source body,
             Function<String, @Nullable String> headers) {
         requireOwnOrigin(headers);
-        Importer allowed = allowed();
+        Importer allowed = allowed(user);
         routes.requireType(type);
         String mediaType = String.valueOf(headers.apply("Content-Type")).replaceFirst(";.*", "");
         if (!MEDIA_TYPES.contains(mediaType.strip().toLowerCase(Locale.ROOT))) {

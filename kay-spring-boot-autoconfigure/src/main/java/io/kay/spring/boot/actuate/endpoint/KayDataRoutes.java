@@ -20,6 +20,7 @@ import io.kay.inspect.RowReader;
 import io.kay.query.Query;
 import io.kay.spring.boot.actuate.repair.Audit;
 import io.kay.spring.boot.actuate.repair.Timelines;
+import io.kay.spring.boot.actuate.repair.WriteRoles;
 import io.kay.spring.boot.actuate.upload.Importer;
 import io.kay.text.QueryText;
 
@@ -39,6 +40,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
     private final Show showValues;
     private final Set<String> roles;
     private final boolean writable;
+    private final WriteRoles writeRoles;
     private final DomainService service;
     private final KeysOfIds keys;
     private final Rankings rankings;
@@ -56,15 +58,17 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
      * @param showValues when to show values of state
      * @param roles roles that are authorized to see values; if empty, all authenticated users are
      * @param writable whether the endpoint's access is unrestricted
+     * @param writeRoles who may change state
      * @param timelines null if no type has a history
      */
     public KayDataRoutes(KayEndpoint endpoint, Show showValues, Set<String> roles, boolean writable,
-            @Nullable Timelines timelines) {
+            WriteRoles writeRoles, @Nullable Timelines timelines) {
         this.history = new HistoryRoute(endpoint, timelines);
         this.own = endpoint;
         this.showValues = showValues;
         this.roles = Set.copyOf(roles);
         this.writable = writable;
+        this.writeRoles = writeRoles;
         this.service = new DomainService(endpoint, viewer -> viewer.sees(showValues, roles));
         this.keys = new KeysOfIds(endpoint, viewer -> viewer.sees(showValues, roles));
         this.rankings = new Rankings(endpoint, viewer -> viewer.sees(showValues, roles));
@@ -100,6 +104,17 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         return writable;
     }
 
+    /** A correction also needs the roles that see values, as nobody should change what they may not read. */
+    void requireRoles(SecurityContext user, Importer.Kind kind) {
+        if (!writeRoles.allow(user)) {
+            throw KayEndpointException.forbidden(writeRoles.refusal());
+        }
+        if (kind == Importer.Kind.CORRECTION && !roles.isEmpty() && !Show.WHEN_AUTHORIZED.isShown(user, roles)) {
+            throw KayEndpointException.forbidden("A correction needs one of the roles " + roles
+                    + " of management.endpoint.kay.roles; sign in as a user who has one");
+        }
+    }
+
     void requireType(String type) {
         own.requireType(type);
     }
@@ -111,7 +126,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
     /** Waits for the first part of the answer. The caller must close its body. */
     StreamedAnswer answer(DataTarget target, Parameters parameters, SecurityContext user) {
         try {
-            return route(target, parameters, Viewer.of(user, showValues, roles));
+            return route(target, parameters, user);
         } catch (KayEndpointException e) {
             return StreamedAnswer.json(ProblemDescriptor.of(e));
         } catch (IllegalArgumentException e) {
@@ -119,7 +134,8 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         }
     }
 
-    private StreamedAnswer route(DataTarget target, Parameters parameters, Viewer viewer) {
+    private StreamedAnswer route(DataTarget target, Parameters parameters, SecurityContext user) {
+        Viewer viewer = Viewer.of(user, showValues, roles);
         if (!target.type().isEmpty()) {
             own.requireType(target.type());
         }
@@ -127,8 +143,8 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         List<DomainClient> domains = domains(target, viewer);
         QueryOperations queries = new QueryOperations(own.instanceOperations(), domains, target, parameters);
         return switch (target.route()) {
-            case ACCESS -> StreamedAnswer.json(new AccessDescriptor(viewer.shown(), writable, ownDomain(),
-                    own.isClustered() ? own.requireCluster().machine() : null, typeNumbers(), keys.fields(),
+            case ACCESS -> StreamedAnswer.json(new AccessDescriptor(viewer.shown(), writable && writeRoles.allow(user),
+                    ownDomain(), own.isClustered() ? own.requireCluster().machine() : null, typeNumbers(), keys.fields(),
                     history.types()));
             case HISTORY -> StreamedAnswer.json(history.read(target.type(), parameters, viewer.shown()));
             case KEYS -> StreamedAnswer.json(keys.find(domains, parameters));

@@ -24,6 +24,10 @@ public final class Problem extends RuntimeException {
         return new Problem(400, "Bad Request", detail);
     }
 
+    public static Problem forbidden(String detail) {
+        return new Problem(403, "Forbidden", detail);
+    }
+
     public static Problem notFound(String detail) {
         return new Problem(404, "Not Found", detail);
     }

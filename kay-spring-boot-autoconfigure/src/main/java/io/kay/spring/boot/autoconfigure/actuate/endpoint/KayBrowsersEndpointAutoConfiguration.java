@@ -6,9 +6,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
 import io.kay.spring.boot.actuate.endpoint.KayBrowsersEndpoint;
+import io.kay.spring.boot.actuate.repair.WriteRoles;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
 import io.kay.spring.boot.browser.BrowserGateway;
 
@@ -17,6 +19,7 @@ import io.kay.spring.boot.browser.BrowserGateway;
 @ConditionalOnBooleanProperty("kay.browser.enabled")
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnAvailableEndpoint(KayBrowsersEndpoint.class)
+@EnableConfigurationProperties(WriteRoles.class)
 public final class KayBrowsersEndpointAutoConfiguration {
 
     KayBrowsersEndpointAutoConfiguration() {}

@@ -30,6 +30,7 @@ import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 import io.kay.spring.boot.actuate.endpoint.UnknownParameterAdvisor;
 import io.kay.spring.boot.actuate.repair.Timelines;
+import io.kay.spring.boot.actuate.repair.WriteRoles;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
 import io.kay.spring.boot.browser.BrowserSessions;
@@ -40,7 +41,7 @@ import io.kay.web.KeyAddressConverter;
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnAvailableEndpoint(KayEndpoint.class)
 @ConditionalOnBean({Engine.class, Inspector.class})
-@EnableConfigurationProperties(KayEndpointProperties.class)
+@EnableConfigurationProperties({KayEndpointProperties.class, WriteRoles.class})
 public final class KayEndpointAutoConfiguration {
 
     KayEndpointAutoConfiguration() {}
@@ -69,8 +70,8 @@ public final class KayEndpointAutoConfiguration {
     @ConditionalOnBean(KayEndpointWebExtension.class)
     @ConditionalOnClass(name = "tools.jackson.databind.json.JsonMapper")
     KayDataRoutes kayDataRoutes(KayEndpoint endpoint, KayEndpointProperties properties,
-            ObjectProvider<EndpointAccessResolver> access, ObjectProvider<Timelines> timelines) {
-        return new KayDataRoutes(endpoint, properties.showValues(), properties.roles(), isWritable(access),
+            ObjectProvider<EndpointAccessResolver> access, ObjectProvider<Timelines> timelines, WriteRoles writeRoles) {
+        return new KayDataRoutes(endpoint, properties.showValues(), properties.roles(), isWritable(access), writeRoles,
                 timelines.getIfAvailable());
     }
 

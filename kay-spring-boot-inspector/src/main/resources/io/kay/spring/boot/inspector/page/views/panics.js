@@ -67,7 +67,8 @@ function evidence(panic) {
                 ${format.count(counter("inboxMessages", panic.type))}</a></p>
             ${access().data?.write ? html`<div class="actions">${ACTIONS.map(action => button(panic, action))}</div>`
             : html`<p class="hint">To resolve it from here, set
-                <code>management.endpoint.kay.access=unrestricted</code>.</p>`}`),
+                <code>management.endpoint.kay.access=unrestricted</code>.
+                If <code>write-roles</code> is set, you also need one of those.</p>`}`),
         loaded(live, stateAndStack),
     ];
 }

@@ -175,7 +175,8 @@ function details(group, writable) {
                 position at the endpoint <code>kayevents</code>.</p>` : nothing}
             ${writable ? html`<div class="actions">${choicesFor(group).map(choice => button(group, choice))}</div>`
             : html`<p class="hint">To repair it from here, set
-                <code>management.endpoint.${group.type ? "kay" : "kayevents"}.access=unrestricted</code>.</p>`}`),
+                <code>management.endpoint.${group.type ? "kay" : "kayevents"}.access=unrestricted</code>.
+                If <code>write-roles</code> is set, you also need one of those.</p>`}`),
         first.evidence ? sample(group, first)
             : card("Sample", "the oldest", html`<p>${value(first.failure?.reason)}</p>
                 <p class="hint">The log has the stack trace.</p>`),

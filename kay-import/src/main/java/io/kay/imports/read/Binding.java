@@ -68,7 +68,10 @@ final class Binding {
             return;
         }
         List<List<Integer>> targets = record.columns.targets(record, name, names);
-        if (targets.isEmpty()) {
+        if (targets.isEmpty() && record.given != null && !record.columns.targets(record.given, name, names).isEmpty()) {
+            flaws.add(new Flaw(name, "has a value in both the form and the file",
+                    "leave out the form's value, or name the column in the option ignore"));
+        } else if (targets.isEmpty()) {
             unknown.add(name);
         } else if (targets.size() > 1) {
             flaws.add(new Flaw(name, "may name several components", "spell it exactly, or set the option rename"));

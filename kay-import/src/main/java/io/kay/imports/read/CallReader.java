@@ -23,6 +23,7 @@ public final class CallReader {
     private final ActorTypeDefinition<?> actor;
     private final ReadOptions options;
     private final RecordShape message;
+    private final String requestIdName;
     /** By component, the values that all calls have. */
     private final Map<String, Object> given = new HashMap<>();
 
@@ -35,7 +36,8 @@ public final class CallReader {
         ReadOptions ofValues = new ReadOptions(null, null, options.decimalSign(), options.dateOrder(), options.zone(),
                 null, Set.of(), Map.of(), CellOptions.NONE);
         this.message = new Births<>(codec.type(), ofValues).shape;
-        given.put(Objects.requireNonNull(codec.requestIdName()), requestId);
+        this.requestIdName = Objects.requireNonNull(codec.requestIdName());
+        given.put(requestIdName, requestId);
     }
 
     /** The parameters that have no value yet. */
@@ -112,6 +114,10 @@ public final class CallReader {
                     new RecordShape(whole, cells -> new Call(Objects.requireNonNull(cells[0]), create(cells, 1)));
             row.components.add(new RecordShape.Component(column, Names.plain(column), shapes.ofAddress(actor, column)));
             row.components.addAll(open(whole));
+            row.given = new RecordShape(whole, whole::create);
+            row.given.components.addAll(whole.components.stream()
+                    .filter(part -> given.containsKey(part.name()) && !part.name().equals(requestIdName))
+                    .toList());
             return row;
         }));
     }

@@ -25,7 +25,8 @@ final class Columns {
     /** Fails if an option renames a column to something that the birth lacks. */
     void requireTargets(RecordShape birth) {
         options.rename().forEach((column, component) -> {
-            if (paths(birth, component).size() != 1) {
+            if (paths(birth, component).size() != 1
+                    && (birth.given == null || paths(birth.given, component).isEmpty())) {
                 throw new IllegalArgumentException("rename gives the column " + Shown.text(column) + " to "
                         + Shown.text(component) + ", which " + birth.type.getSimpleName()
                         + " does not have; use one of "

@@ -31,6 +31,8 @@ final class RecordShape extends Shape {
     final Columns columns;
     /** Filled after the constructor, as a record may contain itself. */
     final List<Component> components = new ArrayList<>();
+    /** The components that have their values from a form, so that no column may name them. */
+    @Nullable RecordShape given;
 
     /** Makes its value from those of the components. */
     private final Function<@Nullable Object[], Object> creator;

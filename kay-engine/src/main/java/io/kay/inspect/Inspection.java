@@ -262,6 +262,13 @@ public final class Inspection {
                 owner -> Optional.of(owner.<A>find(key)).filter(id -> !id.isNone()));
     }
 
+    CompletableFuture<Boolean> remembers(Id<?> id, String requestId) {
+        requireNoFront();
+        Partition partition = partitions.of(id.bits());
+        return partition == null ? CompletableFuture.completedFuture(false)
+                : lookAt(partition, id, owner -> owner.requests().remembers(id, requestId));
+    }
+
     /** Reads about an id of this domain. */
     InstanceProbe probe(Id<?> id) {
         requireNoFront();

@@ -147,6 +147,17 @@ public final class Inspector {
     }
 
     /**
+     * {@return whether an instance of this domain would take a request for a repetition}
+     *
+     * @param id the instance
+     * @param requestId the id of the request
+     */
+    @Internal
+    public CompletableFuture<Boolean> remembers(Id<?> id, String requestId) {
+        return inspection().remembers(id, requestId);
+    }
+
+    /**
      * {@return the domain to which messages with a key go first}
      *
      * @param key the key

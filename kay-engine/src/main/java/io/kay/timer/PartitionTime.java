@@ -120,6 +120,11 @@ public final class PartitionTime {
         return expiryMicros;
     }
 
+    /** As {@link #expiryMicros}, for a look between turns. It leaves the time of the handlers as it is. */
+    public long peekExpiryMicros() {
+        return ticks.time().now() / 1000 - ticks.time().epoch().lagMicros();
+    }
+
     /** As {@link #expiryMicros}, for what follows from a record that may have overtaken a recorded time. */
     public long expiryMicrosAt(Moment cause) {
         long reached = expiryMicros();

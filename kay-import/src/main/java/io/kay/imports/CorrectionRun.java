@@ -6,16 +6,17 @@ import java.io.InputStream;
 import java.lang.IllegalArgumentException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.stream.Gatherers;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -23,11 +24,7 @@ import io.kay.Id;
 import io.kay.KayException;
 import io.kay.KeyAddress;
 import io.kay.LimitExceededException;
-import io.kay.NoSuchInstanceException;
-import io.kay.Question;
 import io.kay.RefusedException;
-import io.kay.RequestConflictException;
-import io.kay.failure.HandlerFailedException;
 import io.kay.guard.Text;
 import io.kay.imports.read.CallReader;
 import io.kay.imports.read.Row;
@@ -39,11 +36,12 @@ import io.kay.query.Operator;
 import io.kay.query.Query;
 import io.kay.query.QuerySchema;
 import io.kay.redact.HiddenValues;
+import io.kay.spring.boot.actuate.endpoint.KayEndpointException;
 import io.kay.spring.boot.actuate.upload.Importer;
 
 /**
- * One correction: it lists its calls, checks that their recipients exist, and then makes them. It stores nothing, as each recipient
- * remembers the request id. One thread.
+ * One correction: it lists its calls, checks that their recipients exist, and then makes them. It can be
+ * repeated, as each recipient remembers the request id. One thread.
  */
 final class CorrectionRun implements Importer.Job {
 
@@ -58,20 +56,20 @@ final class CorrectionRun implements Importer.Job {
     private final CorrectingHandler handler;
     private final Importer.Request request;
     private final CallReader reader;
-    private final IntConsumer announce;
+    private final CorrectionLog log;
+    private final CorrectionCalls made;
+    /** The calls to those who have not had this correction. */
+    private final CallSummary fresh;
     private final boolean dryRun;
     private final boolean skipsBadRows;
     private final int atMost;
     /** By recipient. */
-    private final Map<Object, Planned> calls = new LinkedHashMap<>();
+    private final Map<Object, PlannedCall> calls = new LinkedHashMap<>();
+    private final Map<Object, Id<?>> ids = new HashMap<>();
     private final List<ImportProblem> problems = new ArrayList<>();
     private List<String> unusedColumns = List.of();
     private long problemCount;
-    private int done;
-    private int failed;
-
-    /** The line is 0 without a file. */
-    private record Planned(long line, Object recipient, Object message) {}
+    private boolean unlisted;
 
     enum Outcome {
         CHECKED, REJECTED, CORRECTED, INTERRUPTED
@@ -80,23 +78,41 @@ final class CorrectionRun implements Importer.Job {
     record Progress(String phase, double fraction, long rows) {}
 
     /**
+     * What the check has found.
+     *
+     * @param known the recipients that have had a correction of this name, and so will not change
+     * @param sample the first calls to the others
+     * @param sums the sum of each number in the calls to the others
+     */
+    record Preview(int known, List<CallSummary.Sample> sample, Map<String, String> sums) {}
+
+    /**
      * How it has ended.
      *
      * @param done those that have handled it, now or in an earlier run
-     * @param failed those whose handlers have refused or thrown, and are unchanged
+     * @param failed those that have refused, thrown or died, and are unchanged
      * @param unknown those that have not answered, or were not called after that
+     * @param applied those of the done that have handled it now
+     * @param repeated those of the done that had it before. One on a pod that cannot tell is in neither count
+     * @param refused those of the failed that have refused, or had this name with other values
+     * @param sums the sum of each number in the applied calls
+     * @param preview only after a dry run that has passed
+     * @param unlisted whether the list of past corrections may lack these figures
      */
-    record Result(Outcome outcome, int recipients, int done, int failed, int unknown, List<ImportProblem> problems,
-            long problemCount,
-            List<String> unusedColumns) {}
+    record Result(Outcome outcome, int recipients, int done, int failed, int unknown, int applied, int repeated,
+            int refused, Map<String, String> sums, @Nullable Preview preview, boolean unlisted,
+            List<ImportProblem> problems, long problemCount, List<String> unusedColumns) {}
 
     CorrectionRun(ActorSystem system, CorrectingHandler handler, Importer.Request request, CallReader reader,
-            IntConsumer announce) {
+            CorrectionLog log) {
         this.system = system;
         this.handler = handler;
         this.request = request;
         this.reader = reader;
-        this.announce = announce;
+        this.log = log;
+        this.made = new CorrectionCalls(system, handler, this::remembered,
+                (call, failure, remedy) -> note(call, describe(failure), remedy));
+        this.fresh = new CallSummary(handler);
         RequestOptions options = new RequestOptions(request.parameters());
         this.dryRun = options.flag("dryRun");
         this.skipsBadRows = options.flag("skipBadRows");
@@ -121,21 +137,21 @@ final class CorrectionRun implements Importer.Job {
     public Importer.Ending run(InputStream file, long size, Consumer<Object> progress) {
         try {
             plan(file.readAllBytes());
-            dropMissing(progress);
+            check(progress);
             requireAtMost(atMost, calls.size());
         } catch (UnreadableFileException e) {
             e.problems().forEach(this::note);
             return end(Outcome.REJECTED);
         } catch (IllegalArgumentException | IOException e) {
             return new Importer.Ending(400, String.valueOf(e.getMessage()), "The request is wrong", null);
-        } catch (CompletionException | KayException e) {
+        } catch (CompletionException | KayException | KayEndpointException e) {
             String detail = "Nothing is changed, as the recipients cannot be looked up; try again. ";
             return new Importer.Ending(503, detail + describe(e), detail, null);
         }
         if (problemCount > 0 && !skipsBadRows) {
             return end(Outcome.REJECTED);
         }
-        return end(dryRun ? Outcome.CHECKED : callAll(progress));
+        return end(dryRun ? Outcome.CHECKED : correct(progress));
     }
 
     private void plan(byte[] file) throws IOException {
@@ -149,9 +165,9 @@ final class CorrectionRun implements Importer.Job {
         Object message = reader.message();
         handler.check(message);
         List<?> recipients = request.search()
-                .<List<?>>map(query -> query.limit(atMost + 1L).ids().join())
+                .<List<?>>map(query -> Retries.get(() -> query.limit(atMost + 1L).ids().join()))
                 .orElseGet(() -> request.instance().stream().toList());
-        recipients.forEach(recipient -> calls.put(recipient, new Planned(0, recipient, message)));
+        recipients.forEach(recipient -> calls.put(recipient, new PlannedCall(0, recipient, message)));
     }
 
     private void planRows(RowReader<CallReader.Call> rows) throws IOException {
@@ -160,22 +176,22 @@ final class CorrectionRun implements Importer.Job {
             requireAtMost(MAX_RECIPIENTS, ++count);
             row.problems().forEach(this::note);
             if (row.birth() != null) {
-                add(new Planned(row.line(), row.birth().recipient(), row.birth().message()));
+                add(new PlannedCall(row.line(), row.birth().recipient(), row.birth().message()));
             }
         }
         unusedColumns = rows.unusedColumns();
     }
 
-    private void add(Planned call) {
+    private void add(PlannedCall call) {
         try {
-            handler.check(call.message);
+            handler.check(call.message());
         } catch (LimitExceededException e) {
             note(call, describe(e), "correct the values");
             return;
         }
-        Planned first = calls.putIfAbsent(call.recipient, call);
+        PlannedCall first = calls.putIfAbsent(call.recipient(), call);
         if (first != null) {
-            note(call, "is also in line " + first.line + ", but a correction calls each instance once",
+            note(call, "is also in line " + first.line() + ", but a correction calls each instance once",
                     "merge the rows");
         }
     }
@@ -189,77 +205,90 @@ final class CorrectionRun implements Importer.Job {
         }
     }
 
-    private void dropMissing(Consumer<Object> progress) {
+    /** Drops the calls whose recipients do not live. A dry run also sums up the others. */
+    private void check(Consumer<Object> progress) {
         int seen = 0;
         int all = calls.size();
-        for (List<Planned> batch : request.search().isPresent() ? List.<List<Planned>>of() : batches()) {
+        for (List<PlannedCall> batch : batches()) {
             progress.accept(new Progress("CHECKING", (double) seen / all, seen));
-            List<CompletableFuture<Boolean>> found =
-                    batch.stream().map(call -> exists(handler.actors(), call.recipient)).toList();
-            for (int i = 0; i < batch.size(); i++) {
-                if (!found.get(i).join()) {
-                    note(batch.get(i), "names no living " + request.type(),
-                            "correct it, or set the option skipBadRows");
-                    calls.remove(batch.get(i).recipient);
-                }
+            List<PlannedCall> living = dropMissing(batch);
+            if (dryRun) {
+                Map<Object, Boolean> known = remembered(living);
+                living.stream().filter(call -> !known.getOrDefault(call.recipient(), false)).forEach(fresh::add);
             }
             seen += batch.size();
         }
     }
 
-    private <A> CompletableFuture<Boolean> exists(Actors<A> actors, Object recipient) {
-        return recipient instanceof KeyAddress<?> key ? system.find(key).thenApply(Optional::isPresent)
-                : Query.from(actors)
-                        .where(Condition.of(QuerySchema.ID.name(), Operator.IN, recipient))
-                        .count()
-                        .thenApply(count -> count > 0);
+    private List<PlannedCall> dropMissing(List<PlannedCall> batch) {
+        List<Id<?>> found = Retries.get(() -> {
+            var lookups = batch.stream().map(call -> find(handler.actors(), call.recipient())).toList();
+            return lookups.stream().<Id<?>>map(CompletableFuture::join).toList();
+        });
+        List<PlannedCall> living = new ArrayList<>();
+        for (int i = 0; i < batch.size(); i++) {
+            PlannedCall call = batch.get(i);
+            if (found.get(i).isNone()) {
+                note(call, "names no living " + request.type(), "correct it, or set the option skipBadRows");
+                calls.remove(call.recipient());
+            } else {
+                ids.put(call.recipient(), found.get(i));
+                living.add(call);
+            }
+        }
+        return living;
     }
 
-    private List<List<Planned>> batches() {
+    /** Gives the id of a recipient, or none if it does not live. */
+    private <A> CompletableFuture<Id<?>> find(Actors<A> actors, Object recipient) {
+        if (recipient instanceof KeyAddress<?> key) {
+            return system.find(key).thenApply(id -> id.orElseGet(Id::none));
+        }
+        Id<?> id = (Id<?>) recipient;
+        return request.search().isPresent() ? CompletableFuture.completedFuture(id)
+                : Query.from(actors)
+                        .where(Condition.of(QuerySchema.ID.name(), Operator.IN, id))
+                        .count()
+                        .thenApply(count -> count > 0 ? id : Id.none());
+    }
+
+    /** Tells by recipient whether it has had this correction. */
+    private Map<Object, Boolean> remembered(List<PlannedCall> batch) {
+        Map<Id<?>, Object> recipients = new HashMap<>();
+        batch.forEach(call -> recipients.put(ids.get(call.recipient()), call.recipient()));
+        Map<Object, Boolean> remembered = new HashMap<>();
+        Retries.get(() -> request.remembered().by(List.copyOf(recipients.keySet()), log.requestId()))
+                .forEach((id, remembers) -> remembered.put(recipients.get(id), remembers));
+        return remembered;
+    }
+
+    private List<List<PlannedCall>> batches() {
         return calls.values().stream().gather(Gatherers.windowFixed(AT_ONCE)).toList();
     }
 
-    /** It stops at the first outcome that is unknown, as each further batch would wait for its timeout. */
+    private Outcome correct(Consumer<Object> progress) {
+        PastCorrection.Begin run = log.begin(List.copyOf(calls.keySet()));
+        record(run, PastCorrection.UNFINISHED);
+        Outcome outcome = callAll(progress);
+        record(run, outcome.name());
+        return outcome;
+    }
+
+    private void record(PastCorrection.Begin run, String outcome) {
+        unlisted = !log.record(run, new PastCorrection.Counts(outcome, made.done, made.applied.count(), made.repeated,
+                made.failed, made.refused, calls.size() - made.done - made.failed), made.applied.sums());
+    }
+
+    /** It stops at the first outcome that stays unknown, as each further batch would wait for its timeouts. */
     private Outcome callAll(Consumer<Object> progress) {
-        announce.accept(calls.size());
-        for (List<Planned> batch : batches()) {
-            int known = done + failed;
+        for (List<PlannedCall> batch : batches()) {
+            int known = made.done + made.failed;
             progress.accept(new Progress("CALLING", (double) known / calls.size(), known));
-            List<CompletableFuture<Object>> answers =
-                    batch.stream().map(call -> CompletableFuture.completedFuture(call).thenCompose(this::ask)).toList();
-            for (int i = 0; i < batch.size(); i++) {
-                await(batch.get(i), answers.get(i));
-            }
-            if (done + failed < known + batch.size()) {
+            if (!made.make(batch)) {
                 return Outcome.INTERRUPTED;
             }
         }
         return Outcome.CORRECTED;
-    }
-
-    @SuppressWarnings("unchecked") // the recipient is of the type that handles the question
-    private CompletableFuture<Object> ask(Planned call) {
-        Question<Object, Object> question = (Question<Object, Object>) call.message;
-        return call.recipient instanceof Id<?> id ? system.ask((Id<Object>) id, question)
-                : system.ask((KeyAddress<Object>) call.recipient, question);
-    }
-
-    private void await(Planned call, CompletableFuture<?> answer) {
-        try {
-            answer.join();
-            done++;
-        } catch (CompletionException e) {
-            String remedy = switch (e.getCause()) {
-                case RequestConflictException _ ->
-                    "this name was used with other values; use a new name to change it again";
-                case RefusedException _ -> "the refusal is remembered; use a new name to try again";
-                case NoSuchInstanceException _ -> "leave it out";
-                case HandlerFailedException _ -> "see the log of the application";
-                case null, default -> null;
-            };
-            failed += remedy == null ? 0 : 1;
-            note(call, describe(e), remedy == null ? "repeat the correction under the same name" : remedy);
-        }
     }
 
     private String describe(Throwable failure) {
@@ -271,11 +300,8 @@ final class CorrectionRun implements Importer.Job {
         return cause.getClass().getSimpleName() + ": " + request.mask().apply(Shown.text(text, CAUSE_CHARS));
     }
 
-    private void note(Planned call, String cause, String remedy) {
-        note(new ImportProblem(call.line, null,
-                Shown.text(String
-                        .valueOf(call.recipient instanceof KeyAddress<?> address ? address.key() : call.recipient)),
-                cause, remedy));
+    private void note(PlannedCall call, String cause, String remedy) {
+        note(new ImportProblem(call.line(), null, call.shownRecipient(), cause, remedy));
     }
 
     private void note(ImportProblem problem) {
@@ -285,11 +311,15 @@ final class CorrectionRun implements Importer.Job {
     }
 
     private Importer.Ending end(Outcome outcome) {
-        int unknown = outcome == Outcome.INTERRUPTED ? calls.size() - done - failed : 0;
-        String summary = outcome + ": " + calls.size() + " recipients, " + done + " done, " + failed + " failed, "
-                + unknown + " unknown";
+        int unknown = outcome == Outcome.INTERRUPTED ? calls.size() - made.done - made.failed : 0;
+        String summary = "%s: %s recipients, %s done (%s applied, %s repeated), %s failed (%s refused), %s unknown"
+                .formatted(outcome, calls.size(), made.done, made.applied.count(), made.repeated, made.failed,
+                        made.refused, unknown);
+        Preview preview = outcome != Outcome.CHECKED ? null
+                : new Preview(calls.size() - fresh.count(), fresh.sample(), fresh.sums());
         problems.sort(Comparator.comparingLong(ImportProblem::line));
         return new Importer.Ending(unknown > 0 ? 503 : problemCount > 0 ? 422 : 200, summary, summary,
-                new Result(outcome, calls.size(), done, failed, unknown, problems, problemCount, unusedColumns));
+                new Result(outcome, calls.size(), made.done, made.failed, unknown, made.applied.count(), made.repeated,
+                        made.refused, made.applied.sums(), preview, unlisted, problems, problemCount, unusedColumns));
     }
 }

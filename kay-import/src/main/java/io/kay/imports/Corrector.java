@@ -2,25 +2,21 @@ package io.kay.imports;
 
 import java.lang.IllegalArgumentException;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.util.StringUtils;
 
 import io.kay.ActorSystem;
 import io.kay.imports.correction.Correction;
 import io.kay.imports.read.CallReader;
 import io.kay.imports.read.Shown;
-import io.kay.spring.boot.actuate.repair.Audit;
 import io.kay.spring.boot.actuate.repair.CorrectionBegins;
 import io.kay.spring.boot.actuate.upload.Importer;
 
@@ -83,7 +79,12 @@ record Corrector(Supplier<ActorSystem> system, List<CorrectingHandler> handlers,
             reader.give(parts[0], parts[1]);
         }
         return new CorrectionRun(system.get(), handler, request, reader,
-                recipients -> announce(handler, begins, recipients));
+                new CorrectionLog(system.get(), handler, begins, events));
+    }
+
+    @Override
+    public List<CorrectionLog.Entry> past(BinaryOperator<String> mask) {
+        return CorrectionLog.latest(system.get()).stream().map(entry -> entry.masked(mask)).toList();
     }
 
     private CorrectingHandler choose(String type, String name) {
@@ -101,16 +102,5 @@ record Corrector(Supplier<ActorSystem> system, List<CorrectingHandler> handlers,
             throw RequestOptions.wrong(name, text, "1 to " + mostChars + " visible characters");
         }
         return text;
-    }
-
-    private void announce(CorrectingHandler handler, CorrectionBegins begins, int recipients) {
-        events.publishEvent(begins);
-        LoggerFactory.getLogger(Correction.class)
-                .warn("{} calls {}.{} on {} instances, as {}. The reason: {}",
-                        StringUtils.capitalize(Audit.shown(begins.user())),
-                        handler.actors().name(), handler.name(), recipients, begins.requestId(), begins.reason());
-        new Audit(events, "KAY_CORRECTION").publish(begins.user(),
-                new HashMap<>(Map.of("type", handler.actors().name(), "handler", handler.name(),
-                        "requestId", begins.requestId(), "reason", begins.reason(), "recipients", recipients)));
     }
 }

@@ -77,12 +77,15 @@ public final class Imports {
         if (builder.actorTypes().stream().anyMatch(type -> type.type() == Batch.class)) {
             return;
         }
-        builder.actorType(ActorTypeDefinitions.of(Batch.class), new Dependencies() {
+        Dependencies births = new Dependencies() {
             @Override
             public <T> T get(int index, Class<T> parameter) { // the builder has all its types by then
                 return parameter.cast(new BirthTypes(builder.actorTypes()));
             }
-        });
+        };
+        builder.actorType(ActorTypeDefinitions.of(Batch.class), births);
+        // This type is added even while corrections are off, as a start would refuse its stored instances otherwise.
+        builder.actorType(ActorTypeDefinitions.of(PastCorrection.class), births);
     }
 
     /**

@@ -2,10 +2,12 @@ package com.example.correction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,8 @@ class CorrectionTests {
         }
     }
 
+    public record Payment(BigDecimal amount, double rate, @Hidden long card) {}
+
     @ActorType
     @SuppressWarnings("UnusedVariable")
     public static class Wallet {
@@ -96,6 +100,15 @@ class CorrectionTests {
         @Correction
         public void reset(@RequestId String request, @Hidden String secret) {
             pin = secret;
+        }
+
+        @Correction
+        public void refund(@RequestId String request, Payment payment, List<Payment> earlier) {
+            throw new IllegalStateException("A bug");
+        }
+
+        public Fate close() {
+            return Fate.DIE;
         }
 
         public long deposit(long cents) {
@@ -139,8 +152,10 @@ class CorrectionTests {
         assertThat(post(ADJUST + "one&dryRun=true", file)).contains("200 {outcome:CHECKED,recipients:3",
                 "unusedColumns:[Remark]");
         assertThat(deposit(0, "ann", "bob")).containsOnly(100L);
-        assertThat(post(ADJUST + "one", file)).contains("422", "done:2,failed:1,unknown:0", "line:5", "Too little")
-                .isEqualTo(post(ADJUST + "one", file));
+        assertThat(post(ADJUST + "one", file)).contains("422", "done:2,failed:1,unknown:0", "line:5", "Too little",
+                "applied:2,repeated:0,refused:1,sums:{cents:-25}");
+        assertThat(post(ADJUST + "one", file)).contains("422", "done:2,failed:1,unknown:0", "line:5", "Too little",
+                "applied:0,repeated:2,refused:1,sums:{}");
         assertThat(post(ADJUST + "one", "customer,cents\nann,1")).contains("failed:1", "used with other values");
         assertThat(deposit(0, "ann", "bob", "cy")).containsExactly(70L, 105L, 100L);
         assertThat(log).contains("\"olga\" calls Wallet.adjust on 3 instances, as correction:one. The reason: a bug");
@@ -156,6 +171,58 @@ class CorrectionTests {
         assertThat(post(ADJUST + "b&value=cents=10&where=balance%3E8000", "")).contains("done:2");
         assertThat(post(ADJUST + "c&value=cents=100&rename=who=customer", "who\neve\n")).contains("done:1");
         assertThat(deposit(0, "dee", "eve")).containsExactly(9011L, 9110L);
+    }
+
+    @Test
+    void aValueInBothTheFormAndTheFileIsAnError() {
+        deposit(1, "hal");
+        String both = ADJUST + "both&value=cents=500";
+
+        assertThat(List.of(post(both, "customer, CENTS\nhal,7"), post(both, "{\"customer\":\"hal\",\"cents\":7}"),
+                post(both + "&skipBadRows=true", "customer,cents\nhal,7"),
+                post(both + "&rename=owed=cents", "customer,owed\nhal,7"),
+                post(both + "&value=note=a", "customer,note\nhal,b")))
+                .allSatisfy(answer -> assertThat(answer).contains("REJECTED", "in both the form and the file"));
+        assertThat(post(both + "&ignore=cents", "customer,cents,request\nhal,7,x")).contains("applied:1");
+        assertThat(deposit(0, "hal")).containsExactly(501L);
+    }
+
+    @Test
+    void theCheckSumsUpAllNewCallsAndShowsTheFirst() {
+        String[] customers = IntStream.range(0, 200).mapToObj(i -> "c" + i).toArray(String[]::new);
+        deposit(1, customers);
+        post(ADJUST + "sum&value=cents=1&key=c0", "");
+
+        assertThat(post(ADJUST + "sum&dryRun=true&value=cents=9000000000000000001",
+                "customer\n" + String.join("\n", customers)))
+                .contains("known:1,sample:[{line:3,recipient:c1,values:{cents:9000000000000000001}}", "recipient:c5",
+                        "sums:{cents:1791000000000000000199}")
+                .doesNotContain("recipient:c6");
+    }
+
+    @Test
+    void numbersInRecordsAreSummedUnlessTheyAreHidden() {
+        deposit(1, "ida", "jo");
+        String refund = "Wallet/correct?handler=refund&name=n&reason=r";
+        String file = """
+                customer,payment.amount,payment.rate,payment.card,earlier
+                ida,19.90,0.1,4711,"[{""amount"":1,""rate"":1,""card"":4711}]"
+                jo,0.10,0.2,4711,[]""";
+
+        assertThat(post(refund + "&dryRun=true", file)).doesNotContain("4711")
+                .contains("payment.card:******", "sums:{payment.amount:20.00,payment.rate:0.3}");
+        assertThat(post(refund, file)).contains("failed:2,unknown:0,applied:0,repeated:0,refused:0");
+    }
+
+    @Test
+    void aSuccessorWithTheSameKeyCountsAsRepeated() {
+        deposit(1, "kim");
+        post(ADJUST + "heir&value=cents=5&key=kim", "");
+        wallets.of("kim").close();
+        deposit(1, "kim");
+
+        assertThat(post(ADJUST + "heir&value=cents=5&key=kim", "")).contains("applied:0,repeated:1");
+        assertThat(deposit(0, "kim")).containsExactly(1L);
     }
 
     @Test

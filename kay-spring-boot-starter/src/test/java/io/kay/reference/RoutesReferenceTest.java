@@ -147,12 +147,13 @@ class RoutesReferenceTest {
         return tables.toString();
     }
 
-    /** Actuator's rule. The routes of imports check for themselves, and refuse even a GET. */
+    /** Actuator's rule. The routes of imports check for themselves, and refuse even a GET of what they offer. */
     private static String access(Route route) {
         if (route.endpoint().isEmpty()) {
             return "";
         }
-        return route.method().equals("GET") && !route.owner().equals(KayDispatch.IMPORT) ? "read-only" : "unrestricted";
+        boolean offers = route.owner().equals(KayDispatch.IMPORT) && route.below().size() == 1;
+        return route.method().equals("GET") && !offers ? "read-only" : "unrestricted";
     }
 
     private String parameters(Route route) throws ReflectiveOperationException {

@@ -72,7 +72,7 @@ public final class RequestHash {
         return found;
     }
 
-    private static UUID digest(String text) {
+    static UUID digest(String text) {
         ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * text.length());
         chars.asCharBuffer().put(text); // a charset would replace lone surrogates
         return digest(chars.array());

@@ -62,6 +62,12 @@ public final class RequestTables {
         return new RequestTable(store.tails(), store.chunk(row), store.offset(row), table, 0).bytes() == 0;
     }
 
+    /** Whether a row has the id of a request, for a look between turns. */
+    boolean has(int row, RequestTable.Request request) {
+        long now = turn.time().peekExpiryMicros();
+        return new RequestTable(store.tails(), store.chunk(row), store.offset(row), table, now).find(request) != null;
+    }
+
     RequestTable of(int row) {
         return new RequestTable(store.tails(), store.chunk(row), store.offset(row), table, now());
     }

@@ -1,5 +1,6 @@
 package io.kay.turn.request;
 
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Answer;
 import io.kay.Fate;
+import io.kay.Id;
 import io.kay.KeyTakenException;
 import io.kay.LimitExceededException;
 import io.kay.NoSuchInstanceException;
@@ -219,6 +221,19 @@ public final class Requests {
         return actorType + " answers " + question.codec().type().getSimpleName()
                 + " later, by an Answer, so its answers"
                 + " cannot be collected; ask each instance, or let the handler return the answer";
+    }
+
+    /** Whether a live instance, or a dead one with its key, remembers a request id. It changes nothing. */
+    public boolean remembers(Id<?> instance, String requestId) {
+        int row = store.find(instance.bits());
+        if (dead == null || row == InstanceStore.NONE) {
+            return false;
+        }
+        UUID id = RequestHash.digest(requestId);
+        Request request = new Request(id.getMostSignificantBits(), id.getLeastSignificantBits(), 0, 0, 0);
+        int predecessors = dead.predecessors(row);
+        return tables.has(row, request)
+                || (predecessors != InstanceStore.NONE && dead.tables().has(predecessors, request));
     }
 
     /** The record of a request; null if it is new, and there is room for it. */

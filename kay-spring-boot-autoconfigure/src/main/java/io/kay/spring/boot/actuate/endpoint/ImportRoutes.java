@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,9 +17,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.StringUtils;
 
+import io.kay.KayException;
 import io.kay.spring.boot.actuate.upload.Importer;
 import io.kay.spring.boot.actuate.upload.Importer.Ending;
 
@@ -32,7 +35,9 @@ import io.kay.spring.boot.actuate.upload.Importer.Ending;
  *
  * <p>{@code GET kay/corrections}: Lists the handlers that an operator may call, with their parameters.
  *
- * <p>{@code POST kay/types/{type}/correct}: Calls one of them on an instance, on the matches, or on those in the body. Each
+ * <p>{@code GET kay/corrections/past}: Lists the latest 100 runs of corrections.
+ *
+ * <p>{@code POST kay/types/{type}/correct}: Calls a handler on an instance, on the matches, or on those in the body. Each
  * {@code value=cents=500} fills a parameter. It calls nobody if there are more recipients than {@code atMost}.
  */
 final class ImportRoutes {
@@ -68,11 +73,25 @@ final class ImportRoutes {
                         kind == Importer.Kind.IMPORT ? "births" : "handlers", allowed.offers()));
             });
         }
+        if (method.equals("GET") && kind == Importer.Kind.CORRECTION && path.equals(List.of("corrections", "past"))) {
+            return refusing((parameters, user, _) -> past(parameters, user));
+        }
         if (method.equals("POST") && path.size() == 3 && path.getFirst().equals("types")
                 && path.getLast().equals(kind.verb)) {
             return refusing((parameters, user, body) -> post(path.get(1), parameters, user, body, headers));
         }
         return null;
+    }
+
+    /** The list can be read when corrections are off again, and by users who may not make any. */
+    private StreamedAnswer past(Parameters parameters, SecurityContext user) {
+        KnownParameters.require(parameters.all().keySet(), List.of("seconds"));
+        try {
+            return StreamedAnswer.json(Map.of("runs", importer == null ? List.of() : importer.past(routes.mask(user))));
+        } catch (CompletionException | KayException e) {
+            throw KayEndpointException.unavailable("The past corrections cannot be read now; try again. "
+                    + NestedExceptionUtils.getMostSpecificCause(e).getMessage());
+        }
     }
 
     private static DataMapping.Handler refusing(DataMapping.Handler handler) {

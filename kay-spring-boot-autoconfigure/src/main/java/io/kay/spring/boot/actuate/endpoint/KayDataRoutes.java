@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
             own.requireCluster().views().offer(DomainService.NAME, service::serve);
             own.requireCluster().views().offer(KeysOfIds.NAME, keys::serve);
             own.requireCluster().views().offer(Rankings.NAME, rankings::serve);
+            own.requireCluster().views().offer(RememberedRequests.NAME, new RememberedRequests(own)::serve);
         }
     }
 
@@ -240,9 +242,14 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
                 .masks(domains(new DataTarget(null, type, DataTarget.Route.FIND, null), viewer), type)
                 .values()
                 .forEach(masked -> FieldMasks.requireShown(QueryOperations.compared(query), masked)));
+        BinaryOperator<String> mask = mask(user);
         return new Importer.Request(type, parameters.all(), Audit.user(user), instances.namedBy(type, parameters),
-                search,
-                text -> String.valueOf(
-                        instances.sanitizer().sanitize(type + ".failure.exceptionMessage", text, viewer.shown())));
+                search, text -> mask.apply(type + ".failure.exceptionMessage", text), new RememberedRequests(own));
+    }
+
+    /** Returns a function from a key and a text to what the user may see of that text. */
+    BinaryOperator<String> mask(SecurityContext user) {
+        boolean shown = showValues.isShown(user, roles);
+        return (key, text) -> String.valueOf(own.instanceOperations().sanitizer().sanitize(key, text, shown));
     }
 }

@@ -4,11 +4,13 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.query.Query;
 
 /** Imports the files that are posted to the endpoint, which decides who may post and how much. Any thread. */
@@ -47,10 +49,29 @@ public interface Importer {
      * @param instance the id or the address of the key that it names
      * @param search the instances that meet its condition
      * @param mask gives what the user may see of the text of an exception
+     * @param remembered tells which instances have had a request
      */
     record Request(String type, Map<String, List<String>> parameters, String user, Optional<Object> instance,
-            Optional<Query<?>> search,
-            UnaryOperator<String> mask) {}
+            Optional<Query<?>> search, UnaryOperator<String> mask, Remembered remembered) {}
+
+    /** Looks into the request ids that instances remember. */
+    interface Remembered {
+
+        /**
+         * Returns for each instance whether it has had a request. Those on a machine that cannot tell are left out.
+         * Throws a {@code KayEndpointException} if a domain does not answer.
+         */
+        Map<Id<?>, Boolean> by(List<Id<?>> instances, String requestId);
+    }
+
+    /**
+     * {@return the latest runs, which become JSON} Only corrections keep any.
+     *
+     * @param mask takes a key and a value, and gives what the user may see of the value
+     */
+    default List<?> past(BinaryOperator<String> mask) {
+        return List.of();
+    }
 
     Kind kind();
 

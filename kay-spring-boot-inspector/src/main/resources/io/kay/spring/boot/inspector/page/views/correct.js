@@ -4,18 +4,20 @@ import { confirm } from "../confirm.js";
 import * as format from "../format.js";
 import { getJson, path, Problem } from "../http.js";
 import { html, nothing } from "../lit-html.js";
-import { draw, drawSoon, source } from "../live.js";
+import { draw, drawSoon, refresh, source } from "../live.js";
 import { card, empty, figures, heading, loaded, select, typeLink, warning } from "../parts.js";
 import { typeOf } from "../system.js";
 import { upload } from "../upload.js";
+import { countsOf, grouped, pastCard, previewTable } from "./correction-tables.js";
 import { fileChoice, FileOptions, problemsCard } from "./file.js";
 /** @import {Live} from "../live.js" */
 /** @import {Progress, RowProblem} from "../upload.js" */
+/** @import {Counts, Preview} from "./correction-tables.js" */
 
 /** @typedef {{type: string, handler: string, recipient: string, hidden: string[], keepSeconds: number,
  *     parameters: {name: string, kind: string}[]}} Form */
-/** @typedef {{outcome: "CHECKED" | "REJECTED" | "CORRECTED" | "INTERRUPTED", recipients: number, done: number, failed: number,
- *     unknown: number, problems: RowProblem[], problemCount: number, unusedColumns: string[]}} Result */
+/** @typedef {Counts & {recipients: number, sums: Record<string, string>, preview?: Preview, unlisted: boolean,
+ *     problems: RowProblem[], problemCount: number, unusedColumns: string[]}} Result */
 /** @typedef {{route: string, body: File, dryRun: boolean, progress?: Progress, result?: Result, problem?: string}} Attempt */
 
 const NO_FILE = new File([], "");
@@ -57,7 +59,8 @@ const offer = () => source("corrections", async (live, signal) => {
 });
 
 export const correctView = () => html`${heading("Correct", "call a handler of some instances, once each")}
-    ${loaded(offer(), known => typeof known === "string" ? card("Not available", "", html`<p>${known}</p>`) : steps(known))}`;
+    ${loaded(offer(), known => typeof known === "string" ? card("Not available", "", html`<p>${known}</p>`) : steps(known))}
+    ${pastCard()}`;
 
 /** @param {Form[]} all */
 function steps(all) {
@@ -150,7 +153,7 @@ async function run(form, atMost) {
         const { status, message } = Problem.of(failure);
         started.problem = (status === 0 || status > 500) && !started.dryRun ? `${message} ${REPEAT}` : message;
     }
-    draw();
+    refresh();
 }
 
 /** @param {Form} form @param {Attempt} shown */
@@ -164,18 +167,38 @@ function outcome(form, { progress, result, problem }) {
             <progress id="progress" value=${fraction || 0}></progress>
             <span aria-hidden="true">${format.percent(fraction || 0)}</span></div>`;
     }
-    const { recipients, done, failed, unknown, problemCount, unusedColumns } = result;
-    const tone = problemCount ? "warn" : "good";
-    if (result.outcome !== "CHECKED") {
-        return html`<p class="conclusion ${tone}">${unknown ? `Interrupted. ${REPEAT}`
-                : html`Corrected ${format.instances(done)}. See ${typeLink(form.type)}.`}</p>
-            ${figures([["done", format.count(done)], ["failed", format.count(failed)], ["unknown", format.count(unknown)]])}`;
-    }
-    const title = `Correct ${format.instances(recipients)}`;
-    const ask = () => confirm(title, html`<p>It calls ${form.type}.${form.handler}, unless an instance has had this correction
-        already. This cannot be undone.</p>`, async () => void run(form, recipients));
-    return html`<div class="choices">
-            <p class="conclusion ${tone}">It would reach ${format.instances(recipients)}. This check has changed nothing.</p>
-            ${recipients ? html`<button class="primary" @click=${ask}>${title}…</button>` : nothing}</div>
+    return result.outcome === "CHECKED" ? checked(form, result) : corrected(form, result);
+}
+
+/** @param {Form} form @param {Result} result */
+function checked(form, { recipients, problemCount, unusedColumns, preview }) {
+    const known = preview?.known;
+    const findings = html`${preview ? previewTable(form, recipients, preview) : nothing}
+        ${warning(known ? `${format.instances(known)} had a correction of this name before, and will not change.` : "")}
+        ${warning(problemCount ? "Rows with problems are left out." : "")}
         ${warning(unusedColumns.length ? `These columns are not used: ${unusedColumns.join(", ")}` : "")}`;
+    const title = `Correct ${format.instances(recipients)}`;
+    const ask = () => confirm(title, html`<p>It calls ${form.type}.${form.handler} as <b><bdi>${typed.name}</bdi></b>.
+        This cannot be undone.</p>${findings}`, async () => void run(form, recipients));
+    return html`<div class="choices">
+            <p class="conclusion ${problemCount ? "warn" : "good"}">It would reach ${format.instances(recipients)}.
+                This check has changed nothing.</p>
+            ${recipients ? html`<button class="primary" @click=${ask}>${title}…</button>` : nothing}</div>
+        ${findings}`;
+}
+
+/** @param {Form} form @param {Result} answer */
+function corrected(form, answer) {
+    // During an update, the answer may come from a pod whose release does not tell the counts apart.
+    const result = answer.sums ? answer : { ...answer, applied: 0, repeated: 0, refused: 0, sums: {} };
+    const { done, repeated, unknown, problemCount, sums, unlisted } = result;
+    /** @type {[string, string][]} */
+    const shown = countsOf(result).map(([name, count]) => [name, format.count(count)]);
+    Object.entries(sums).forEach(([name, sum]) => shown.push([`sum of ${name} applied`, grouped(sum)]));
+    const before = repeated ? `${format.count(repeated)} had this correction before.` : "";
+    return html`<p class="conclusion ${problemCount || done === repeated ? "warn" : "good"}">
+            ${unknown ? `Interrupted. ${REPEAT}`
+                : html`Corrected ${format.instances(done - repeated)}. ${before} See ${typeLink(form.type)}.`}</p>
+        ${figures(shown)}
+        ${warning(unlisted ? "The list below may lack this run. The log of the application has it." : "")}`;
 }

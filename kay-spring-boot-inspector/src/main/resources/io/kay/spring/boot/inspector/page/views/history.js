@@ -4,14 +4,15 @@ import * as format from "../format.js";
 import { path } from "../http.js";
 import { html, nothing } from "../lit-html.js";
 import { draw, poll } from "../live.js";
-import { badge, card, empty, loaded, value } from "../parts.js";
+import { badge, card, loaded, table, value } from "../parts.js";
 import { access } from "../system.js";
 /** @import {Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 
 /** @typedef {{field: string, before?: unknown, after?: unknown, at?: number}} Difference */
 /** @typedef {{number: number, time: string, kind: string, message: string, requestId?: string, traceId?: string,
- *     fields: Difference[], operators: {user: string, reason: string}[]}} Change */
+ *     version?: string, arguments?: {name: string, value?: unknown}[], fields: Difference[],
+ *     operators: {user: string, reason: string}[]}} Change */
 
 const PAGE = 20;
 
@@ -33,27 +34,37 @@ export function historyCard(type, id) {
         position = { route, before: number };
         draw();
     }}>${label}</button>`;
-    return card("History", "newest first", loaded(live, ({ changes }) => changes.length === 0 ? empty("No change is recorded.")
-        : html`<ol class="log scroll" tabindex="0" aria-label="History">${changes.slice(0, PAGE).map(each => entry(each, type))}</ol>`),
+    return card("History", "newest first", loaded(live, ({ changes }) => table("History", changes.slice(0, PAGE), [
+        ["time", moment], ["call", call, "prose"], ["changes", each => effects(each, type), "prose"],
+    ], "No change is recorded.")),
     html`${before ? turn("Newest") : nothing}${live.data?.changes[PAGE] ? turn("Older", live.data.changes[PAGE - 1].number) : nothing}`);
 }
 
-/** @param {Change} change @param {Type} type */
-const entry = ({ time, kind, message, requestId, traceId, fields, operators }, type) => html`<li>
-    <p><time datetime=${time}>${format.time(time)}</time><b>${message}</b>
+/** @param {Change} change */
+const moment = ({ time, version }) => html`<time datetime=${time}>${format.time(time)}</time>
+    ${version ? html`<p class="hint">version <bdi>${version}</bdi></p>` : nothing}`;
+
+/** @param {Change} change */
+const call = ({ kind, message, arguments: given, requestId, traceId, operators }) => html`
+    <p><b>${message}</b>
+        ${given?.map((each, at) => html`${at ? ", " : ""}<span class="hint">${each.name}</span> ${value(each.value)}`)}
         ${kind === "CHANGED" ? nothing : badge(kind, kind === "BORN" ? "good" : "bad")}
         ${operators.length ? badge("correction", "warn") : nothing}</p>
-    ${fields.map(each => difference(each, type))}
     ${operators.map(({ user, reason }) => html`
-        <p class="effect">by <bdi>${user || "an anonymous user"}</bdi>: <bdi>${reason}</bdi></p>`)}
-    ${requestId ? html`<p class="effect hint">request <bdi>${requestId}</bdi></p>` : nothing}
-    ${traceId ? html`<p class="effect hint">trace ${traceId}</p>` : nothing}
-</li>`;
+        <p>by <bdi>${user || "an anonymous user"}</bdi>: <bdi>${reason}</bdi></p>`)}
+    ${requestId ? html`<p class="hint">request <bdi>${requestId}</bdi></p>` : nothing}
+    ${traceId ? html`<p class="hint">trace ${traceId}</p>` : nothing}`;
 
-/** @param {Difference} changed @param {Type} type */
-function difference({ field, before = null, after = null, at }, type) {
+/** @param {Change} change @param {Type} type */
+const effects = ({ kind, fields }, type) => fields.length === 0 ? html`<span class="hint">none recorded</span>`
+    : html`${kind === "DIED" ? html`<p class="hint">last state</p>` : nothing}
+        ${fields.map(each => difference(each, type, kind === "DIED"))}`;
+
+/** @param {Difference} changed @param {Type} type @param {boolean} died */
+function difference({ field, before = null, after = null, at }, type, died) {
     const declared = type.fields.find(each => each.name === field);
-    return html`<p class="effect">${field}${typeof at === "number" ? ` at ${at}` : ""}
-        ${before === null ? nothing : html`${value(before, declared)} →`}
+    const unchanged = died && JSON.stringify(before) === JSON.stringify(after);
+    return html`<p>${field}${typeof at === "number" ? ` at ${at}` : ""}
+        ${before === null || unchanged ? nothing : html`${value(before, declared)} →`}
         ${after === null ? "was too large to record" : html`<ins>${value(after, declared)}</ins>`}</p>`;
 }

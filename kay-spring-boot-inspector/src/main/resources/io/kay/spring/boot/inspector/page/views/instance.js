@@ -6,7 +6,6 @@ import { badge, card, empty, loaded, sparkline, table, value, valueView } from "
 import { machineOf } from "../system.js";
 import { fitsInLine } from "../values.js";
 import { components, diagnosed, diagnosisView } from "./diagnosis.js";
-import { historyCard } from "./history.js";
 /** @import {Field, Handled, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {Watch} from "../watch.js" */
@@ -25,7 +24,6 @@ export function instancePanel(type, live) {
         ${card("Instance", name,
         html`${diagnosisView(diagnosis)}${explained ? nothing : loaded(live, shown => state(type, shown))}`,
         html`<a class="button" href=${linkToInstance(type.name, {})}>Close</a>`)}
-        ${historyCard(type, id)}
         ${watch && card("Messages", "handled, newest first", watch.log.length === 0
         ? empty(stuck ? "None while it is stuck." : "None since this panel was opened.")
         : html`<ol class="log scroll" tabindex="0" aria-label="Messages">${watch.log.map(one => entry(one, type.fields))}</ol>`)}

@@ -14,6 +14,7 @@ import { watched } from "../watch.js";
 import { correctLink } from "./correct.js";
 import { distributionCard, groupsCard } from "./distribution.js";
 import { findForm, isSearch, matchesCard, placesOf } from "./find.js";
+import { historyCard } from "./history.js";
 import { importLink } from "./import.js";
 import { instancePanel } from "./instance.js";
 import { ranksCard } from "./ranks.js";
@@ -39,6 +40,7 @@ export function typeView(name) {
         return html`<div class="beside">
             <div class="stack">
                 <div class="search">${openForm(type)}${findForm(type)}</div>
+                ${watch ? historyCard(type, watch.data?.id) : nothing}
                 ${isSearch() ? matchesCard(type) : nothing}
                 ${populationCard(type, all, watch?.data?.id)}
                 ${all.colour && ranksCard(name)}

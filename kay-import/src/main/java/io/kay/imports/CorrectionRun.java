@@ -268,8 +268,7 @@ final class CorrectionRun implements Importer.Job {
 
     private Outcome correct(Consumer<Object> progress) {
         PastCorrection.Begin run = log.begin(List.copyOf(calls.keySet()));
-        record(run, PastCorrection.UNFINISHED);
-        Outcome outcome = callAll(progress);
+        Outcome outcome = callAll(run, progress);
         record(run, outcome.name());
         return outcome;
     }
@@ -280,8 +279,11 @@ final class CorrectionRun implements Importer.Job {
     }
 
     /** It stops at the first outcome that stays unknown, as each further batch would wait for its timeouts. */
-    private Outcome callAll(Consumer<Object> progress) {
+    private Outcome callAll(PastCorrection.Begin run, Consumer<Object> progress) {
         for (List<PlannedCall> batch : batches()) {
+            if (!unlisted) { // A list that cannot be reached must not delay each batch.
+                record(run, PastCorrection.UNFINISHED);
+            }
             int known = made.done + made.failed;
             progress.accept(new Progress("CALLING", (double) known / calls.size(), known));
             if (!made.make(batch)) {

@@ -70,7 +70,7 @@ final class Binding {
         List<List<Integer>> targets = record.columns.targets(record, name, names);
         if (targets.isEmpty() && record.given != null && !record.columns.targets(record.given, name, names).isEmpty()) {
             flaws.add(new Flaw(name, "has a value in both the form and the file",
-                    "leave out the form's value, or name the column in the option ignore"));
+                    "leave out the form's value, or remove the column"));
         } else if (targets.isEmpty()) {
             unknown.add(name);
         } else if (targets.size() > 1) {

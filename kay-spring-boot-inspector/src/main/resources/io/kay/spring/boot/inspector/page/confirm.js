@@ -38,7 +38,8 @@ export function confirm(title, explanation, action, typed) {
             ${typed ? html`<label>Type ${typed} to confirm <input autocomplete="off"></label>` : nothing}
             ${warning(busy ? "This is under way, and goes on if you close the question." : problem)}
             <div class="tools">
-                <button type="button" @click=${() => dialog.close()}>${busy ? "Close" : "Cancel"}</button>
+                <button type="button" ?autofocus=${!typed}
+                    @click=${() => dialog.close()}>${busy ? "Close" : "Cancel"}</button>
                 <button class=${typed ? "danger" : "primary"} ?disabled=${busy}>${title}</button>
             </div>
         </form>`, dialog);

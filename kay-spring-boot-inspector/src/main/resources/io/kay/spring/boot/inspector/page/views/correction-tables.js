@@ -2,7 +2,7 @@
 import * as format from "../format.js";
 import { html, nothing } from "../lit-html.js";
 import { poll } from "../live.js";
-import { badge, card, instanceLink, loaded, table, typeLink } from "../parts.js";
+import { badge, card, instanceLink, loaded, table } from "../parts.js";
 import { typeOf } from "../system.js";
 /** @import {Live} from "../live.js" */
 
@@ -14,7 +14,7 @@ import { typeOf } from "../system.js";
  *     recipients: number}, counts: Counts, sums: {name: string, value: string}[]}} Run */
 
 /** Groups the digits of a number that is a text, so that none is lost. @param {string} number */
-export const grouped = number => number.replace(/\d+/, whole => format.count(/** @type {any} */ (BigInt(whole))));
+export const grouped = number => number.replace(/\d+/, whole => BigInt(whole).toLocaleString("en"));
 
 /** Counts that add up to the recipients. The rare ones appear only if there are any.
  * @param {Counts} counts @returns {[string, number][]} */
@@ -52,7 +52,7 @@ export function pastCard() {
     return card("Past corrections", "the latest 100 runs", loaded(live, ({ runs }) => table("Past corrections", runs, [
         ["began", ({ about }) => html`<time datetime=${about.began}>${format.time(about.began)}</time>`],
         ["name", ({ about }) => html`<b><bdi>${about.name}</bdi></b>`, "prose"],
-        ["call", ({ about }) => html`${typeLink(about.type)}.${about.handler}
+        ["call", ({ about }) => html`${about.type}.${about.handler}
             <p class="hint">${format.instances(about.recipients)}</p>`],
         ["reason", ({ about }) => html`<bdi>${about.reason}</bdi>
             <p class="hint">by <bdi>${about.user || "an anonymous user"}</bdi></p>`, "prose"],
@@ -64,8 +64,8 @@ export function pastCard() {
 
 /** @param {Counts} counts */
 function ending(counts) {
-    const figures = counts.outcome === "UNFINISHED" ? "It still runs, or its process has ended."
-        : countsOf(counts).map(([name, count]) => `${format.count(count)} ${name}`).join(", ");
+    const figures = countsOf(counts).map(([name, count]) => `${format.count(count)} ${name}`).join(", ");
     const word = counts.outcome === "CORRECTED" ? "finished" : counts.outcome;
-    return html`${badge(word, counts.failed || counts.unknown ? "warn" : "good")}<p class="hint">${figures}</p>`;
+    return html`${badge(word, counts.failed || counts.unknown ? "warn" : "good")}<p class="hint">${figures}</p>
+        ${word === "UNFINISHED" ? html`<p class="hint">It still runs, or its process has ended.</p>` : nothing}`;
 }

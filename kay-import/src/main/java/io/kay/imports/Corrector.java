@@ -14,7 +14,6 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.ApplicationEventPublisher;
 
 import io.kay.ActorSystem;
-import io.kay.imports.correction.Correction;
 import io.kay.imports.read.CallReader;
 import io.kay.imports.read.Shown;
 import io.kay.spring.boot.actuate.repair.CorrectionBegins;

@@ -146,8 +146,8 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
         QueryOperations queries = new QueryOperations(own.instanceOperations(), domains, target, parameters);
         return switch (target.route()) {
             case ACCESS -> StreamedAnswer.json(new AccessDescriptor(viewer.shown(), writable && writeRoles.allow(user),
-                    ownDomain(), own.isClustered() ? own.requireCluster().machine() : null, typeNumbers(), keys.fields(),
-                    history.types()));
+                    ownDomain(), own.isClustered() ? own.requireCluster().machine() : null, typeNumbers(),
+                    keys.fields(), history.types()));
             case HISTORY -> StreamedAnswer.json(history.read(target.type(), parameters, viewer.shown()));
             case KEYS -> StreamedAnswer.json(keys.find(domains, parameters));
             case FIND -> result(queries, queries::find);

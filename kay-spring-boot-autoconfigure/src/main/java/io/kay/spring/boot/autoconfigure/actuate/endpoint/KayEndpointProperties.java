@@ -15,7 +15,8 @@ import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
  * Properties of {@link KayEndpoint}.
  *
  * @param showValues When values of state and messages are shown: never, always or when-authorized.
- * @param roles Roles that may correct, and that see values with when-authorized. Without any, no role is needed.
+ * @param roles Roles that see values with when-authorized. Without any, every authenticated user does. If there are
+ *     any, a correction needs one too.
  * @param timeout How long a request waits for the workers, up to 60s.
  */
 @ConfigurationProperties("management.endpoint.kay")

@@ -5,6 +5,7 @@ module io.kay.engine {
     requires jdk.unsupported;
     requires org.jctools.core.jdk11;
     requires org.slf4j;
+    requires static java.sql;
     requires static org.jspecify;
     requires static org.reactivestreams;
     requires static reactor.core;
@@ -28,10 +29,13 @@ module io.kay.engine {
     exports io.kay.stale;
     exports io.kay.transaction;
     exports io.kay.upgrade;
+    exports io.kay.value;
 
     // For generated code
     exports io.kay.dispatch;
+    exports io.kay.form;
     exports io.kay.message;
+    exports io.kay.message.schema;
     exports io.kay.plain;
     exports io.kay.state;
 

@@ -19,7 +19,7 @@ public @interface GeneratedVersion {
     /** The oldest version that this engine runs. */
     int OLDEST = 2;
     /** The newest version that this engine's processor writes. */
-    int CURRENT = 7;
+    int CURRENT = 8;
 
     /** The version of the code. */
     int value();

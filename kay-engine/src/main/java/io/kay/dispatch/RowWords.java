@@ -41,7 +41,7 @@ final class RowWords {
         int lastStaged = 0;
         for (StateField field : layout.fields()) {
             int end = field.offset() + field.size();
-            boolean ofEngine = field.isHidden() || field.hasTail() || field.kind() == FieldKind.EXTERNAL;
+            boolean ofEngine = field.isOfEngine() || field.hasTail() || field.kind() == FieldKind.EXTERNAL;
             if (ofEngine || field.kind() == FieldKind.TEXT || field.kind() == FieldKind.ALARM) {
                 for (int at = field.offset(); at < end; at++) {
                     staged[at / Long.BYTES] &= ~(0xFFL << shift(at, 1));

@@ -224,7 +224,7 @@ public abstract class MessageCodec<M> {
     /** For generated code: rejects null in a message and names the component. */
     protected static <T> T present(@Nullable T value, String component) {
         if (value == null) {
-            throw new IllegalArgumentException(component + " is null; messages carry no nulls");
+            throw new IllegalArgumentException(component + " is null; messages carry no nulls without @Nullable");
         }
         return value;
     }

@@ -14,6 +14,7 @@ import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.message.Block;
 import io.kay.message.QuestionCodec;
+import io.kay.state.ValueCodec;
 
 /** Counts the calls of one partition's plain handlers, so that what a call was given stops working when it ends. Owner only. */
 public final class CallScope {
@@ -74,6 +75,12 @@ public final class CallScope {
         public Instant due() {
             return current().due();
         }
+    }
+
+    /** Whether a mutable value would be stored as other bytes than the stored one. Its class need not have {@code equals}. */
+    public static <T> boolean differs(ValueCodec<T> codec, @Nullable T value, @Nullable T stored) {
+        return value == null || stored == null ? value != null || stored != null
+                : !Arrays.equals(codec.encode(value), codec.encode(stored));
     }
 
     /** Copies an answer, which may contain views. */

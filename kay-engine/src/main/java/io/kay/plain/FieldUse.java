@@ -21,4 +21,9 @@ public record FieldUse(long reads, long writes, boolean open) {
     public boolean uses(long fields) {
         return ((reads | writes) & fields) != 0;
     }
+
+    /** The same, if whoever reads one of some fields can change the objects in it. */
+    public FieldUse changing(long mutable) {
+        return new FieldUse(reads, writes | (reads & mutable), open);
+    }
 }

@@ -42,6 +42,14 @@ public abstract class ListView<E> extends AbstractList<E> implements RandomAcces
 
     protected abstract void deleteAll();
 
+    protected boolean takesNull() {
+        return false;
+    }
+
+    private E allowed(E element) {
+        return takesNull() ? element : present(element);
+    }
+
     private ListView<E> stored() {
         scope().require(call, field());
         return this;
@@ -50,7 +58,8 @@ public abstract class ListView<E> extends AbstractList<E> implements RandomAcces
     private <T> T present(@Nullable T value) {
         if (value == null) {
             throw new NullPointerException(
-                    field() + " is state, so neither it nor an element can be null; use an empty value");
+                    field() + " is state, so neither it nor an element can be null; use an empty value, or mark the type of the"
+ + " elements @Nullable");
         }
         return value;
     }
@@ -68,18 +77,18 @@ public abstract class ListView<E> extends AbstractList<E> implements RandomAcces
     @Override
     public final E set(int index, E element) {
         E before = get(index);
-        stored().write(index, present(element));
+        stored().write(index, allowed(element));
         return before;
     }
 
     @Override
     public final void add(int index, E element) {
-        stored().insert(index, present(element));
+        stored().insert(index, allowed(element));
         modCount++;
     }
 
     @Override
-    public final boolean add(E element) { stored().append(present(element)); modCount++; return true; }
+    public final boolean add(E element) { stored().append(allowed(element)); modCount++; return true; }
 
     /** The cursor of the stored list is faster than a {@code get} for each element. */
     @Override
@@ -128,11 +137,14 @@ public abstract class ListView<E> extends AbstractList<E> implements RandomAcces
         detached = new ArrayList<>(this);
     }
 
+    /** Stores what the handler has changed inside the elements. */
+    public void flush() {}
+
     /** Stores what was assigned to the field. */
     public final void assign(@Nullable Collection<? extends E> elements) {
         List<E> copy = new ArrayList<>(present(elements));
         deleteAll();
-        copy.forEach(element -> append(present(element)));
+        copy.forEach(element -> append(allowed(element)));
     }
 
     private final class Elements implements Iterator<E> {

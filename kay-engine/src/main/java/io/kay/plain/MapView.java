@@ -42,6 +42,31 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
 
     protected abstract void deleteAll();
 
+    protected boolean takesNull() {
+        return false;
+    }
+
+    /** Whether a key for which {@link #read} has returned null is there nevertheless. */
+    protected boolean holdsNull(@Nullable Object key) {
+        return false;
+    }
+
+    @SuppressWarnings("NullAway") // the user has marked V as nullable
+    private V allowed(@Nullable V value) {
+        return takesNull() ? value : present(value);
+    }
+
+    private boolean has(@Nullable Object key, @Nullable V value) {
+        return value != null || (detached != null ? detached.containsKey(key) : holdsNull(key));
+    }
+
+    /** Brings keys that are stored as texts into their natural order, if they have one. */
+    protected static void sort(List<?> keys) {
+        if (keys.stream().allMatch(Comparable.class::isInstance)) {
+            keys.sort(null);
+        }
+    }
+
     private MapView<K, V> stored() {
         scope().require(call, field());
         return this;
@@ -50,7 +75,8 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
     private <T> T present(@Nullable T value) {
         if (value == null) {
             throw new NullPointerException(
-                    field() + " is state, so neither it nor a key or value can be null; use an empty value");
+                    field() + " is state, so neither it nor a key or value can be null; use an empty value, or mark the type"
+ + " of the values @Nullable");
         }
         return value;
     }
@@ -68,19 +94,20 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
     @Override
     public final @Nullable V getOrDefault(@Nullable Object key, @Nullable V other) {
         V value = get(key);
-        return value == null ? other : value;
+        return has(key, value) ? value : other;
     }
 
     @Override
     public final boolean containsKey(@Nullable Object key) {
-        return get(key) != null;
+        return has(key, get(key));
     }
 
     @Override
     public final @Nullable V put(K key, V value) {
         V before = get(key);
-        stored().write(present(key), present(value));
-        changes += before == null ? 1 : 0;
+        boolean had = has(key, before);
+        stored().write(present(key), allowed(value));
+        changes += had ? 0 : 1;
         return before;
     }
 
@@ -88,7 +115,7 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
     @SuppressWarnings("unchecked") // only a K has a value
     public final @Nullable V remove(Object key) {
         V before = get(key);
-        if (before != null) {
+        if (has(key, before)) {
             stored().delete((K) key);
             changes++;
         }
@@ -125,7 +152,7 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
     public final void assign(@Nullable Map<? extends K, ? extends V> entries) {
         Map<K, V> copy = new LinkedHashMap<>(present(entries));
         deleteAll();
-        copy.forEach((key, value) -> write(present(key), present(value)));
+        copy.forEach((key, value) -> write(present(key), allowed(value)));
     }
 
     private final class Entries implements Iterator<Map.Entry<K, V>> {
@@ -150,10 +177,10 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
             requireUnchanged();
             K key = keys.next();
             last = key;
-            return new AbstractMap.SimpleEntry<>(key, present(get(key))) {
+            return new AbstractMap.SimpleEntry<>(key, allowed(get(key))) {
                 @Override
                 public V setValue(V value) {
-                    replace(key, present(value));
+                    replace(key, allowed(value));
                     return super.setValue(value);
                 }
             };

@@ -1,7 +1,6 @@
 package io.kay.plain;
 
 import java.lang.IllegalArgumentException;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Objects;
@@ -23,6 +22,7 @@ import io.kay.Spawning;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.form.ValueClass;
 
 /** Makes the references and messages of one plain actor class. Any thread. */
 public final class PlainType<A> {
@@ -80,14 +80,9 @@ public final class PlainType<A> {
     /** A reference has no beans for the constructor. So it is made as deserialization makes objects, and Spring its proxies. */
     private static Reference withoutConstructor(Class<? extends Reference> reference) {
         try {
-            Class<?> factories = Class.forName("sun.reflect.ReflectionFactory");
-            Object constructor = factories.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-                    .invoke(factories.getMethod("getReflectionFactory").invoke(null), reference,
-                            Object.class.getConstructor());
-            return reference.cast(((Constructor<?>) constructor).newInstance());
+            return reference.cast(ValueClass.bareConstructor(reference).newInstance());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(
-                    "References to actors need the JDK's module jdk.unsupported; add it to the runtime", e);
+            throw new IllegalStateException("No reference can be made of " + reference.getName(), e);
         }
     }
 

@@ -49,4 +49,8 @@ public final class SetView<E> extends AbstractSet<E> {
     public void assign(@Nullable Collection<? extends E> assigned) {
         elements.assign(assigned);
     }
+
+    public void flush() {
+        elements.flush();
+    }
 }

@@ -1,6 +1,9 @@
 package io.kay.state;
 
+import java.util.ArrayList;
 import java.util.List;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * One value in a row.
@@ -14,17 +17,29 @@ import java.util.List;
  * @param element fields of a record in a list or map, with offsets from its start; otherwise empty
  * @param formerly earlier names of the field
  * @param inRow how many elements of a bounded list, or digits of a decimal, the row itself holds; otherwise 0
+ * @param form what the stored value stands for; null if it stands for itself
+ * @param presentAt the offset of the nearest {@linkplain #isFlag flag} around the value; -1 if it cannot be absent
+ * @param rest the hidden field with the second part of its form, such as the zone of a time; otherwise null
  */
 public record StateField(String name, FieldKind kind, int offset, int size, List<String> constants, int elementBytes,
-        List<StateField> element, List<String> formerly, int inRow) {
+        List<StateField> element, List<String> formerly, int inRow, @Nullable FieldForm form, int presentAt,
+        @Nullable StateField rest) {
 
     /** The name of the only field of an element that is no record. No component can have it. */
     public static final String PLAIN = "this";
+    private static final String FLAG = "#present";
+    private static final String REST = "#rest";
 
     public StateField {
         formerly = List.copyOf(formerly);
         constants = List.copyOf(constants);
-        element = List.copyOf(element);
+        element = linked(element);
+    }
+
+    /** A value that stands for itself. */
+    public StateField(String name, FieldKind kind, int offset, int size, List<String> constants, int elementBytes,
+            List<StateField> element, List<String> formerly, int inRow) {
+        this(name, kind, offset, size, constants, elementBytes, element, formerly, inRow, null, -1, null);
     }
 
     /** Neither a bounded list nor a decimal in the row. */
@@ -97,26 +112,83 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
 
     /** Whether its elements are plain values, as opposed to records. */
     public boolean holdsPlainValues() {
-        return element.size() == 1 && element.get(0).name.equals(PLAIN);
+        return !element.isEmpty() && element.get(0).name.equals(PLAIN);
     }
 
-    /** Whether its elements are texts without a bound. */
+    /** Whether its elements are texts without a bound, a form or a flag. */
     public boolean holdsTexts() {
-        return holdsPlainValues() && element.get(0).kind == FieldKind.STRING;
+        return element.size() == 1 && holdsPlainValues() && element.get(0).kind == FieldKind.STRING
+                && element.get(0).form == null;
     }
 
-    /** Whether its elements are records with {@link ElementTexts}. */
+    /** Whether its elements have {@link ElementTexts}. */
     public boolean holdsRecordsWithTexts() {
-        return !holdsPlainValues() && !element.stream().filter(StateField::hasTail).toList().isEmpty();
+        return !holdsTexts() && !element.stream().filter(StateField::hasTail).toList().isEmpty();
     }
 
-    /** Whether the engine keeps the value for itself. It is saved and migrated like others, but not shown. */
+    /** Whether it is no value of the user by itself. It is saved and migrated like others, but not shown. */
     public boolean isHidden() {
+        return name.indexOf('#') >= 0;
+    }
+
+    /** Whether the engine keeps this value of a row for itself. */
+    public boolean isOfEngine() {
         return name.charAt(0) == '#';
     }
 
     /** The same value with earlier names. */
     public StateField formerly(String... names) {
-        return new StateField(name, kind, offset, size, constants, elementBytes, element, List.of(names), inRow);
+        return new StateField(name, kind, offset, size, constants, elementBytes, element, List.of(names), inRow, form,
+                presentAt, rest);
+    }
+
+    /** The same value with a form. */
+    public StateField as(FieldForm given) {
+        return new StateField(name, kind, offset, size, constants, elementBytes, element, formerly, inRow, given,
+                presentAt, rest);
+    }
+
+    /**
+     * Whether it is the boolean that says if its {@link #subject} is present. It follows the fields of that value, which
+     * are all zero or empty while the value is absent, their own flags too. So each value is absent in a new row.
+     */
+    public boolean isFlag() {
+        return name.endsWith(FLAG);
+    }
+
+    /** The path of the value to which a flag or a rest belongs; {@link #PLAIN} for a whole element. */
+    public String subject() {
+        int mark = name.indexOf('#');
+        return mark == 0 ? PLAIN : name.substring(0, mark - 1);
+    }
+
+    /** Whether this flag says if a field is present. */
+    public boolean covers(StateField field) {
+        String subject = subject();
+        return subject.equals(PLAIN) || (field.name + ".").startsWith(subject + ".");
+    }
+
+    public boolean mayBeAbsent() {
+        return presentAt >= 0;
+    }
+
+    public boolean isPacked() {
+        return form != null && form.isPacked();
+    }
+
+    /** The fields of a row or an element, each with its flag and its rest. Both follow from the names. */
+    static List<StateField> linked(List<StateField> fields) {
+        List<StateField> linked = new ArrayList<>();
+        for (int i = 0; i < fields.size(); i++) {
+            StateField field = fields.get(i);
+            int flag = -1;
+            for (int later = i + 1; flag < 0 && later < fields.size(); later++) {
+                flag = fields.get(later).isFlag() && fields.get(later).covers(field) ? fields.get(later).offset : -1;
+            }
+            StateField rest = i + 1 < fields.size() && fields.get(i + 1).name.endsWith(REST) ? fields.get(i + 1) : null;
+            linked.add(new StateField(field.name, field.kind, field.offset, field.size, field.constants,
+                    field.elementBytes, field.element, field.formerly, field.inRow, field.form, flag, rest));
+        }
+        return List.copyOf(linked);
     }
 }

@@ -19,7 +19,7 @@ public record StateLayout(List<StateField> fields, int stride, boolean columnar)
     public static final int FIRST_FIELD = 8;
 
     public StateLayout {
-        fields = List.copyOf(fields);
+        fields = StateField.linked(fields);
         int end = FIRST_FIELD;
         for (StateField field : fields.stream().sorted((one, other) -> one.offset() - other.offset()).toList()) {
             if (field.offset() < end) {

@@ -15,6 +15,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Answer;
 import io.kay.Excerpt;
 import io.kay.Id;
@@ -31,7 +33,7 @@ public final class StateReader {
         return chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET);
     }
 
-    /** All fields by name, records as nested maps. */
+    /** All fields by name, records as nested maps. An absent value is null, also as an element. */
     public static SequencedMap<String, Object> read(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
         return withCompanions(layout, chunk, row, tails, read(layout.fields(),
                 MemorySegment.ofArray(layout.copy(chunk, row)), 0, field -> tails.content(chunk, row, field)));
@@ -71,7 +73,7 @@ public final class StateReader {
         return switch (field.kind()) {
             case STRING, DECIMAL -> 1 + Character.BYTES * Excerpt.MAX_LENGTH;
             case TEXT_LIST, TEXT_MAP, LONG_TEXT_MAP, ID_TEXT_MAP -> SHOWN_OF_PAGE;
-            case BYTES -> Excerpt.MAX_LENGTH;
+            case BYTES -> field.isPacked() ? SHOWN_OF_PAGE : Excerpt.MAX_LENGTH;
             default -> Excerpt.MAX_ELEMENTS * field.elementBytes();
         };
     }
@@ -117,25 +119,51 @@ public final class StateReader {
         return read(fields, chunk, row, field -> growing(field, contents.apply(field)), text -> text);
     }
 
+    @SuppressWarnings("NullAway") // an absent value is null
     private static SequencedMap<String, Object> read(List<StateField> fields, MemorySegment chunk, long row,
             Function<StateField, Object> growing, Function<String, Object> text) {
+        Function<StateField, Object> stored = stored(chunk, row, growing, text);
         SequencedMap<String, Object> state = new LinkedHashMap<>();
         for (StateField field : fields) {
-            if (field.isHidden()) {
+            boolean absent = field.isFlag() && !RowAccess.getBoolean(chunk, row + field.offset());
+            if (field.isHidden() && !absent) {
                 continue;
             }
-            String[] path = field.name().split("\\.", -1);
+            String[] path = (absent ? field.subject() : field.name()).split("\\.", -1);
             SequencedMap<String, Object> target = state;
             for (int i = 0; i < path.length - 1; i++) {
                 target = nested(target, path[i]);
             }
-            target.put(path[path.length - 1], switch (field.kind()) {
-                case TEXT -> text.apply(RowAccess.getText(chunk, row + field.offset()));
-                case FieldKind kind when kind.hasTail() -> growing.apply(field);
-                default -> value(field, chunk, row + field.offset(), row + field.offset() + Long.BYTES);
-            });
+            target.put(path[path.length - 1], absent ? null : presented(field, chunk, row, stored));
         }
         return state;
+    }
+
+    private static Function<StateField, Object> stored(MemorySegment chunk, long row,
+            Function<StateField, Object> growing, Function<String, Object> text) {
+        return field -> switch (field.kind()) {
+            case TEXT -> text.apply(RowAccess.getText(chunk, row + field.offset()));
+            case FieldKind kind when kind.hasTail() -> growing.apply(field);
+            default -> value(field, chunk, row + field.offset(), row + field.offset() + Long.BYTES);
+        };
+    }
+
+    /** A value in its form, or null if it is absent. */
+    private static @Nullable Object presented(StateField field, MemorySegment chunk, long row,
+            Function<StateField, Object> stored) {
+        if (field.mayBeAbsent() && !RowAccess.getBoolean(chunk, row + field.presentAt())) {
+            return null;
+        }
+        Object value = stored.apply(field);
+        FieldForm form = field.form();
+        StateField rest = field.rest();
+        return form == null || value instanceof Excerpt ? value
+                : form.show(value, rest == null ? null : stored.apply(rest));
+    }
+
+    /** The value that some bytes hold, of a kind that has a fixed size. */
+    public static Object fixed(FieldKind kind, byte[] bytes) {
+        return value(StateField.of(StateField.PLAIN, kind, 0), MemorySegment.ofArray(bytes), 0, Long.BYTES);
     }
 
     @SuppressWarnings("unchecked")
@@ -255,13 +283,12 @@ public final class StateReader {
         return fields(before, field -> tails.contentBefore(chunk, row, field));
     }
 
+    @SuppressWarnings("NullAway") // an absent value is null
     private static Function<StateField, Object> fields(byte[] copy, Function<StateField, byte[]> tails) {
         MemorySegment row = MemorySegment.ofArray(copy);
-        return field -> switch (field.kind()) {
-            case TEXT -> RowAccess.getText(row, field.offset());
-            case FieldKind kind when kind.hasTail() ->
-                growing(field, field.hasTail() ? tails.apply(field) : ListWords.content(row, field));
-            default -> value(field, row, field.offset(), (long) field.offset() + Long.BYTES);
-        };
+        Function<StateField, Object> stored = stored(row, 0,
+                field -> growing(field, field.hasTail() ? tails.apply(field) : ListWords.content(row, field)),
+                text -> text);
+        return field -> presented(field, row, 0, stored);
     }
 }

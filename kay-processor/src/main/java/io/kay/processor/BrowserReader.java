@@ -32,6 +32,11 @@ final class BrowserReader {
         if (fromBrowser.isEmpty() && !received) {
             return Optional.empty();
         }
+        Optional<Shape> foreign = Shapes.beyondPages(shape).or(() -> answer.flatMap(Shapes::beyondPages));
+        if (foreign.isPresent()) {
+            diagnostics.error(type, Shapes.notForPages(declaration.name(), foreign.get()));
+            return Optional.empty();
+        }
         BrowserValues values = new BrowserValues(mirrors, diagnostics, type);
         Shape.Composite sent = new Shape.Composite(shape.type(), shape.simpleName());
         Optional<Shape.Component> caller = split(type, shape, sent);

@@ -86,16 +86,20 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
         List<String> components = new ArrayList<>(isBirth(call) ? key() : List.of());
         for (int i = 0; i < call.getParameters().size(); i++) {
             VariableElement parameter = call.getParameters().get(i);
+            TypeMirror type = actor.members().signature(call).getParameterTypes().get(i);
             components.add(
                     MARK + annotations(parameter, "Backfill", "Caller", "Formerly", "Hidden", "MaxLength", "RequestId")
-                            + TypeName.get(actor.members().signature(call).getParameterTypes().get(i)) + " "
+                            + Nullness.mark(parameter, type) + Nullness.withInnerMarks(type) + " "
                             + parameter.getSimpleName());
         }
         String name = PlainModel.record(call);
+        TypeMirror result = actor.members().signature(call).getReturnType();
+        TypeName answer = answer(call).isPrimitive() ? answer(call).box() : Nullness.withInnerMarks(result);
         return "%s%spublic record %s(%s) implements %s {}\n".formatted(
-                annotations(call, "Essential", "FromBrowser", "MayBeStale"),
+                annotations(call, "Essential", "FromBrowser", "MayBeStale")
+ + (answer.equals(Names.FATE) ? "" : Nullness.mark(call, result)),
                 formerly(name, mirrors.formerNames(call)), name, String.join(", ", components),
-                isBirth(call) ? birthType() : "io.kay.Question<" + actor.name() + ", " + answer(call).box() + ">");
+                isBirth(call) ? birthType() : "io.kay.Question<" + actor.name() + ", " + answer + ">");
     }
 
     /** Each name that a method has had may have been stored under each name of its class. */

@@ -1,16 +1,18 @@
 package io.kay.processor;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 
-/** Writes the expressions that make a record or a {@code KeyAddress}, and that take one apart. */
+/** Writes the expressions that make a value of its components, and that take one apart. */
 final class CompositeCode {
 
     static final ClassName KEY_ADDRESS = ClassName.get("io.kay", "KeyAddress");
+    static final ClassName VALUE_CLASS = ClassName.get("io.kay.form", "ValueClass");
     private static final ClassName ADDRESS_KEYS = ClassName.get("io.kay.message", "AddressKeys");
 
     private CompositeCode() {}
@@ -18,7 +20,19 @@ final class CompositeCode {
     // new Basket.Item(block.nextString(), block.nextInt())
     //
     // new KeyAddress<>(Locker.class, …)
+    //
+    // JdkForms.OfYear.fromStored(…)
+    //
+    // ValueClass.<Invoice.Address>create(Invoice.Address.class, "city", …)
     static CodeBlock create(Shape.Composite composite, List<CodeBlock> arguments) {
+        if (composite.origin() instanceof Shape.Origin.Converted converted) {
+            return CodeBlock.of("$T.fromStored($L)", converted.converter(), arguments.getFirst());
+        } else if (composite.origin() instanceof Shape.Origin.Filled) {
+            return CodeBlock.of("$T.<$T>create($T.class,$W$L)", VALUE_CLASS, composite.type(), raw(composite.type()),
+                    IntStream.range(0, arguments.size())
+                            .mapToObj(i -> CodeBlock.of("$S, $L", composite.components().get(i).name(), arguments.get(i)))
+                            .collect(CodeBlock.joining(",$W")));
+        }
         return composite.isKeyAddress()
                 ? CodeBlock.of("new $T<>($T.class, $L)", KEY_ADDRESS, addressed(composite), arguments.getFirst())
                 : CodeBlock.of("new $T($L)", composite.type(), CodeBlock.join(arguments, ",$W"));
@@ -27,16 +41,29 @@ final class CompositeCode {
     // value.pieces()
     //
     // AddressKeys.<String>key(value, Locker.class, String.class)
+    //
+    // JdkForms.OfYear.toStored(value)
+    //
+    // ValueClass.<String>get(value, Invoice.Address.class, "city")
     static CodeBlock component(Shape.Composite composite, Object value, Shape.Component component) {
-        if (!composite.isKeyAddress()) {
+        if (composite.origin() instanceof Shape.Origin.Converted converted) {
+            return CodeBlock.of("$T.toStored($L)", converted.converter(), value);
+        } else if (composite.origin() instanceof Shape.Origin.Filled) {
+            return CodeBlock.of("$T.<$T>get($L, $T.class, $S)", VALUE_CLASS, component.shape().type().box(), value,
+                    raw(composite.type()), component.name());
+        } else if (!composite.isKeyAddress()) {
             return CodeBlock.of("$L.$L()", value, component.name());
         }
         TypeName key = component.shape().type().box();
         return CodeBlock.of("$T.<$T>key($L, $T.class, $T.class)", ADDRESS_KEYS, key, value, addressed(composite),
-                key instanceof ParameterizedTypeName generic ? generic.rawType() : key);
+                raw(key));
     }
 
     private static TypeName addressed(Shape.Composite address) {
         return ((ParameterizedTypeName) address.type()).typeArguments().getFirst();
+    }
+
+    static TypeName raw(TypeName type) {
+        return type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
     }
 }

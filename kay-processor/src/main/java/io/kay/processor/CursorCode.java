@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 import com.palantir.javapoet.ArrayTypeName;
@@ -102,7 +102,8 @@ final class CursorCode {
         code.addStatement("$T $L = $L", mapping.key().type(), key, next(mapping.key(), key));
         code.addStatement("$L.put($L, $L)", local, key, next(mapping.value(), name + "Value"));
         code.endControlFlow();
-        return CodeBlock.of("$T.unmodifiableMap($L)", Collections.class, local);
+        return mapping.isMutable() ? CodeBlock.of("$L", local)
+                : CodeBlock.of("$T.unmodifiableMap($L)", Collections.class, local);
     }
 
     // Optional<Point> point = Optional.empty();
@@ -111,10 +112,10 @@ final class CursorCode {
     // }
     private CodeBlock nextOption(Shape.Option option, String name) {
         String local = names.newName(name);
-        code.addStatement("$T $L = $T.empty()", option.type(), local, Optional.class);
+        code.addStatement("$T $L = $L", option.type(), local, OptionCode.absent(option));
         code.beginControlFlow("if (block.nextBoolean())");
         CodeBlock element = next(option.element(), name + "Element");
-        code.addStatement("$L = $T.of($L)", local, Optional.class, element);
+        code.addStatement("$L = $L", local, OptionCode.of(option, element));
         code.endControlFlow();
         return CodeBlock.of("$L", local);
     }
@@ -132,7 +133,8 @@ final class CursorCode {
         if (sequence.isArray()) {
             addNewArray((ArrayTypeName) sequence.type(), local, size);
         } else {
-            code.addStatement("$T $L = new $T<>($L)", sequence.type(), local, ArrayList.class, size);
+            code.addStatement("$T $L = new $T<>($L)", sequence.type(), local,
+                    sequence.isSet() ? LinkedHashSet.class : ArrayList.class, size);
         }
         code.beginControlFlow("for (int $L = 0; $L < $L; $L++)", i, i, size, i);
         depth++;
@@ -147,7 +149,7 @@ final class CursorCode {
             code.addStatement("block.nextByte()");
         }
         code.endControlFlow();
-        return sequence.isArray()
+        return sequence.isMutable()
                 ? CodeBlock.of("$L", local)
                 : CodeBlock.of("$T.unmodifiableList($L)", Collections.class, local);
     }
@@ -225,12 +227,13 @@ final class CursorCode {
                 }
             }
             case Shape.Mapping mapping -> {
-                String local = local(shape, CodeBlock.of("distinct($L)", present), name);
+                String local = local(shape, CompositeCode.raw(mapping.type()).equals(Names.MAP)
+                        ? CodeBlock.of("distinct($L)", present) : present, name);
                 putCounted(name, this::put, counting -> forEachEntry(mapping, local, path, name, this::put, counting));
             }
             case Shape.Option option -> {
                 String local = local(shape, present, name);
-                code.addStatement("block.putBoolean($L.isPresent())", local);
+                code.addStatement("block.putBoolean($L)", OptionCode.isPresent(option, local));
                 ifPresent(option, local, path, name, this::putPresent);
             }
         }
@@ -262,8 +265,8 @@ final class CursorCode {
     //     putPoint(block, point.get());
     // }
     private void ifPresent(Shape.Option option, String local, String path, String name, ElementStatements body) {
-        code.beginControlFlow("if ($L.isPresent())", local);
-        body.add(option.element(), CodeBlock.of("$L.get()", local), path, name + "Element");
+        code.beginControlFlow("if ($L)", OptionCode.isPresent(option, local));
+        body.add(option.element(), OptionCode.content(option, local), path, name + "Element");
         code.endControlFlow();
     }
 

@@ -2,12 +2,13 @@ package io.kay.processor;
 
 import static io.kay.processor.Names.overriding;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import javax.lang.model.element.Modifier;
 
+import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
@@ -27,11 +28,17 @@ final class ElementCodecs {
 
     private final ClassName definition;
     private final NameAllocator names = new NameAllocator();
-    private final Map<TypeName, ClassName> classes = new LinkedHashMap<>();
-    private final Map<TypeName, Shape> elements = new LinkedHashMap<>();
+    private final Map<String, ClassName> classes = new LinkedHashMap<>();
+    private final List<Shape> elements = new ArrayList<>();
+    private final PackedCodecs packed;
 
     ElementCodecs(ClassName definition) {
         this.definition = definition;
+        this.packed = new PackedCodecs(definition);
+    }
+
+    PackedCodecs packed() {
+        return packed;
     }
 
     /** The codec of a record or a plain value. */
@@ -45,15 +52,17 @@ final class ElementCodecs {
 
     /** The class of the codec of an element that is no text. */
     ClassName codecClass(Shape element) {
-        return classes.computeIfAbsent(element.type(), type -> {
-            elements.put(type, element);
+        return classes.computeIfAbsent(Schemas.identity(element), _ -> {
+            elements.add(element);
             return definition.nestedClass(names.newName(simpleName(element) + "Element"));
         });
     }
 
     /** All codecs that were asked for. */
     List<TypeSpec> typeSpecs() {
-        return elements.values().stream().map(this::write).toList();
+        List<TypeSpec> all = new ArrayList<>(elements.stream().map(this::write).toList());
+        all.addAll(packed.typeSpecs());
+        return all;
     }
 
     // private static final class ItemElement extends ElementCodec<Basket.Item> {
@@ -61,7 +70,7 @@ final class ElementCodecs {
     //     …
     // }
     private TypeSpec write(Shape element) {
-        ClassName name = Objects.requireNonNull(classes.get(element.type()));
+        ClassName name = codecClass(element);
         RowLayout layout = RowLayout.of(element);
         RowCode rowCode = new RowCode(layout, simpleName(element), this);
         MethodSpec read = read(element, rowCode);
@@ -87,7 +96,7 @@ final class ElementCodecs {
     //             StateField.of("pieces", FieldKind.INT, 0)));
     // }
     private MethodSpec constructor(RowLayout layout) {
-        List<CodeBlock> fields = layout.fields().values().stream().map(field -> LayoutCode.field(field, this)).toList();
+        List<CodeBlock> fields = layout.fields().values().stream().map(field -> LayoutCode.ofElement(field, this)).toList();
         return MethodSpec.constructorBuilder()
                 .addStatement("super($L, $L)", layout.stride(), LayoutCode.listOf(fields, ",\n"))
                 .build();
@@ -107,7 +116,7 @@ final class ElementCodecs {
 
     // @Override
     // public void write(Basket.Item value, MemorySegment chunk, long row) {
-    //     Objects.requireNonNull(value, "Item is null; state carries no nulls");
+    //     Objects.requireNonNull(value, "Item is null; state carries no nulls without @Nullable");
     //     …
     //     chunk.set(RowAccess.INT, row + 0, pieces);
     // }
@@ -131,6 +140,6 @@ final class ElementCodecs {
     }
 
     private static TypeName raw(TypeName type) {
-        return type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
+        return type instanceof ArrayTypeName array ? raw(array.componentType()).box() : CompositeCode.raw(type);
     }
 }

@@ -20,6 +20,7 @@ record FieldCode(PlainField field, String actor) {
                 View$#name() { super(scope$); }
                 @java.lang.Override protected io.kay.plain.CallScope scope() { return scope$; }
                 @java.lang.Override protected java.lang.String field() { return "#path"; }
+                @java.lang.Override protected boolean takesNull() { return #takesNull; }
                 @java.lang.Override protected int count() { return #row.size(); }
                 @java.lang.Override protected #last read(int i) { return #row.get(i); }
                 @java.lang.Override protected void write(int i, #last element) { #row.set(i, element); }
@@ -37,14 +38,18 @@ record FieldCode(PlainField field, String actor) {
                 @java.lang.Override protected io.kay.plain.CallScope scope() { return scope$; }
                 @java.lang.Override protected java.lang.String field() { return "#path"; }
                 @java.lang.Override protected int count() { return #row.size(); }
+                @java.lang.Override protected boolean takesNull() { return #takesNull; }
+                @java.lang.Override protected boolean holdsNull(java.lang.Object key) {
+                    return #takesNull && key instanceof #keyClass && #row.contains(#storedKey);
+                }
                 @java.lang.Override protected #last read(java.lang.Object key) {
-                    return key instanceof #keyClass ? #row.getOrDefault((#first) key, null) : null;
+                    return key instanceof #keyClass ? #row.getOrDefault(#storedKey, null) : null;
                 }
                 @java.lang.Override protected void readKeys(java.util.List<#first> keys) {
-                    #row.forEach((key, _) -> keys.add(#narrow(key)));
+                    #row.forEach((key, _) -> keys.add(#loadedKey));#sort
                 }
-                @java.lang.Override protected void write(#first key, #last value) { #row.put(key, value); }
-                @java.lang.Override protected void delete(#first key) { #row.remove(key); }
+                @java.lang.Override protected void write(#first key, #last value) { #row.put(#storedKey, value); }
+                @java.lang.Override protected void delete(#first key) { #row.remove(#storedKey); }
                 @java.lang.Override protected void deleteAll() { #row.clear(); }
             }
             """;
@@ -53,6 +58,10 @@ record FieldCode(PlainField field, String actor) {
     String members() {
         String code =
                 "\nprivate static final java.lang.invoke.VarHandle field$#name = SCAN$.handle(LOOKUP$, \"#name\");\n";
+        if (field.isMutable()) {
+            code += "io.kay.state.ValueCodec<#last> codec$#name() {"
+                    + " throw new java.lang.AssertionError(\"The flyweight overrides this\"); }\n";
+        }
         if (field.hasSetter()) {
             code += "abstract void #name(#type value);\n";
         }
@@ -64,10 +73,24 @@ record FieldCode(PlainField field, String actor) {
         }
         boolean inRow = field.kind() != Kind.WORLD && field.kind() != Kind.OWN_ID;
         return (inRow
-                ? "\n" + PlainModel.annotations(field.element(), ANNOTATIONS) + "abstract "
+                ? "\n" + PlainModel.annotations(field.element(), ANNOTATIONS) + marks() + "abstract "
                         + field.storedType().orElseThrow() + " " + field.name() + "();"
                 : "")
                 + filled(code + (field.kind() == Kind.MAP ? MAP_VIEW : field.isView() ? LIST_VIEW : ""));
+    }
+
+    /** What the type of the accessor does not say. */
+    private String marks() {
+        return field.hasSetter() ? Nullness.mark(field.element(), field.mirror())
+                : field.hasKeysAsTexts() ? filled("@" + Names.KEYED_BY + "(#keyClass.class) ") : "";
+    }
+
+    private String tracking() {
+        return field.kind() == Kind.MAP ? "io.kay.plain.TrackingMap<#first, #last>" : "io.kay.plain.TrackingList<#last>";
+    }
+
+    private String newView() {
+        return field.isMutable() ? "new " + tracking() + "(new View$#name(), codec$#name())" : "new View$#name()";
     }
 
     private String load() {
@@ -76,12 +99,12 @@ record FieldCode(PlainField field, String actor) {
             case WORLD -> "if (#get != world) #set(world));";
             case SCALAR -> field.type().isPrimitive() ? "#set(this.#name()));"
                     : "#type value = this.#name();\nif (#get != value) #set(value));";
-            case SMALL, BYTES, OWN_ID, GIVEN -> "#set(this.#name()));";
+            case SMALL, MUTABLE, BYTES, OWN_ID, GIVEN -> "#set(this.#name()));";
             case ALARM -> "#set(scope$.alarm(this.#name(), \"#path\")));";
             case TEXT -> remembered("use.reads(#bit) ? this.#name() : io.kay.plain.CallScope.UNREAD");
             case LARGE -> remembered("this.#name()");
-            case LIST, MAP -> remembered("new View$#name()");
-            case SET -> remembered("new io.kay.plain.SetView<>(new View$#name())");
+            case LIST, MAP -> remembered(newView());
+            case SET -> remembered("new io.kay.plain.SetView<>(" + newView() + ")");
         };
     }
 
@@ -92,8 +115,10 @@ record FieldCode(PlainField field, String actor) {
     private String store() {
         return switch (field.kind()) {
             case BYTES -> "if (!java.util.Arrays.equals(value, this.#name())) this.#name(value);";
+            case MUTABLE -> "if (io.kay.plain.CallScope.differs(codec$#name(), value, this.#name())) this.#name(value);";
             case TEXT, LARGE -> "if (value != it.was$#name) this.#name(value);";
-            case LIST, SET, MAP -> "if (value != it.was$#name) it.was$#name.assign(value);";
+            case LIST, SET, MAP -> "if (value != it.was$#name) it.was$#name.assign(value);"
+ + (field.isMutable() ? " else it.was$#name.flush();" : "");
             default -> "this.#name(value);";
         };
     }
@@ -133,13 +158,17 @@ record FieldCode(PlainField field, String actor) {
         TypeName first = field.isView() ? field.arguments().getFirst() : field.type();
         return code.replace("#get", "((#type) field$#name.get(" + receiver + "))")
                 .replace("#set(", "field$#name.set(" + receiver + ", (#type) (")
-                .replace("#view", field.kind() == Kind.SET ? "io.kay.plain.SetView<#last>" : "View$#name")
+                .replace("#view", field.kind() == Kind.SET ? "io.kay.plain.SetView<#last>" : field.isMutable() ? tracking() : "View$#name")
+                .replace("#takesNull", String.valueOf(field.takesNull()))
+                .replace("#storedKey", field.hasKeysAsTexts() ? "io.kay.form.ValueTexts.of(key)" : "(#first) key")
+                .replace("#loadedKey", field.hasKeysAsTexts() ? "io.kay.form.ValueTexts.parse(#keyClass.class, key)" : "#narrow(key)")
+                .replace("#sort", field.hasKeysAsTexts() ? " sort(keys);" : "")
                 .replace("#row", actor + ".this.#name()")
                 .replace("#path", Members.path(field.element()))
                 .replace("#keyClass", PlainField.raw(first))
                 .replace("#narrow", first.equals(TypeName.INT.box()) ? "java.lang.Math.toIntExact" : "")
                 .replace("#first", first.toString())
-                .replace("#last", field.isView() ? field.arguments().getLast().toString() : "")
+                .replace("#last", field.isView() ? field.arguments().getLast().toString() : "#type")
                 .replace("#type", field.type().toString())
                 .replace("#bit", field.bit() + "L")
                 .replace("#name", field.name());

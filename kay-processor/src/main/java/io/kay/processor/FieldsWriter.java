@@ -44,13 +44,13 @@ final class FieldsWriter {
             scalar("id", ParameterizedTypeName.get(ID, actor.name()));
         }
         for (RowLayout.Field field : actor.rows().fields().values()) {
-            if (field.path().startsWith("#")) {
+            if (field.isHidden()) {
                 continue;
             }
             if (field.shape() instanceof Shape.Growing growing) {
                 growing(field.path(), growing);
             } else {
-                scalar(field.path(), field.isAlarm() ? ClassName.get(Instant.class) : field.shape().type());
+                scalar(field.path(), field.isAlarm() ? ClassName.get(Instant.class) : field.declaredType());
             }
         }
         ClassName name = Names.fields(actor.name());
@@ -77,12 +77,12 @@ final class FieldsWriter {
             case TEXT_LIST -> list(path, STRING);
             case RECORD_LIST -> {
                 RowLayout.Field plain = RowLayout.of(growing.element().orElseThrow()).fields().get("");
-                collection(path, plain == null ? ClassName.get(Void.class) : plain.shape().type());
+                collection(path, plain == null ? ClassName.get(Void.class) : plain.declaredType());
                 elements(plain == null ? path : path + ".value", growing);
             }
             case LONG_MAP, LONG_TEXT_MAP -> map(path, TypeName.LONG, growing);
             case ID_MAP, ID_TEXT_MAP -> map(path, idOf(growing), growing);
-            case TEXT_MAP -> map(path, STRING, growing);
+            case TEXT_MAP -> map(path, growing.key().map(Shape::type).orElse(STRING), growing);
             case BYTES, EXTERNAL -> {
                 // they cannot be compared
             }
@@ -109,7 +109,10 @@ final class FieldsWriter {
     private void elements(String path, Shape.Growing growing) {
         RowLayout.of(growing.element().orElseThrow())
                 .fields()
-                .forEach((inner, field) -> scalar(inner.isEmpty() ? path : path + "." + inner, field.shape().type()));
+                .values()
+                .stream()
+                .filter(field -> !field.isHidden() && !(field.shape() instanceof Shape.Growing))
+                .forEach(field -> scalar(field.path().isEmpty() ? path : path + "." + field.path(), field.declaredType()));
     }
 
     private void collection(String path, TypeName element) {

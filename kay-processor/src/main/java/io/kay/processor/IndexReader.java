@@ -102,13 +102,12 @@ final class IndexReader {
 
     /** By their names in queries, where a {@code KeyAddress} stands for its key. */
     private static Stream<String> comparableFields(String path, Shape shape) {
-        if (shape instanceof Shape.Composite record) {
-            return record.components()
-                    .stream()
-                    .flatMap(part -> comparableFields(record.isKeyAddress() ? path : path + "." + part.name(),
-                            part.shape()));
-        }
-        return isComparable(shape) ? Stream.of(path) : Stream.empty();
+        return RowLayout.of(shape)
+                .fields()
+                .values()
+                .stream()
+                .filter(field -> !field.isHidden() && isComparable(field.shape()))
+                .map(field -> field.path().isEmpty() ? path : path + "." + field.path());
     }
 
     private static boolean isListOfValues(Shape shape) {
@@ -148,7 +147,8 @@ final class IndexReader {
             case Shape.Value value -> !value.value().equals(JdkValue.ANSWER);
             case Shape.Composite record ->
                 record.components().stream().allMatch(component -> isComparable(component.shape()));
-            case Shape.Growing _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ -> false;
+            case Shape.Option option -> isComparable(option.element());
+            case Shape.Growing _,Shape.Sequence _,Shape.Mapping _ -> false;
         };
     }
 }

@@ -25,7 +25,7 @@ final class IndexWriter {
     IndexWriter(ActorModel actor) {
         for (String path : actor.rows().fields().keySet()) {
             for (IndexModel index : actor.indexed()) {
-                if (index.property().equals(property(path))) {
+                if (index.property().equals(property(path)) && !path.contains("#")) {
                     fields.add(path);
                     orders.add(index.orderOf(path));
                 }

@@ -1,7 +1,9 @@
 package io.kay.processor;
 
 import java.util.List;
+import java.util.Optional;
 
+import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 
 /** Writes the {@code StateField}s of a layout: where values lie, for readers that use no generated code. */
@@ -9,16 +11,40 @@ final class LayoutCode {
 
     private LayoutCode() {}
 
-    /** The description of a field. */
-    // StateField.of("pieces", FieldKind.INT, 0)
+    /** The description of a field of a row. */
     static CodeBlock field(RowLayout.Field field, ElementCodecs elements) {
-        CodeBlock now = now(field, elements);
+        return completed(field, now(field, elements));
+    }
+
+    /** The description of a field of an element, where a decimal is always a text. */
+    static CodeBlock ofElement(RowLayout.Field field, ElementCodecs elements) {
+        return completed(field, field.shape() instanceof Shape.Decimal ? of(field, "DECIMAL") : now(field, elements));
+    }
+
+    // StateField.of("pieces", FieldKind.INT, 0)
+    //
+    // StateField.of("year", FieldKind.INT, …).as(FieldForms.named("Year"))
+    private static CodeBlock completed(RowLayout.Field field, CodeBlock basic) {
+        CodeBlock now = basic;
         if (field.isBoundedList()) {
             now = CodeBlock.of("$L.bounded($L)", now, field.maxLength());
+        }
+        Optional<String> form = form(field);
+        if (form.isPresent()) {
+            now = CodeBlock.of("$L.as($T.named($S))", now, ClassName.get("io.kay.message.schema", "FieldForms"), form.get());
         }
         return field.formerly().isEmpty() ? now
                 : CodeBlock.of("$L.formerly($L)", now, CodeBlock.join(
                         field.formerly().stream().map(name -> CodeBlock.of("$S", name)).toList(), ", "));
+    }
+
+    /** The name of a field's form, as the engine's {@code FieldForms} reads it. */
+    private static Optional<String> form(RowLayout.Field field) {
+        if (field.shape() instanceof Shape.Growing map && map.key().isPresent()) {
+            return map.key().map(key -> ":" + Schemas.of(key));
+        }
+        return field.form().map(value -> value.origin() instanceof Shape.Origin.Converted converted ? converted.form()
+                : "=" + Schemas.declared(value));
     }
 
     // StateField.enumeration("color", 172, List.of("RED", "GREEN", "DARK_BLUE"))

@@ -69,9 +69,10 @@ record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
      *
      * @param required whether there must be one
      */
-    int ofComponent(RecordComponentElement component, boolean required, Element where, String path) {
+    int ofComponent(Element component, boolean required, Element where, String path) {
         Optional<AnnotationMirror> annotation = mirrors.annotation(component, Names.MAX_LENGTH)
-                .or(() -> mirrors.annotation(component.getAccessor(), Names.MAX_LENGTH));
+                .or(() -> component instanceof RecordComponentElement ofRecord
+ ? mirrors.annotation(ofRecord.getAccessor(), Names.MAX_LENGTH) : Optional.empty());
         if (annotation.isPresent()) {
             return checked(annotation.get(), component, where, path);
         }

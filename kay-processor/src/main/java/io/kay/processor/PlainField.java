@@ -6,9 +6,11 @@ import java.util.Optional;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
+import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 
@@ -16,10 +18,13 @@ import com.palantir.javapoet.TypeName;
  * A field of a plain class that is state, or that kay sets.
  *
  * @param type with the type arguments of its class filled in
+ * @param mirror the same type, with its marks of null
  * @param arguments those of a list, set or map
+ * @param isMutable whether a handler can change its value, or an element of its view, without telling kay
  * @param bit stands for it in the engine's {@code FieldUse}
  */
-record PlainField(VariableElement element, TypeName type, Kind kind, List<TypeName> arguments, long bit) {
+record PlainField(VariableElement element, TypeName type, TypeMirror mirror, Kind kind, List<TypeName> arguments,
+        boolean isMutable, long bit) {
 
     /** How the field is loaded and stored. */
     enum Kind {
@@ -27,19 +32,26 @@ record PlainField(VariableElement element, TypeName type, Kind kind, List<TypeNa
         SCALAR,
         /** An id, a time or the like. It is stored whenever the handler can assign it. */
         SMALL,
-        /** A decimal or a record. It is stored only if it was replaced. */
+        /** A decimal, a record or an {@code Optional}. It is stored only if it was replaced. */
         LARGE,
         /** Like a large value, but not read if the handler can only assign it. */
         TEXT,
+        /** An object that can change. It is stored if it differs, by each handler that reads it. */
+        MUTABLE,
         BYTES, LIST, SET, MAP, WORLD, ALARM, OWN_ID,
         /** The key or a companion. It is loaded and never stored. */
         GIVEN
     }
 
-    static PlainField of(VariableElement field, TypeMirror mirror, int index, Mirrors mirrors) {
+    static PlainField of(VariableElement field, TypeMirror mirror, int index, ShapeProbe probe) {
         TypeName type = TypeName.get(mirror);
-        return new PlainField(field, type, kind(field, mirror, mirrors),
-                type instanceof ParameterizedTypeName generic ? generic.typeArguments() : List.of(),
+        Kind kind = kind(field, mirror, probe.mirrors());
+        boolean isValue = EnumSet.range(Kind.SCALAR, Kind.LARGE).contains(kind);
+        boolean mutable = isValue ? probe.isMutable(mirror)
+                : EnumSet.range(Kind.LIST, Kind.MAP).contains(kind) && type instanceof ParameterizedTypeName
+                        && probe.isMutable(((DeclaredType) mirror).getTypeArguments().getLast());
+        return new PlainField(field, type, mirror, isValue && mutable ? Kind.MUTABLE : kind,
+                type instanceof ParameterizedTypeName generic ? generic.typeArguments() : List.of(), mutable,
                 1L << Math.min(index, Long.SIZE - 1));
     }
 
@@ -47,13 +59,14 @@ record PlainField(VariableElement element, TypeName type, Kind kind, List<TypeNa
         if (mirrors.has(field, Names.KEY)) {
             return Kind.GIVEN;
         } else if (type.getKind() != TypeKind.DECLARED) {
-            return type.getKind().isPrimitive() ? Kind.SCALAR : Kind.BYTES;
+            return type.getKind().isPrimitive() ? Kind.SCALAR
+ : TypeName.get(type).equals(ArrayTypeName.of(TypeName.BYTE)) ? Kind.BYTES : Kind.LARGE;
         }
         TypeElement named = mirrors.element(type);
         return switch (named.getQualifiedName().toString()) {
             case "java.lang.String" -> Kind.TEXT;
-            case "java.math.BigDecimal" -> Kind.LARGE;
-            case "java.util.List" -> Kind.LIST;
+            case "java.math.BigDecimal", "java.util.Optional" -> Kind.LARGE;
+            case "java.util.List", "java.util.Collection" -> Kind.LIST;
             case "java.util.Set" -> Kind.SET;
             case "java.util.Map" -> Kind.MAP;
             case "io.kay.World" -> Kind.WORLD;
@@ -82,7 +95,7 @@ record PlainField(VariableElement element, TypeName type, Kind kind, List<TypeNa
     }
 
     boolean changesInPlace() {
-        return isView() || kind == Kind.BYTES || kind == Kind.ALARM || raw(type).equals("io.kay.External");
+        return isView() || isMutable || kind == Kind.BYTES || kind == Kind.ALARM || raw(type).equals("io.kay.External");
     }
 
     /** Whether its value is an object that belongs to one instance. */
@@ -90,28 +103,42 @@ record PlainField(VariableElement element, TypeName type, Kind kind, List<TypeNa
         return kind != Kind.SCALAR && kind != Kind.WORLD && !type.isPrimitive();
     }
 
-    /** The type of its accessor; empty for a map with keys that no stored map has. */
+    private TypeMirror lastArgument() {
+        return ((DeclaredType) mirror).getTypeArguments().getLast();
+    }
+
+    /** Whether the elements of its view may be null. */
+    boolean takesNull() {
+        return isView() && Nullness.isMarked(lastArgument());
+    }
+
+    /** Whether it is a map whose keys are stored as their texts, because no stored map has their type. */
+    boolean hasKeysAsTexts() {
+        return kind == Kind.MAP && !raw(arguments.getFirst()).matches("java.lang.(String|Long|Integer)|io.kay.Id");
+    }
+
+    /** The type of its accessor; empty for a map with ids that do not say what they address. */
     Optional<String> storedType() {
         if (!isView()) {
-            return Optional.of(type.toString());
+            return Optional.of(Nullness.withInnerMarks(mirror).toString());
         }
         TypeName first = arguments.getFirst();
+        TypeName last = Nullness.withMarks(lastArgument());
         String ofId = first instanceof ParameterizedTypeName id ? id.typeArguments().getFirst().toString() : "?";
         if (kind == Kind.MAP) {
             return Optional.ofNullable(switch (raw(first)) {
-                case "java.lang.String" -> "io.kay.TextMap<";
                 case "java.lang.Long", "java.lang.Integer" -> "io.kay.LongMap<";
                 case "io.kay.Id" -> ofId.startsWith("?") ? null : "io.kay.IdMap<" + ofId + ", ";
-                default -> null;
-            }).map(start -> start + arguments.getLast() + ">");
+                default -> "io.kay.TextMap<";
+            }).map(start -> start + last + ">");
         }
-        return Optional.of("io.kay." + switch (raw(first)) {
+        return Optional.of("io.kay." + switch (takesNull() ? "" : raw(first)) {
             case "java.lang.Integer" -> "IntList";
             case "java.lang.Long" -> "LongList";
             case "java.lang.Double" -> "DoubleList";
             case "java.lang.String" -> "TextList";
             case String id when id.equals("io.kay.Id") && !ofId.startsWith("?") -> "IdList<" + ofId + ">";
-            default -> "RecordList<" + first + ">";
+            default -> "RecordList<" + last + ">";
         });
     }
 

@@ -16,6 +16,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
@@ -43,7 +44,7 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
                 .map(method -> method.getSimpleName().toString())
                 .collect(Collectors.toCollection(HashSet::new));
         for (VariableElement element : mirrors.variableFields(type)) {
-            PlainField field = PlainField.of(element, members.valueType(element), fields.size(), mirrors);
+            PlainField field = PlainField.of(element, members.valueType(element), fields.size(), new ShapeProbe(mirrors, type));
             report(element, type, names.add(field.name()) ? mistake(field, members)
                     : "a supertype or an accessor has state of this name; rename one");
             fields.add(field);
@@ -132,8 +133,11 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
                 || field.arguments().stream().anyMatch(WildcardTypeName.class::isInstance))) {
             return mirrors.display(type) + " does not say what it holds; name its type arguments";
         }
-        return field.storedType().isPresent() ? ""
-                : mirrors.display(type) + " has keys that a stored map cannot have; use String, Long, Integer or Id";
+        boolean hasKeys = !field.hasKeysAsTexts()
+                || new ShapeProbe(mirrors, members.type()).isKeyOfMap(((DeclaredType) type).getTypeArguments().getFirst());
+        return hasKeys && field.storedType().isPresent() ? ""
+                : mirrors.display(type) + " has keys that a stored map cannot have; use String, a whole number, an enum,"
+ + " UUID, the Id of one actor type or a class of java.time";
     }
 
     /** Checks a field that is final or static, and so belongs to no instance. */

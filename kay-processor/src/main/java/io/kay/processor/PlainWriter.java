@@ -53,7 +53,7 @@ final class PlainWriter {
                                 + " birth) { born$(initial$); }\n")
                         .orElse("")
                 + instance();
-        return (name.packageName().isEmpty() ? "" : "package " + name.packageName() + ";\n\n") + annotations + "\n"
+        return (name.packageName().isEmpty() ? "" : "package " + name.packageName() + ";\n\n") + annotations + "\n" + new Converters(mirrors).repeat(actor.type())
                 + (mirrors.isPublic(actor.type()) ? "public " : "") + "abstract class " + name.simpleName() + " {\n\n"
                 + body.indent(4) + "}\n";
     }
@@ -72,6 +72,7 @@ final class PlainWriter {
                 private static final io.kay.plain.ClassScan SCAN$ = io.kay.plain.ClassScan.of(%1$s.class);
                 private static final java.lang.invoke.MethodHandles.Lookup LOOKUP$ = java.lang.invoke.MethodHandles.lookup();
                 private static final long OBJECTS$ = %2$s;
+                private static final long MUTABLE$ = %9$s;
 
                 private final io.kay.plain.CallScope scope$ = new io.kay.plain.CallScope();
                 private final Instance$ initial$;
@@ -92,7 +93,7 @@ final class PlainWriter {
                         actor.parameters(actor.constructor()), PlainModel.arguments(actor.constructor()),
                         join(fields, "", FieldCode::clear).indent(4),
                         join(numbers, "", "    own$%s = it.copy$();\n"::formatted),
-                        join(numbers, "", "    if (USE$%1$s.uses(OBJECTS$)) own$%1$s = null;\n"::formatted));
+                        join(numbers, "", "    if (USE$%1$s.uses(OBJECTS$)) own$%1$s = null;\n"::formatted), bits(PlainField::isMutable));
     }
 
     /** The accessors of traits, each once, with the annotations of all its declarations. */
@@ -102,6 +103,7 @@ final class PlainWriter {
             Set<String> marks =
                     declared.computeIfAbsent(header(accessor, accessor.getSimpleName()), _ -> new LinkedHashSet<>());
             Stream.of(FieldCode.ANNOTATIONS).forEach(mark -> marks.add(annotations(accessor, mark)));
+            marks.add(Nullness.mark(accessor, accessor.getReturnType()));
         }
         return join(List.copyOf(declared.entrySet()), "",
                 each -> String.join("", each.getValue()) + "abstract " + each.getKey() + ";\n");
@@ -158,7 +160,7 @@ final class PlainWriter {
         boolean returns = !actor.result(method).equals(TypeName.VOID);
         return """
 
-                private static final io.kay.plain.FieldUse USE$%1$s = SCAN$.use("%2$s", Definition$.FIELDS$);
+                private static final io.kay.plain.FieldUse USE$%1$s = SCAN$.use("%2$s", Definition$.FIELDS$).changing(MUTABLE$);
                 private Instance$ own$%1$s;
 
                 %3$s on$%2$s(%4$sio.kay.World world) {%5$s

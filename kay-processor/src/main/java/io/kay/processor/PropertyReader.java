@@ -84,10 +84,14 @@ final class PropertyReader {
         Element where = sources.reportable(getter, members.type());
         boolean isKey = members.keys().contains(name);
         boolean isAlarm = !isKey && mirrors.is(type, Names.ALARM);
+        ShapeReader reader = new ShapeReader(mirrors, diagnostics, mirrors.packageOf(members.type()),
+                TypeQualifier.forSubclass(members.base(), mirrors), isKey ? Usage.KEY : Usage.STATE);
         Optional<Shape> shape = isAlarm ? Optional.of(Property.ALARM)
-                : new ShapeReader(mirrors, diagnostics, mirrors.packageOf(members.type()),
-                        TypeQualifier.forSubclass(members.base(), mirrors), isKey ? Usage.KEY : Usage.STATE)
-                        .read(type, where, Members.path(getter));
+                : reader.readDeclared(getter, type, where, Members.path(getter))
+                        .map(read -> withKeys(read, getter, reader));
+        shape.filter(_ -> mirrors.has(members.type(), Names.IN_BROWSER))
+                .flatMap(Shapes::beyondPages)
+                .ifPresent(part -> diagnostics.error(where, Shapes.notForPages(Members.path(getter), part)));
         int maxLength = shape.orElse(null) instanceof Shape.Growing list && list.kind().isView()
                 ? maxLengths.ofList(getter, list, where, Members.path(getter))
                 : maxLengths.ofGetter(getter, type, where, Members.path(getter));
@@ -112,6 +116,14 @@ final class PropertyReader {
         Optional<ExecutableElement> setter = matchingSetter(type, accessors, members);
         return setter.isEmpty() ? Optional.empty()
                 : shape.map(read -> new Property(name, mirrors.formerNames(getter), read, maxLength, getter, setter));
+    }
+
+    /** The accessor of a plain class's map says what the texts of its keys stand for. */
+    private Shape withKeys(Shape shape, ExecutableElement getter, ShapeReader reader) {
+        return !(shape instanceof Shape.Growing map) ? shape
+                : new Shape.Growing(map.type(), map.kind(), map.element(), mirrors.annotation(getter, Names.KEYED_BY)
+                        .flatMap(keys -> reader.read((TypeMirror) mirrors.value(keys, "value").getValue(), getter,
+                                Members.path(getter))));
     }
 
     /** An instance gets its key at birth, before any handler runs. */

@@ -1,7 +1,6 @@
 package io.kay.processor;
 
 import java.util.List;
-
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
@@ -74,7 +73,7 @@ record PublishesCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
         for (RecordComponentElement component : event.getRecordComponents()) {
             Element where = sources.reportable(mirrors.field(event, component), publisher);
             String path = event.getSimpleName() + "." + component.getSimpleName();
-            if (reader.read(component.asType(), where, path).filter(PublishesCheck::hasAnswer).isPresent()) {
+            if (reader.readDeclared(component, component.asType(), where, path).filter(PublishesCheck::hasAnswer).isPresent()) {
                 diagnostics.error(where, path + ": an event leaves kay, so it cannot have an Answer; keep the handle in"
                         + " the instance's state");
             }

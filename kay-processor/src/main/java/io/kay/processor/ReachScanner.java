@@ -167,7 +167,7 @@ final class ReachScanner {
         private boolean isOnlyRead() {
             return switch (getCurrentPath().getParentPath().getLeaf()) {
                 case MemberSelectTree select -> READING.contains(select.getIdentifier().toString())
-                        || select.getIdentifier().toString().matches("stream|containsKey|get(First|Last)|length");
+                        || select.getIdentifier().toString().matches("stream|containsKey|(get|is)[A-Z]\\w*|length");
                 case EnhancedForLoopTree _,NewClassTree _,ReturnTree _ -> true;
                 default -> false;
             };

@@ -13,7 +13,6 @@ import javax.lang.model.element.Modifier;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.NameAllocator;
-import com.palantir.javapoet.TypeName;
 
 /**
  * Writes the private methods of a codec, up to four for each record that is read and written along the cursor:
@@ -25,7 +24,7 @@ final class RecordMethods {
     private final EnumConstants enums;
     private final Optional<IdCheckCode> ids;
     private final NameAllocator recordNames = new NameAllocator();
-    private final Map<TypeName, String> suffixes = new HashMap<>();
+    private final Map<String, String> suffixes = new HashMap<>();
     private final Set<String> written = new HashSet<>();
     private final List<MethodSpec> methods = new ArrayList<>();
 
@@ -93,9 +92,26 @@ final class RecordMethods {
             method.returns(int.class).addParameter(composite.type(), "value");
             CodeBlock.Builder code = CodeBlock.builder();
             cursorCode(code).boundComponents(composite, "value");
-            method.addCode(code.build()).addStatement("return bound");
+            code.addStatement("return bound");
+            method.addCode(composite.isMutable() && composite.isRecursive() ? refusingCycles(composite, code.build())
+                    : code.build());
         });
         return CodeBlock.of("$L($L)", name, value);
+    }
+
+    /** Unlike records, objects can refer to each other. Each value is measured before it is written, so one check is enough. */
+    // ValueClass.enter(Invoice.Address.class, BlockCheck.MAX_DEPTH);
+    // try { … } finally { ValueClass.leave(); }
+    private static CodeBlock refusingCycles(Shape.Composite composite, CodeBlock measuring) {
+        return CodeBlock.builder()
+                .addStatement("$T.enter($T.class, $T.MAX_DEPTH)", CompositeCode.VALUE_CLASS,
+                        CompositeCode.raw(composite.type()), Names.BLOCK_CHECK)
+                .beginControlFlow("try")
+                .add(measuring)
+                .nextControlFlow("finally")
+                .addStatement("$T.leave()", CompositeCode.VALUE_CLASS)
+                .endControlFlow()
+                .build();
     }
 
     /**
@@ -148,7 +164,7 @@ final class RecordMethods {
     }
 
     private String suffix(Shape.Composite composite) {
-        return suffixes.computeIfAbsent(composite.type(), _ -> recordNames.newName(composite.simpleName()));
+        return suffixes.computeIfAbsent(Schemas.identity(composite), _ -> recordNames.newName(composite.simpleName()));
     }
 
     // private static Basket.Item nextItem(Block block) { … }

@@ -48,7 +48,10 @@ final class RequestWriter {
                                 String.join(", ", Collections.nCopies(generic.typeArguments().size(), "?")))
                         : CodeBlock.of("$T", record.type());
                 List<CodeBlock> values =
-                        record.components().stream().map(each -> CodeBlock.of("it.$L()", each.name())).toList();
+                        record.components().stream()
+                                .map(each -> record.isRecord() ? CodeBlock.of("it.$L()", each.name())
+                                        : CompositeCode.component(record, "it", each))
+                                .toList();
                 method.beginControlFlow("if (value instanceof $L it)", type)
                         .addStatement("return new $T[] {$L}", Object.class, CodeBlock.join(values, ",$W"))
                         .endControlFlow();

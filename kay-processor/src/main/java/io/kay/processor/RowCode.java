@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
@@ -39,12 +40,18 @@ final class RowCode {
     /** Reads a value. */
     // new Place(RowAccess.getText(chunk, row + 200), new Point(cell$56(), …
     CodeBlock get(Shape shape, String path) {
+        if (shape instanceof Shape.Option option) {
+            return CodeBlock.of("($L ? $L : $L)", get(RowLayout.FLAG, RowLayout.flagOf(path)),
+                    OptionCode.of(option, get(option.element(), path)), OptionCode.absent(option));
+        }
         if (shape instanceof Shape.Composite composite) {
             List<CodeBlock> arguments = new ArrayList<>();
             for (Shape.Component component : composite.components()) {
                 arguments.add(get(component.shape(), RowLayout.path(path, composite, component)));
             }
-            return CompositeCode.create(composite, arguments);
+            return composite.origin() instanceof Shape.Origin.Packed packed
+                    ? CodeBlock.of("$L.fromStored($L)", codec(packed, path), arguments.getFirst())
+                    : CompositeCode.create(composite, arguments);
         }
         RowLayout.Field field = field(path);
         int offset = field.offset();
@@ -53,6 +60,9 @@ final class RowCode {
             case Shape.Text _ when field.grows() && isElement() ->
                 CodeBlock.of("TEXT.decode($T.read(chunk, row, $L))", ElementCodecs.TEXTS, offset);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.getString(chunk, row, $L)", offset);
+            case Shape.Decimal _ when isElement() -> CodeBlock.of("$T.decimal(TEXT.decode($T.read(chunk, row, $L)))",
+                    Names.ROW_ACCESS, ElementCodecs.TEXTS, offset);
+            case Shape.Growing _ when isElement() -> CodeBlock.of("$T.read(chunk, row, $L)", ElementCodecs.TEXTS, offset);
             case Shape.Decimal _ -> CodeBlock.of("tails.getDecimal(chunk, row, $L)", offset);
             case Shape.Growing _ when field.isBoundedList() ->
                 BoundedListCode.view(field, qualified(path), elements::instance);
@@ -112,33 +122,106 @@ final class RowCode {
         return code.add("}").build();
     }
 
+    private CodeBlock codec(Shape.Origin.Packed packed, String path) {
+        return elements.packed().instance(packed.content(), qualified(path));
+    }
+
     /** Writes a value. All checks come before the first write, so no record is stored in part. */
-    // Objects.requireNonNull(value, "Item is null; state carries no nulls");
+    void set(Shape shape, CodeBlock value, String path, NameAllocator names, CodeBlock.Builder checks,
+            CodeBlock.Builder writes) {
+        set(shape, value, path, new Setter(names, checks, writes, ""));
+    }
+
+    /**
+     * Where the statements of a setter go.
+     *
+     * @param present the variable that says whether the value is there; empty if it always is
+     */
+    private record Setter(NameAllocator names, CodeBlock.Builder checks, CodeBlock.Builder writes, String present) {
+
+        /** Begins a statement that runs only for a value that is there. */
+        String guard() {
+            return present.isEmpty() ? "" : "if (" + present + ") ";
+        }
+    }
+
+    // Objects.requireNonNull(value, "Item is null; state carries no nulls without @Nullable");
     // String name = value.name();
-    // Objects.requireNonNull(name, "Item.name is null; use \"\" for no text");
+    // Objects.requireNonNull(name, "Item.name is null; use \"\" for no text, or mark it @Nullable");
     // RowAccess.requireFit(name, 8, "Item.name");
     // int pieces = value.pieces();
     // RowAccess.setText(chunk, row + 4, name, 8, "Item.name");
     // chunk.set(RowAccess.INT, row + 0, pieces);
-    void set(Shape shape, CodeBlock value, String path, NameAllocator names, CodeBlock.Builder checks,
-            CodeBlock.Builder writes) {
+    private void set(Shape shape, CodeBlock value, String path, Setter to) {
         if (shape.isReference()) {
-            checks.addStatement("$T.requireNonNull($L, $S)", Objects.class, value, nullText(shape, path));
+            to.checks.addStatement("$L$T.requireNonNull($L, $S)", to.guard(), Objects.class, value, nullText(shape, path));
         }
-        if (shape instanceof Shape.Composite composite) {
+        if (shape instanceof Shape.Option option) {
+            String present = to.names.newName("present");
+            to.checks.addStatement("boolean $L = $L$L", present, to.present.isEmpty() ? "" : to.present + " && ",
+                    OptionCode.isPresent(option, value));
+            setPart(option.element(), OptionCode.content(option, value), "content", path,
+                    new Setter(to.names, to.checks, to.writes, present));
+            setField(RowLayout.FLAG, CodeBlock.of("$L", present), RowLayout.flagOf(path), to.writes);
+        } else if (shape instanceof Shape.Composite composite) {
             for (Shape.Component component : composite.components()) {
-                String partPath = RowLayout.path(path, composite, component);
-                String local = names.newName(component.name());
-                checks.addStatement("$T $L = $L", component.shape().type(), local,
-                        CompositeCode.component(composite, value, component));
-                set(component.shape(), CodeBlock.of("$L", local), partPath, names, checks, writes);
-                if (component.shape() instanceof Shape.Text && component.maxLength() > 0) {
-                    checks.addStatement("$T.requireFit($L, $L, $S)", Names.ROW_ACCESS, local, component.maxLength(),
-                            qualified(partPath));
-                }
+                setPart(component.shape(), composite.origin() instanceof Shape.Origin.Packed packed
+                        ? CodeBlock.of("$L.toStored($L)", codec(packed, path), value)
+                        : CompositeCode.component(composite, value, component), component.name(),
+                        RowLayout.path(path, composite, component), to);
             }
-            return;
+        } else {
+            setField(shape, value, path, to.writes);
         }
+    }
+
+    /** The parts of an absent value are written as zero, so that nothing of the former value stays. */
+    // String content = "";
+    // if (present) content = value;
+    private void setPart(Shape shape, CodeBlock value, String name, String path, Setter to) {
+        String local = to.names.newName(name);
+        to.checks.addStatement("$T $L = $L", shape.type(), local, to.present.isEmpty() ? value : zero(shape));
+        if (!to.present.isEmpty()) {
+            to.checks.addStatement("$L$L = $L", to.guard(), local, value);
+        }
+        set(shape, CodeBlock.of("$L", local), path, to);
+        if (shape instanceof Shape.Text && field(path).maxLength() > 0) {
+            to.checks.addStatement("$T.requireFit($L, $L, $S)", Names.ROW_ACCESS, local, field(path).maxLength(),
+                    qualified(path));
+        }
+    }
+
+    /** What a field of a new row holds; null for a value with parts. */
+    // new byte[0]
+    private CodeBlock zero(Shape shape) {
+        return switch (shape) {
+            case Shape.Primitive number when number.scalar() == Scalar.BOOLEAN -> CodeBlock.of("false");
+            case Shape.Primitive number -> 
+ number.scalar() == Scalar.INT ? CodeBlock.of("0") : CodeBlock.of("($T) 0", number.type().unbox());
+            case Shape.Text _ -> CodeBlock.of("$S", "");
+            case Shape.Decimal _ -> CodeBlock.of("$T.ZERO", Names.BIG_DECIMAL);
+            case Shape.Address _ -> CodeBlock.of("new $T<>(0)", Names.ID);
+            case Shape.Value value -> value.value().create((_, _) -> CodeBlock.of("0"));
+            case Shape.Enumeration enumeration -> enums.constant(enumeration, CodeBlock.of("0"));
+            case Shape.Growing _ -> CodeBlock.of("new byte[0]");
+            case Shape.Composite _,Shape.Sequence _,Shape.Mapping _,Shape.Option _ -> CodeBlock.of("null");
+        };
+    }
+
+    /** Whether all fields of a record are as in a new row. */
+    // Objects.deepEquals(tails.getString(chunk, row, …), "")
+    CodeBlock isZero(String path) {
+        return Stream.concat(Stream.of(CodeBlock.of("true")), layout.fields()
+                .values()
+                .stream()
+                .filter(field -> field.path().startsWith(path + "."))
+                .map(field -> CodeBlock.of("$T.deepEquals($L, $L)", Objects.class, get(field.shape(), field.path()),
+                        zero(field.shape()))))
+                .collect(CodeBlock.joining("$W&& "));
+    }
+
+    // chunk.set(RowAccess.INT, row + 0, pieces);
+    private void setField(Shape shape, CodeBlock value, String path, CodeBlock.Builder writes) {
         RowLayout.Field field = field(path);
         int offset = field.offset();
         if (shape instanceof Shape.Value(_, JdkValue jdkValue)) {
@@ -151,6 +234,8 @@ final class RowCode {
             case Shape.Text _ when field.grows() && isElement() -> CodeBlock.of("texts$$.add($L, $T.TEXT.encode($L))",
                     offset, Names.ELEMENT_CODEC.peerClass("ValueCodec"), value);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.setString(chunk, row, $L, $L)", offset, value);
+            case Shape.Decimal _ when isElement() -> CodeBlock.of("texts$$.add($L, TEXT.encode($L.toString()))", offset, value);
+            case Shape.Growing _ when isElement() -> CodeBlock.of("texts$$.add($L, $L)", offset, value);
             case Shape.Decimal _ -> CodeBlock.of("tails.setDecimal(chunk, row, $L, $L)", offset, value);
             case Shape.Growing _ -> CodeBlock.of("tails.setBytes(chunk, row, $L, $L)", offset, value);
             case Shape.Text _ when layout.columnar() -> CodeBlock.of("$T.setText(chunk, row, $L, $L, $L, $S)",
@@ -178,9 +263,10 @@ final class RowCode {
 
     private String nullText(Shape shape, String path) {
         return qualified(path) + switch (shape) {
-            case Shape.Address _ -> " is null; use Id.none() for nobody";
-            case Shape.Text _ -> " is null; use \"\" for no text";
-            default -> " is null; state carries no nulls";
+            case Shape.Address _ -> " is null; use Id.none() for nobody, or mark it @Nullable";
+            case Shape.Option _ -> " is null; use Optional.empty()";
+            case Shape.Text _ -> " is null; use \"\" for no text, or mark it @Nullable";
+            default -> " is null; state carries no nulls without @Nullable";
         };
     }
 

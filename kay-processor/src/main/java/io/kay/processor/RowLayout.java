@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
 
 /**
  * The offsets of state in a row. Numbers come first, large ones before small ones: so they are aligned and share few
@@ -23,12 +24,29 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
 
     private static final int FIRST_FIELD = 8;
 
-    /** One value in a row, at an offset from its start, and the paths it had before. */
-    record Field(String path, List<String> formerly, Shape shape, int maxLength, int offset) {
+    static final Shape FLAG = new Shape.Primitive(TypeName.BOOLEAN, Scalar.BOOLEAN);
+
+    /**
+     * One value in a row, at an offset from its start, and the paths it had before.
+     *
+     * @param form the converted or packed value that it stands for
+     */
+    record Field(String path, List<String> formerly, Shape shape, int maxLength, int offset,
+            Optional<Shape.Composite> form) {
+
+        /** Whether it is the engine's, a flag or the rest of a form, so that no query names it. */
+        boolean isHidden() {
+            return path.contains("#");
+        }
+
+        /** The type that the user has declared for the value. */
+        TypeName declaredType() {
+            return form.map(Shape::type).orElse(shape.type());
+        }
 
         /** State that the engine keeps for an instance. No accessor can have its name; see {@code StateField}. */
         static Field hidden(String name, Shape shape) {
-            return new Field("#" + name, List.of(), shape, 0, 0);
+            return new Field("#" + name, List.of(), shape, 0, 0, Optional.empty());
         }
 
         /** Its name in a layout. A plain element has no path; see {@code StateField.PLAIN}. */
@@ -80,7 +98,7 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
         }
 
         private Field at(int newOffset) {
-            return new Field(path, formerly, shape, maxLength, newOffset);
+            return new Field(path, formerly, shape, maxLength, newOffset, form);
         }
     }
 
@@ -105,7 +123,7 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
     static RowLayout of(List<Property> properties, List<Field> hidden, boolean columnar) {
         List<Field> declared = new ArrayList<>();
         for (Property property : properties) {
-            flatten(property.name(), property.formerly(), property.shape(), property.maxLength(), declared);
+            flatten(property.name(), property.formerly(), property.shape(), property.maxLength(), Optional.empty(), declared);
         }
         declared.addAll(hidden);
         return packed(properties, declared, FIRST_FIELD, Long.BYTES, columnar);
@@ -114,7 +132,7 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
     /** The offsets of components in an element of a list or map; paths start at the record. */
     static RowLayout of(Shape element) {
         List<Field> declared = new ArrayList<>();
-        flatten("", List.of(), element, 0, declared);
+        flatten("", List.of(), element, 0, Optional.empty(), declared);
         return packed(List.of(), declared, 0, 1, false);
     }
 
@@ -155,32 +173,55 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
 
     /** The path of a component. */
     static String path(String parent, Shape.Composite composite, Shape.Component component) {
-        if (composite.isKeyAddress()) {
-            return parent;
-        }
-        return parent.isEmpty() ? component.name() : parent + "." + component.name();
+        return hasPathOfWhole(composite, component) ? parent : inside(parent, nameOf(composite, component));
     }
 
-    private static void flatten(String path, List<String> formerly, Shape shape, int maxLength, List<Field> fields) {
-        if (shape instanceof Shape.Composite composite) {
+    /** The path of the boolean that says whether a value is present; see {@code StateField.isFlag}. */
+    static String flagOf(String path) {
+        return inside(path, "#present");
+    }
+
+    private static boolean hasPathOfWhole(Shape.Composite composite, Shape.Component component) {
+        return composite.isStoredAsPart() || (composite.isPair() && component.name().equals("first"));
+    }
+
+    private static String nameOf(Shape.Composite composite, Shape.Component component) {
+        return (composite.isPair() ? "#" : "") + component.name();
+    }
+
+    private static String inside(String parent, String name) {
+        return parent.isEmpty() ? name : parent + "." + name;
+    }
+
+    private static void flatten(String path, List<String> formerly, Shape shape, int maxLength,
+            Optional<Shape.Composite> form, List<Field> fields) {
+        if (shape instanceof Shape.Option option) {
+            flatten(path, formerly, option.element(), maxLength, form, fields);
+            flatten(flagOf(path), formerly.stream().map(RowLayout::flagOf).toList(), FLAG, 0, Optional.empty(), fields);
+        } else if (shape instanceof Shape.Composite composite) {
             for (Shape.Component component : composite.components()) {
-                flatten(path(path, composite, component),
-                        composite.isKeyAddress() ? formerly : formerPaths(path, formerly, component),
-                        component.shape(), component.maxLength(), fields);
+                if (hasPathOfWhole(composite, component)) {
+                    flatten(path, formerly, component.shape(), component.maxLength(),
+                            composite.isRecord() ? form : Optional.of(composite), fields);
+                } else {
+                    flatten(path(path, composite, component),
+                            formerPaths(path, formerly, nameOf(composite, component), component), component.shape(),
+                            component.maxLength(), Optional.empty(), fields);
+                }
             }
         } else {
-            fields.add(new Field(path, formerly, shape, maxLength, 0));
+            fields.add(new Field(path, formerly, shape, maxLength, 0, form));
         }
     }
 
     /** Every name of the parent with every name of the component, but for those of now. */
-    private static List<String> formerPaths(String parent, List<String> formerParents, Shape.Component component) {
+    private static List<String> formerPaths(String parent, List<String> formerParents, String name, Shape.Component component) {
         List<String> paths = new ArrayList<>();
         for (String former : component.formerly()) {
             paths.add(parent.isEmpty() ? former : parent + "." + former);
         }
         for (String formerParent : formerParents) {
-            paths.add(formerParent + "." + component.name());
+            paths.add(formerParent + "." + name);
             component.formerly().forEach(former -> paths.add(formerParent + "." + former));
         }
         return paths;

@@ -2,11 +2,13 @@ package io.kay.processor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.ExecutableType;
+import javax.lang.model.util.ElementFilter;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -28,6 +30,7 @@ final class RowWriter {
     private final ActorModel actor;
     private final TypeQualifier qualifier;
     private final RowCode rowCode;
+    private final ElementCodecs elements;
     private final UndoCode undo;
     private final AlarmWriter alarms;
     private final IndexWriter indexes;
@@ -36,6 +39,7 @@ final class RowWriter {
         this.mirrors = mirrors;
         this.actor = actor;
         this.undo = undo;
+        this.elements = elements;
         this.alarms = new AlarmWriter(actor, undo);
         this.indexes = new IndexWriter(actor);
         this.qualifier = TypeQualifier.forSubclass(actor.base(), mirrors);
@@ -60,6 +64,10 @@ final class RowWriter {
         }
         for (Property property : actor.rows().properties()) {
             row.addMethod(getter(property));
+            if (mayRefuseZero(property)) {
+                row.addMethod(isZero(property));
+            }
+            codec(property).ifPresent(row::addMethod);
             property.setter().ifPresent(setter -> row.addMethod(setter(property, setter)));
         }
         for (Handler handler : actor.handlers()) {
@@ -130,10 +138,50 @@ final class RowWriter {
                     .addCode(alarms.getter(property, Names.display(actor.type())))
                     .build();
         }
-        return overriding(property.getter()).returns(property.shape().type())
-                .addStatement(requireHere())
-                .addStatement("return $L", rowCode.get(property.shape(), property.name()))
+        MethodSpec.Builder getter =
+                overriding(property.getter()).returns(property.shape().type()).addStatement(requireHere());
+        CodeBlock value = rowCode.get(property.shape(), property.name());
+        if (!mayRefuseZero(property)) {
+            return getter.addStatement("return $L", value).build();
+        }
+        return getter.beginControlFlow("try")
+                .addStatement("return $L", value)
+                .nextControlFlow("catch ($T | $T refused)", RuntimeException.class, AssertionError.class)
+                .addStatement("if (isZero$$$L()) return null", property.name())
+                .addStatement("throw refused")
+                .endControlFlow()
                 .build();
+    }
+
+    /**
+     * A record in a plain class begins with zeros, and released programs rely on that. But if its constructor refuses
+     * them, no handler can have stored them, so the field is null until it is set.
+     */
+    private boolean mayRefuseZero(Property property) {
+        return actor.isPlain() && !property.isKey() && property.shape() instanceof Shape.Composite record
+                && !record.isStoredAsPart();
+    }
+
+    // private boolean isZero$mail() { return true && …; }
+    private MethodSpec isZero(Property property) {
+        return MethodSpec.methodBuilder("isZero$" + property.name())
+                .addModifiers(Modifier.PRIVATE)
+                .returns(boolean.class)
+                .addStatement("return $L", rowCode.isZero(property.name()))
+                .build();
+    }
+
+    /** Gives a plain class the codec by which it sees whether a handler has changed a mutable value or element. */
+    // @Override ValueCodec<Invoice.Address> codec$address() { return AddressElement.INSTANCE; }
+    private Optional<MethodSpec> codec(Property property) {
+        Shape value = property.shape() instanceof Shape.Growing view ? view.element().orElse(view) : property.shape();
+        return ElementFilter.methodsIn(actor.base().getEnclosedElements())
+                .stream()
+                .filter(method -> method.getSimpleName().contentEquals("codec$" + property.name()))
+                .findFirst()
+                .map(method -> overriding(method).returns(qualifier.name(method.getReturnType()))
+                        .addStatement("return $L", elements.instance(value))
+                        .build());
     }
 
     // @Override

@@ -3,7 +3,6 @@ package io.kay.processor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Collectors;
-
 import javax.lang.model.SourceVersion;
 
 /** Describes what a message consists of: {@code (from Id, speed double, names [text])}. */
@@ -32,6 +31,15 @@ final class Schemas {
         return new Schemas(true).describe(shape);
     }
 
+    /** Tells the shapes of one type apart, which differ by their marks of null and by their converters. */
+    static String identity(Shape shape) {
+        return shape.type() + of(shape) + Shapes.within(shape)
+                .stream()
+                .map(part -> part instanceof Shape.Composite value
+                        && value.origin() instanceof Shape.Origin.Converted converted ? converted.toString() : "")
+                .collect(Collectors.joining());
+    }
+
     private String describe(Shape shape) {
         return switch (shape) {
             case Shape.Primitive primitive -> primitive.scalar().name().toLowerCase(java.util.Locale.ROOT);
@@ -40,10 +48,15 @@ final class Schemas {
             case Shape.Address _ -> "id";
             case Shape.Value value -> value.value().kind().toLowerCase(java.util.Locale.ROOT);
             case Shape.Enumeration enumeration -> "{" + String.join(", ", enumeration.constants()) + "}";
+            case Shape.Sequence set when set.isSet() -> "Set<[" + describe(set.element()) + "]>";
             case Shape.Sequence sequence -> "[" + describe(sequence.element()) + "]";
             case Shape.Mapping mapping -> "[" + describe(mapping.key()) + ": " + describe(mapping.value()) + "]";
             case Shape.Option option -> describe(option.element()) + "?";
             case Shape.Growing growing -> growing.kind().name();
+            case Shape.Composite value when value.origin() instanceof Shape.Origin.Converted converted ->
+                converted.form() + "<" + describe(value.components().getFirst().shape()) + ">";
+            case Shape.Composite value when value.origin() instanceof Shape.Origin.Packed packed ->
+                describe(packed.content());
             case Shape.Composite address when address.isKeyAddress() ->
                 describe(address.components().getFirst().shape());
             case Shape.Composite composite -> describe(composite);

@@ -32,7 +32,7 @@ sealed interface Shape {
         return isFixed() ? fixedSize() : Integer.BYTES; // the length of a text, the number of elements
     }
 
-    /** Whether a value could be null, which messages and state refuse. */
+    /** Whether a value could be null although it must not. */
     default boolean isReference() {
         return !type().isPrimitive();
     }
@@ -45,7 +45,8 @@ sealed interface Shape {
         return switch (this) {
             case Primitive primitive -> primitive.scalar().isExact();
             case Text _,Address _,Value _,Enumeration _ -> true;
-            case Decimal _,Sequence _,Mapping _,Option _,Growing _,Composite _ -> false;
+            case Composite composite -> composite.origin() instanceof Origin.Converted && !composite.isMutable();
+            case Decimal _,Sequence _,Mapping _,Option _,Growing _ -> false;
         };
     }
 
@@ -55,10 +56,15 @@ sealed interface Shape {
             case Primitive primitive -> primitive.scalar() == Scalar.LONG || primitive.scalar() == Scalar.INT;
             case Value value -> value.value().kind().equals("UUID");
             case Text _,Enumeration _ -> true;
-            case Composite composite -> !composite.components().isEmpty()
+            case Composite composite -> composite.isRecord() && !composite.components().isEmpty()
                     && composite.components().stream().allMatch(component -> component.shape().isKeyOfInstance());
             case Address _,Decimal _,Sequence _,Mapping _,Option _,Growing _ -> false;
         };
+    }
+
+    /** The shape of a value that is there. */
+    default Shape present() {
+        return this instanceof Option option ? option.element() : this;
     }
 
     /** A primitive or its box. */
@@ -114,8 +120,16 @@ sealed interface Shape {
         }
     }
 
-    /** An array or list: values of one shape, one after the other. */
-    record Sequence(TypeName type, Shape element, boolean isArray) implements Shape {
+    /**
+     * An array, list or set: values of one shape, one after the other.
+     *
+     * @param isMutable whether the one that is read can be changed
+     */
+    record Sequence(TypeName type, Shape element, boolean isArray, boolean isMutable) implements Shape {
+        boolean isSet() {
+            return type instanceof ParameterizedTypeName generic && generic.rawType().simpleName().endsWith("Set");
+        }
+
         @Override
         public int fixedSize() {
             return VARIABLE;
@@ -142,7 +156,7 @@ sealed interface Shape {
     }
 
     /** A {@code Map}: each key with its value behind it, in the order of the map. */
-    record Mapping(TypeName type, Shape key, Shape value) implements Shape {
+    record Mapping(TypeName type, Shape key, Shape value, boolean isMutable) implements Shape {
         @Override
         public int fixedSize() {
             return VARIABLE;
@@ -154,8 +168,18 @@ sealed interface Shape {
         }
     }
 
-    /** An {@code Optional}: whether there is a value, as a boolean, then that value. */
+    /** An {@code Optional}, or a reference that may be null: whether there is a value, as a boolean, then that value. */
     record Option(TypeName type, Shape element) implements Shape {
+        /** Whether null stands for no value. */
+        boolean isNullable() {
+            return type.equals(element.type());
+        }
+
+        @Override
+        public boolean isReference() {
+            return !isNullable();
+        }
+
         @Override
         public int fixedSize() {
             return VARIABLE;
@@ -171,8 +195,13 @@ sealed interface Shape {
      * State that lies outside the row.
      *
      * @param element its elements or values, unless the kind says what they are
+     * @param key the keys of a map, if they are stored as their texts
      */
-    record Growing(TypeName type, GrowingKind kind, Optional<Shape> element) implements Shape {
+    record Growing(TypeName type, GrowingKind kind, Optional<Shape> element, Optional<Shape> key) implements Shape {
+        Growing(TypeName type, GrowingKind kind, Optional<Shape> element) {
+            this(type, kind, element, Optional.empty());
+        }
+
         @Override
         public int fixedSize() {
             return kind.rowBytes();
@@ -182,8 +211,24 @@ sealed interface Shape {
     /** One component of a record and the names it had before; {@code maxLength} is 0 where none is declared. */
     record Component(String name, List<String> formerly, Shape shape, int maxLength) {}
 
+    /** How the value of a {@link Composite} is made of its components. */
+    sealed interface Origin {
+
+        /** By the constructor of a record or a {@code KeyAddress}. */
+        record Constructed() implements Origin {}
+
+        /** By setting the fields of an ordinary class. */
+        record Filled() implements Origin {}
+
+        /** By a converter, from the only component. Layouts and schemas store the name of the form. */
+        record Converted(ClassName converter, String form, boolean isMutable) implements Origin {}
+
+        /** In state, from the only component: the bytes that a message would have for the content. */
+        record Packed(Shape content) implements Origin {}
+    }
+
     /**
-     * A record. Its components are added after its construction, because a record may hold a list of itself.
+     * A record, or another value that is made of parts. Its components are added after its construction, because a record may hold a list of itself.
      */
     final class Composite implements Shape {
 
@@ -191,9 +236,40 @@ sealed interface Shape {
         private final String simpleName;
         private final List<Component> components = new ArrayList<>();
 
+        private final Origin origin;
+
         Composite(TypeName type, String simpleName) {
+            this(type, simpleName, new Origin.Constructed());
+        }
+
+        Composite(TypeName type, String simpleName, Origin origin) {
             this.type = type;
             this.simpleName = simpleName;
+            this.origin = origin;
+        }
+
+        Origin origin() {
+            return origin;
+        }
+
+        boolean isRecord() {
+            return origin instanceof Origin.Constructed;
+        }
+
+        /** Whether it is stored as its only component, which has no name of its own. */
+        boolean isStoredAsPart() {
+            return isKeyAddress() || origin instanceof Origin.Converted || origin instanceof Origin.Packed;
+        }
+
+        /** Whether it is the engine's {@code Pair}, a form in two parts. */
+        boolean isPair() {
+            return type instanceof ParameterizedTypeName generic
+                    && generic.rawType().canonicalName().equals("io.kay.form.Pair");
+        }
+
+        /** Whether the object itself may change, whatever its components are. */
+        boolean isMutable() {
+            return origin instanceof Origin.Converted converted ? converted.isMutable() : !isRecord();
         }
 
         @Override

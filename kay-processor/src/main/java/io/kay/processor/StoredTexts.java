@@ -122,7 +122,7 @@ final class StoredTexts {
         if (field instanceof Shape.Composite composite) {
             composite.components()
                     .stream()
-                    .filter(_ -> !composite.isKeyAddress()) // its accessor returns an Object
+                    .filter(_ -> composite.isRecord() && !composite.isKeyAddress()) // its accessor returns an Object
                     .forEach(each -> stored(append(path, each.name()), each.shape(), each.maxLength()));
         } else if (maxLength > 0) {
             found.add(new Text(path, maxLength));
@@ -131,7 +131,7 @@ final class StoredTexts {
 
     /** A constructor that somebody wrote may shorten a text. */
     private boolean keepsArguments(NewClassTree creation, Shape.Composite composite) {
-        if (!(composite.type() instanceof ClassName name)
+        if (!composite.isRecord() || !(composite.type() instanceof ClassName name)
                 || !("." + name.canonicalName()).endsWith("." + creation.getIdentifier())
                 || creation.getArguments().size() != composite.components().size()) {
             return false;

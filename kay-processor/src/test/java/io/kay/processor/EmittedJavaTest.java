@@ -49,6 +49,21 @@ class EmittedJavaTest {
             }
             """;
 
+    private static final String VALUES = """
+            package p;
+            import java.util.*;
+            import org.jspecify.annotations.Nullable;
+            @io.kay.annotation.ActorType class Invoice {
+                static class Address { String city; Address former; }
+                record Mail(String text) {}
+                private Address address;
+                private Mail mail;
+                private java.time.Year year;
+                private @Nullable String note;
+                public void send(Address to, java.time.Year year, List<@Nullable String> lines) {}
+            }
+            """;
+
     @TempDir static Path temp = Path.of("set by JUnit");
 
     private static List<String> generated = List.of();
@@ -61,7 +76,7 @@ class EmittedJavaTest {
         for (Compiler.Outcome outcome : List.of(
                 new Compiler(temp).compile(javaFiles(RESOURCES.resolve("golden/sources"))),
                 new Compiler(temp).compile(javaFiles(RESOURCES.resolve("example"))),
-                new Compiler(temp).compile(Map.of("p/Order.java", INDEXED)),
+                new Compiler(temp).compile(Map.of("p/Order.java", INDEXED, "p/Invoice.java", VALUES)),
                 PageProgramWriterTest.compilePage(temp))) {
             assertThat(outcome.errors()).isEmpty();
             javaFiles(outcome.classes()).values().forEach(file -> files.add(withoutSpace(file)));

@@ -38,6 +38,7 @@ public final class HandleFinder {
             case Schema.Fixed fixed -> fixed.kind() == FieldKind.ANSWER;
             case Schema.Sequence sequence -> hasHandle(sequence.element());
             case Schema.Mapping mapping -> hasHandle(mapping.key()) || hasHandle(mapping.value());
+            case Schema.Named named -> hasHandle(named.stored());
             case Schema.Option option -> hasHandle(option.element());
             case Schema.Composite composite ->
                 composite.components().stream().anyMatch(component -> hasHandle(component.schema()));
@@ -86,6 +87,7 @@ public final class HandleFinder {
             }
             case Schema.Composite composite ->
                 composite.components().forEach(component -> walk(component.schema(), bytes, found));
+            case Schema.Named named -> walk(named.stored(), bytes, found);
             case Schema.Recursion recursion -> walk(recursion.record(), bytes, found);
         }
     }

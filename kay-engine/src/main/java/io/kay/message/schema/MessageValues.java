@@ -63,6 +63,7 @@ public final class MessageValues {
             case Schema.Option option -> bytes.get() == 0 ? List.of() : List.of(value(option.element()));
             case Schema.Composite composite ->
                 composite.components().stream().map(component -> value(component.schema())).toList();
+            case Schema.Named named -> value(named.stored());
             case Schema.Recursion recursion -> value(recursion.record());
         };
     }

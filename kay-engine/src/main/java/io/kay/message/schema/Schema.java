@@ -18,12 +18,16 @@ public sealed interface Schema {
             case Sequence _ -> "a list";
             case Mapping _ -> "a map";
             case Option _ -> "an Optional";
+            case Named named -> named.name().replace("$", "");
             case Composite _,Recursion _ -> "a record";
         };
     }
 
     /** Whether values take no bytes. As elements of a list they take one. */
     default boolean isEmpty() {
+        if (this instanceof Named named) {
+            return named.stored().isEmpty();
+        }
         return this instanceof Composite composite
                 && composite.components().stream().allMatch(component -> component.schema().isEmpty());
     }
@@ -53,6 +57,9 @@ public sealed interface Schema {
 
     /** A boolean, then the element if it is true. */
     record Option(Schema element) implements Schema {}
+
+    /** A set, or a class with a form: it has the bytes of another type, and a name that tells it from that type. */
+    record Named(String name, Schema stored) implements Schema {}
 
     /** A component of a record, and the names that it had before. */
     record Component(String name, List<String> formerly, Schema schema) {}

@@ -11,7 +11,7 @@ import io.kay.state.FieldKind;
  * Parses the schema of a codec.
  *
  * <pre>
- * schema    = (word | record | "{" word, … "}" | "[" schema "]" | "[" schema ": " schema "]") ["?"]
+ * schema    = (word | word "&lt;" schema "&gt;" | record | "{" word, … "}" | "[" schema "]" | "[" schema ": " schema "]") ["?"]
  * record    = [class] "(" component, … ")"
  * component = name {"|" former name} " " schema
  * </pre>
@@ -59,6 +59,11 @@ public final class SchemaParser {
             return composite(word);
         }
         require(!word.isEmpty());
+        if (take("<")) {
+            Schema stored = schema();
+            require(take(">"));
+            return new Schema.Named(word, stored);
+        }
         return switch (word) {
             case "boolean", "byte", "short", "char", "int", "long", "float", "double", "id", "instant", "duration",
                     "local_date", "uuid", "answer" ->

@@ -22,6 +22,7 @@ import io.kay.message.schema.Schema.Composite;
 import io.kay.message.schema.Schema.Enumeration;
 import io.kay.message.schema.Schema.Fixed;
 import io.kay.message.schema.Schema.Mapping;
+import io.kay.message.schema.Schema.Named;
 import io.kay.message.schema.Schema.Option;
 import io.kay.message.schema.Schema.Recursion;
 import io.kay.message.schema.Schema.Sequence;
@@ -179,6 +180,7 @@ public final class SchemaMigration {
             case Composite composite -> composite.components().forEach(component -> resolveAll(component.schema()));
             case Sequence sequence -> resolveAll(sequence.element());
             case Mapping mapping -> resolveAll(mapping.value());
+            case Named named -> resolveAll(named.stored());
             case Option option -> resolveAll(option.element());
             default -> resolved(schema);
         }
@@ -196,6 +198,8 @@ public final class SchemaMigration {
                 pair(path.isEmpty() ? "" : path + ".", inside, was, is);
             case Sequence was when to instanceof Sequence is ->
                 compare(name + "[]", element, was.element(), is.element());
+            case Named was when to instanceof Named is && was.name().equals(is.name()) ->
+                compare(path, inside, was.stored(), is.stored());
             case Option was when to instanceof Option is -> compare(path, element, was.element(), is.element());
             case Mapping was when to instanceof Mapping is -> {
                 compare(name + ".key", inside, was.key(), is.key());

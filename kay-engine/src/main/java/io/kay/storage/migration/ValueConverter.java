@@ -14,6 +14,7 @@ import io.kay.message.schema.Schema.Decimal;
 import io.kay.message.schema.Schema.Enumeration;
 import io.kay.message.schema.Schema.Fixed;
 import io.kay.message.schema.Schema.Mapping;
+import io.kay.message.schema.Schema.Named;
 import io.kay.message.schema.Schema.Option;
 import io.kay.message.schema.Schema.Recursion;
 import io.kay.message.schema.Schema.Sequence;
@@ -51,6 +52,7 @@ final class ValueConverter {
         Schema to = migration.resolved(current);
         switch (migration.resolved(from)) {
             case Composite was -> components(was, (Composite) to);
+            case Named was -> value(name, was.stored(), ((Named) to).stored());
             case Enumeration was -> constant(name, was, (Enumeration) to);
             case Sequence was -> elements(name, was.element(), ((Sequence) to).element());
             case Mapping was -> {
@@ -142,6 +144,7 @@ final class ValueConverter {
                 target.set(JAVA_INT_UNALIGNED, at + Short.BYTES, 1);
             }
             case Composite composite -> composite.components().forEach(component -> zero(component.schema()));
+            case Named named -> zero(named.stored());
             case Recursion _ -> zero(migration.resolved(schema));
         }
     }
@@ -178,6 +181,7 @@ final class ValueConverter {
             case Mapping mapping -> skipEach(nextSize(), mapping.key(), mapping.value());
             case Option option -> skipEach(nextBoolean() ? 1 : 0, option.element());
             case Composite composite -> composite.components().forEach(component -> skip(component.schema()));
+            case Named named -> skip(named.stored());
             case Recursion _ -> skip(migration.resolved(schema));
         }
     }

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.message.schema.FieldForms;
+import io.kay.state.FieldForm;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
@@ -160,9 +162,10 @@ final class ManifestReader {
             List<String> constants = words[6].equals(ManifestWriter.NONE) ? List.of()
                     : Arrays.stream(words[6].split(",", -1)).map(ManifestReader::text).toList();
             int inRow = isNext(ManifestWriter.IN_ROW) ? Integer.parseInt(take(ManifestWriter.IN_ROW)[1]) : 0;
+            FieldForm form = isNext(ManifestWriter.FORM) ? FieldForms.named(text(take(ManifestWriter.FORM)[1])) : null;
             List<StateField> element = what.equals("field") ? fields("element") : List.of();
             fields.add(new StateField(text(words[1]), FieldKind.valueOf(words[2]), Integer.parseInt(words[3]),
-                    Integer.parseInt(words[4]), constants, Integer.parseInt(words[5]), element, List.of(), inRow));
+                    Integer.parseInt(words[4]), constants, Integer.parseInt(words[5]), element, List.of(), inRow, form, -1, null));
         }
         return fields;
     }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
+import io.kay.state.FieldForm;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.storage.file.Checksum;
@@ -35,6 +36,7 @@ import io.kay.store.TimerTableImage;
  * columns                                  if the rows of the type are stored by column
  * field balance LONG 16 8 0 -              name, kind, offset, size, size of an element, constants
  * in-row 4                                 elements of a bounded list, or digits of a decimal, that the row holds
+ * form LocalDateTime                       what the stored value stands for; see {@link FieldForm}
  * element road ID 0 8 0 -                  as field, for a record in a list or map
  * trait 2 Payer                            number, name
  * retired 3 Loan                           as trait, for a type or trait that no longer exists
@@ -57,6 +59,7 @@ public final class ManifestWriter {
 
     static final String FORMAT = "kay-snapshot";
     static final int VERSION = 6;
+    static final String FORM = "form";
     static final String IN_ROW = "in-row";
     public static final String CHECKSUM = "crc32c ";
     /** Stands for an empty list or text. */
@@ -129,6 +132,10 @@ public final class ManifestWriter {
                             : String.join(",", field.constants().stream().map(ManifestWriter::word).toList()));
             if (field.inRow() > 0) {
                 line(IN_ROW, field.inRow());
+            }
+            FieldForm form = field.form();
+            if (form != null) {
+                line(FORM, word(form.name()));
             }
             fields("element", field.element());
         }

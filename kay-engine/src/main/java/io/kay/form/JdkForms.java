@@ -1,0 +1,168 @@
+package io.kay.form;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Currency;
+import java.util.Date;
+import java.util.Locale;
+
+import io.kay.value.KeepsOrder;
+
+/**
+ * The converters for classes of the JDK. The processor and the engine both find one by its name: {@code Of}, then
+ * {@code Sql} for {@code java.sql}, then the simple name of the class. So one more type needs only an entry here. The
+ * names and the stored values are a stored format, and never change.
+ */
+@SuppressWarnings("JavaUtilDate") // users have such fields
+public final class JdkForms {
+
+    private JdkForms() {}
+
+    @KeepsOrder
+    public interface OfLocalDateTime {
+        static Instant toStored(LocalDateTime value) { return value.toInstant(ZoneOffset.UTC); }
+
+        static LocalDateTime fromStored(Instant stored) { return LocalDateTime.ofInstant(stored, ZoneOffset.UTC); }
+    }
+
+    @KeepsOrder
+    public interface OfOffsetDateTime {
+        static Pair<Instant, Integer> toStored(OffsetDateTime value) { return new Pair<>(value.toInstant(), value.getOffset().getTotalSeconds()); }
+
+        static OffsetDateTime fromStored(Pair<Instant, Integer> stored) { return stored.first().atOffset(ZoneOffset.ofTotalSeconds(stored.rest())); }
+    }
+
+    @KeepsOrder
+    public interface OfZonedDateTime {
+        static Pair<Instant, String> toStored(ZonedDateTime value) { return new Pair<>(value.toInstant(), value.getZone().getId()); }
+
+        static ZonedDateTime fromStored(Pair<Instant, String> stored) { return stored.first().atZone(ZoneId.of(stored.rest())); }
+    }
+
+    @KeepsOrder
+    public interface OfLocalTime {
+        static long toStored(LocalTime value) { return value.toNanoOfDay(); }
+
+        static LocalTime fromStored(long stored) { return LocalTime.ofNanoOfDay(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfOffsetTime {
+        static Pair<Instant, Integer> toStored(OffsetTime value) { return OfOffsetDateTime.toStored(value.atDate(LocalDate.EPOCH)); }
+
+        static OffsetTime fromStored(Pair<Instant, Integer> stored) { return OfOffsetDateTime.fromStored(stored).toOffsetTime(); }
+    }
+
+    @KeepsOrder
+    public interface OfYear {
+        static int toStored(Year value) { return value.getValue(); }
+
+        static Year fromStored(int stored) { return Year.of(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfYearMonth {
+        static LocalDate toStored(YearMonth value) { return value.atDay(1); }
+
+        static YearMonth fromStored(LocalDate stored) { return YearMonth.from(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfMonthDay {
+        static int toStored(MonthDay value) { return 100 * value.getMonthValue() + value.getDayOfMonth(); }
+
+        static MonthDay fromStored(int stored) { return MonthDay.of(stored / 100, stored % 100); }
+    }
+
+    public interface OfPeriod {
+        static String toStored(Period value) { return value.toString(); }
+
+        static Period fromStored(String stored) { return Period.parse(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfZoneId {
+        static String toStored(ZoneId value) { return value.getId(); }
+
+        static ZoneId fromStored(String stored) { return ZoneId.of(stored); }
+    }
+
+    public interface OfZoneOffset {
+        static String toStored(ZoneOffset value) { return value.getId(); }
+
+        static ZoneOffset fromStored(String stored) { return ZoneOffset.of(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfDate {
+        static Instant toStored(Date value) { return Instant.ofEpochMilli(value.getTime()); }
+
+        static Date fromStored(Instant stored) { return Date.from(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfSqlTimestamp {
+        static Instant toStored(java.sql.Timestamp value) { return value.toInstant(); }
+
+        static java.sql.Timestamp fromStored(Instant stored) { return java.sql.Timestamp.from(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfSqlDate {
+        static LocalDate toStored(java.sql.Date value) { return value.toLocalDate(); }
+
+        static java.sql.Date fromStored(LocalDate stored) { return java.sql.Date.valueOf(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfLocale {
+        static String toStored(Locale value) { return tagOf(value); }
+
+        static Locale fromStored(String stored) { return new Locale.Builder().setLanguageTag(stored.replace('_', '-')).build(); }
+    }
+
+    @KeepsOrder
+    public interface OfCurrency {
+        static String toStored(Currency value) { return value.getCurrencyCode(); }
+
+        static Currency fromStored(String stored) { return Currency.getInstance(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfURI {
+        static String toStored(URI value) { return value.toString(); }
+
+        static URI fromStored(String stored) { return URI.create(stored); }
+    }
+
+    @KeepsOrder
+    public interface OfBigInteger {
+        static BigDecimal toStored(BigInteger value) { return new BigDecimal(value); }
+
+        static BigInteger fromStored(BigDecimal stored) { return stored.toBigIntegerExact(); }
+    }
+
+    /** A language tag silently leaves out what is ill-formed, such as the language of {@code Locale.of("en_US")}. */
+    private static String tagOf(Locale locale) {
+        String tag = locale.toLanguageTag();
+        if (!Locale.forLanguageTag(tag).equals(locale)) {
+            throw new IllegalArgumentException("The locale " + locale + " has no language tag, so it cannot be stored;"
+                    + " make it by Locale.forLanguageTag, or give Locale.of the language and the country apart");
+        }
+        return tag;
+    }
+}

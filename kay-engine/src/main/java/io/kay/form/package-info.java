@@ -1,0 +1,12 @@
+/**
+ * How Java's types map to the few kinds that kay stores. A <i>form</i> says that a class is stored as another one, and
+ * has the two functions between them. {@link io.kay.form.JdkForms} lists those of the JDK, and
+ * {@link io.kay.form.ValueType} describes any type to the code that works by reflection.
+ */
+@Internal
+@NullMarked
+package io.kay.form;
+
+import org.jspecify.annotations.NullMarked;
+
+import io.kay.api.Internal;

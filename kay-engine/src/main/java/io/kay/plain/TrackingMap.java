@@ -1,0 +1,74 @@
+package io.kay.plain;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.state.ValueCodec;
+
+/** A stored map of mutable values, for one call. It remembers the objects that the handler has, as {@link TrackingList} does. */
+public final class TrackingMap<K, V> extends MapView<K, V> {
+
+    private final MapView<K, V> stored;
+    private final ValueCodec<V> codec;
+    private final Map<K, V> known = new LinkedHashMap<>();
+
+    public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec) {
+        super(stored.scope());
+        this.stored = stored;
+        this.codec = codec;
+    }
+
+    @Override
+    protected CallScope scope() { return stored.scope(); }
+
+    @Override
+    protected String field() { return stored.field(); }
+
+    @Override
+    protected boolean takesNull() { return stored.takesNull(); }
+
+    @Override
+    protected int count() { return stored.count(); }
+
+    @Override
+    protected boolean holdsNull(@Nullable Object key) { return stored.holdsNull(key); }
+
+    @Override
+    protected void readKeys(List<K> keys) { stored.readKeys(keys); }
+
+    @Override
+    @SuppressWarnings("unchecked") // only a K has a value
+    protected @Nullable V read(@Nullable Object key) {
+        return key == null ? null : known.computeIfAbsent((K) key, stored::read);
+    }
+
+    @Override
+    protected void write(K key, V value) {
+        stored.write(key, value);
+        known.put(key, value);
+    }
+
+    @Override
+    protected void delete(K key) {
+        stored.delete(key);
+        known.remove(key);
+    }
+
+    @Override
+    protected void deleteAll() {
+        stored.deleteAll();
+        known.clear();
+    }
+
+    /** Stores what the handler has changed inside the values. */
+    public void flush() {
+        known.forEach((key, value) -> {
+            if (CallScope.differs(codec, value, stored.read(key))) {
+                stored.write(key, value);
+            }
+        });
+    }
+}

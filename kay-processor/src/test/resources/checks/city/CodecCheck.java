@@ -179,7 +179,7 @@ class CodecCheck {
 
     private static void assertRefused(Supplier<?> call, java.lang.String name) {
         assertThatThrownBy(call::get).isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(name + " is null; messages carry no nulls");
+                .hasMessage(name + " is null; messages carry no nulls without @Nullable");
     }
 
     @Test

@@ -178,13 +178,13 @@ class RowCheck {
         Car car = rows.car(0);
 
         assertThatThrownBy(() -> car.next(null)).isInstanceOf(NullPointerException.class)
-                .hasMessage("Car.next is null; use Id.none() for nobody");
+                .hasMessage("Car.next is null; use Id.none() for nobody, or mark it @Nullable");
         assertThatThrownBy(() -> car.name(null)).isInstanceOf(NullPointerException.class)
-                .hasMessage("Car.name is null; use \"\" for no text");
+                .hasMessage("Car.name is null; use \"\" for no text, or mark it @Nullable");
         assertThatThrownBy(() -> car.color(null)).isInstanceOf(NullPointerException.class)
-                .hasMessage("Car.color is null; state carries no nulls");
+                .hasMessage("Car.color is null; state carries no nulls without @Nullable");
         assertThatThrownBy(() -> car.place(null)).isInstanceOf(NullPointerException.class)
-                .hasMessage("Car.place is null; state carries no nulls");
+                .hasMessage("Car.place is null; state carries no nulls without @Nullable");
     }
 
     @Test
@@ -195,7 +195,7 @@ class RowCheck {
 
         assertThatThrownBy(() -> car.place(new Place("other", new Point(5, 6), null, Color.RED)))
                 .isInstanceOf(NullPointerException.class)
-                .hasMessage("Car.place.owner is null; use Id.none() for nobody");
+                .hasMessage("Car.place.owner is null; use Id.none() for nobody, or mark it @Nullable");
 
         assertThat(car.place()).isEqualTo(before);
     }

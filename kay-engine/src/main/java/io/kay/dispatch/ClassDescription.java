@@ -5,10 +5,12 @@ import java.lang.classfile.AnnotationValue;
 import java.lang.classfile.AttributedElement;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.MethodSignature;
 import java.lang.classfile.Signature;
 import java.lang.classfile.attribute.RecordComponentInfo;
+import java.lang.classfile.attribute.SignatureAttribute;
 import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
 import java.lang.reflect.RecordComponent;
@@ -70,7 +72,7 @@ final class ClassDescription {
     Optional<List<String>> declarations(Class<?> type, Role role) {
         Map<Class<?>, ClassModel> files = new LinkedHashMap<>();
         for (Class<?> each : LoadedType.hierarchy(type)) {
-            boolean counts = role == Role.ACTOR || role == Role.ADDRESSED || each == type || isMessage(each);
+            boolean counts = (role == Role.CLASS && !each.isInterface()) || role == Role.ACTOR || role == Role.ADDRESSED || each == type || isMessage(each);
             if (counts && !isPlatform(each)) {
                 Optional<ClassModel> file = ActorClasses.file(each);
                 if (file.isEmpty()) {
@@ -80,13 +82,25 @@ final class ClassDescription {
             }
         }
         SortedSet<String> found = new TreeSet<>();
-        if (role == Role.ACTOR || role == Role.ADDRESSED) {
+        if (role == Role.CLASS) {
+            files.values().forEach(file -> storedFields(file, found));
+        } else if (role == Role.ACTOR || role == Role.ADDRESSED) {
             Set<String> implemented = implemented(files);
             files.forEach((each, file) -> actor(each, file, each == type, implemented, found));
         } else {
             files.forEach((each, file) -> value(each, file, role, found));
         }
         return Optional.of(found.stream().filter(text -> role != Role.ADDRESSED || text.contains("@Key ")).toList());
+    }
+
+    private void storedFields(ClassModel file, Set<String> found) {
+        for (FieldModel field : file.fields()) {
+            if (Stream.of(AccessFlag.STATIC, AccessFlag.TRANSIENT, AccessFlag.SYNTHETIC).noneMatch(field.flags()::has)) {
+                found.add(type(field.findAttribute(Attributes.signature())
+                        .map(SignatureAttribute::asTypeSignature)
+                        .orElseGet(() -> Signature.of(field.fieldTypeSymbol()))) + " " + field.fieldName());
+            }
+        }
     }
 
     /** A newer JDK or engine may declare more, and generated code stays valid. */

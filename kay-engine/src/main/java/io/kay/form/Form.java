@@ -2,6 +2,7 @@ package io.kay.form;
 
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
 import java.util.Optional;
@@ -73,6 +74,10 @@ public final class Form {
 
     public Class<?> storedClass() {
         return toStored.getReturnType();
+    }
+
+    boolean converts(Class<?> raw, Type generic) {
+        return type() == raw && (raw.getTypeParameters().length == 0 || fromStored.getGenericReturnType().equals(generic));
     }
 
     AnnotatedType storedType() {

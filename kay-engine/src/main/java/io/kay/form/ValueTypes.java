@@ -105,7 +105,7 @@ public final class ValueTypes {
         if (SIMPLE.contains(raw) || MethodType.methodType(raw).unwrap().returnType().isPrimitive()) {
             return new ValueType.Simple(raw, type.generic);
         }
-        Form form = converterOf(raw).or(() -> Form.ofJdk(raw)).orElse(null);
+        Form form = converterOf(type).or(() -> Form.ofJdk(raw)).orElse(null);
         if (form != null) {
             return new ValueType.Converted(raw, form, present(resolve(form.storedType(), type, Set.of(), "")));
         } else if (raw.isEnum()) {
@@ -126,14 +126,14 @@ public final class ValueTypes {
                         .noneMatch(each -> each != Object.class && each.getName().matches("javax?\\..*"));
     }
 
-    private Optional<Form> converterOf(Class<?> type) {
-        return Stream.concat(users.stream(), Stream.of(type))
+    private Optional<Form> converterOf(Resolved type) {
+        return Stream.concat(users.stream(), Stream.<Class<?>>of(type.raw))
                 .flatMap(user -> Stream.<Class<?>>iterate(user, each -> each != null, Class::getEnclosingClass))
                 .flatMap(Reflection::lineage)
                 .flatMap(user -> Stream.ofNullable(user.getAnnotation(ConvertedBy.class)))
                 .flatMap(named -> Arrays.stream(named.value()))
                 .map(Form::new)
-                .filter(form -> form.type() == type)
+                .filter(form -> form.converts(type.raw, type.generic))
                 .findFirst();
     }
 

@@ -28,7 +28,9 @@ public @interface CompiledAgainst {
         /** Has a {@code KeyAddress} of it: its key. */
         ADDRESSED,
         /** Writes and reads its values: its constants or components, its annotations, and what it implements. */
-        VALUE
+        VALUE,
+        /** Copies its objects: the fields that it and its superclasses have. */
+        CLASS
     }
 
     /** One class as the processor saw it. */

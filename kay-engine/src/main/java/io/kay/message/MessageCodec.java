@@ -137,7 +137,8 @@ public abstract class MessageCodec<M> {
         throw new IllegalStateException(type.getName() + " has no request id");
     }
 
-    /** For the hash of a request: the components of its record or of one inside it; null for any other value. */
+    /** For the hash of a request: the components of its record or of one inside it; null for any other value, and
+     * for a record that holds a class, a converted value or a set. */
     public Object @Nullable [] components(Object value) {
         return null;
     }

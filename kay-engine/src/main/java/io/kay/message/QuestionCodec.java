@@ -72,4 +72,9 @@ public abstract class QuestionCodec<Q, R> extends MessageCodec<Q> {
     public boolean answersNothing() {
         return false;
     }
+
+    /** Whether a handler may answer null. */
+    public boolean mayAnswerNull() {
+        return false;
+    }
 }

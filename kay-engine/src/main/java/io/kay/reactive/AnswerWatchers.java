@@ -86,7 +86,7 @@ final class AnswerWatchers {
         private Mono<R> step() {
             Reading known = last;
             if (known == null) {
-                return onDemand(first.doOnNext(answer -> {
+                return onDemand(first.doOnSuccess(answer -> {
                     last = shared.arrived(question.encode(answer), now());
                     changed = true;
                 }));
@@ -98,7 +98,7 @@ final class AnswerWatchers {
         /** The longer it has been without demand, the younger the answer of another watcher must be. */
         private Mono<R> next(Reading known, long due) {
             Mono<byte[]> recheck =
-                    mayWait(Mono.fromFuture(() -> question.recheck(known.bytes()))).map(question::encode);
+                    mayWait(Mono.fromFuture(() -> question.recheck(known.bytes()))).singleOptional().map(answer -> question.encode(answer.orElse(null)));
             long now = now();
             return shared.next(known, now - period + (now - due), recheck, clock)
                     .onErrorResume(failure -> apart(Mono.error(failure)))

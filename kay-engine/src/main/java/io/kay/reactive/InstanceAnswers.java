@@ -115,7 +115,7 @@ record InstanceAnswers<A, R>(ActorSystem system, Id<A> to, Question<? super A, R
                 fail(e);
                 return;
             }
-            // A question for Void is answered with null, which a stream must not carry.
+            // The answer may be null, as that of a question for Void is, which a stream must not carry.
             List<R> values = answers.answers().stream().filter(Objects::nonNull).toList();
             Throwable thrown = UserCode.attempt(() -> {
                 for (R answer : values) {

@@ -346,7 +346,8 @@ public final class ReactiveActorSystem {
 
     /**
      * As {@link #askEvery}, but leaves out an answer that {@linkplain Object#equals equals} the one before it, or has the
-     * same content in its arrays. With commits, each answer that is emitted is committed.
+     * same content in its arrays. With commits, each answer that is emitted is committed. A stream cannot
+     * carry null, so answer with an {@code Optional} if watchers must see that a value has gone.
      *
      * <p>A subscriber gets its first answer by an ask of its own. After that, all who watch the same question to the same
      * recipient through this object share one ask in each period, so a question that changes state takes effect once for

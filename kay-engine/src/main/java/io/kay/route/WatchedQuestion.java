@@ -3,6 +3,8 @@ package io.kay.route;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * One question to one recipient, as it was when it was prepared. Any thread.
  *
@@ -22,7 +24,7 @@ public interface WatchedQuestion<R> {
     CompletableFuture<R> recheck(byte[] known);
 
     /** The bytes of an answer. Throws whatever its user code throws. */
-    byte[] encode(R answer);
+    byte[] encode(@Nullable R answer);
 
     /** A new copy of an answer. Throws whatever its user code throws. */
     R decode(byte[] answer);

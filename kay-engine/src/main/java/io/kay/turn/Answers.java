@@ -46,11 +46,13 @@ public final class Answers {
         this.askers = askers;
     }
 
-    /** What a handler has returned, which must not be null. */
-    public static Object present(@Nullable Object answer, RegisteredType<?> type, Object question) {
-        if (answer == null) {
-            throw new NullPointerException(type.name() + " answered null to " + StoredName.of(question.getClass())
-                    + "; an answer must not be null: use an empty text or list, Id.none(), or a record that says so");
+    /** What a handler has returned, which must not be null unless its question allows that. */
+    @SuppressWarnings("NullAway") // such a null is only passed to the codec and to the asker
+    public static Object present(@Nullable Object answer, RegisteredType<?> type, MessageType asked) {
+        if (answer == null && !asked.question().mayAnswerNull()) {
+            throw new NullPointerException(type.name() + " answered null to " + asked.codec().name()
+                    + "; an answer must not be null: use an empty text or list, Id.none(), or a record that says so."
+ + " Or mark the type of the answer @Nullable");
         }
         return answer;
     }

@@ -2,7 +2,6 @@ package io.kay.world;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.AnswerPage;
@@ -20,6 +19,7 @@ import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
 import io.kay.turn.AnswerCopy;
+import io.kay.turn.Answers;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
 import io.kay.turn.run.Partition;
@@ -108,9 +108,9 @@ public final class PageOperation<R> implements Operation {
                 }
                 turn.beforeCalls(MessageKind.COLLECT, asked.tag(), row);
                 @SuppressWarnings("unchecked") // the handler returns the question's answer type
-                R answer = (R) AnswerCopy.of(blocks, asked, Objects.requireNonNull(
+                R answer = (R) AnswerCopy.of(blocks, asked, Answers.present(
                         partition.requests().takes(handler) ? partition.requests().collect(row, asked, decoded)
-                                : dispatcher.answer(handler, decoded, turn.world())));
+                                : dispatcher.answer(handler, decoded, turn.world()), turn.type(), asked));
                 if (!partition.requests().takes(handler)) {
                     turn.returned(row, false);
                 }

@@ -24,7 +24,7 @@ import io.kay.engine.Scribe.Text;
 @SuppressWarnings("NullAway") // on purpose
 class UnwritableMessageTest {
 
-    private static final String REFUSAL = "text is null; messages carry no nulls";
+    private static final String REFUSAL = "text is null; messages carry no nulls without @Nullable";
 
     @TempDir private Path directory;
 

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
@@ -31,7 +33,7 @@ final class Assumptions {
 
     /** As {@code CompiledAgainst.Role}. */
     enum Role {
-        ACTOR, MESSAGE, ADDRESSED, VALUE
+        ACTOR, MESSAGE, ADDRESSED, VALUE, CLASS
     }
 
     private record Use(TypeElement type, Role role) {}
@@ -49,7 +51,7 @@ final class Assumptions {
         Assumptions found = new Assumptions(mirrors);
         found.uses.add(new Use(actor.type(), Role.ACTOR));
         Members members = new Members(mirrors, actor.type(), actor.base());
-        actor.rows().properties().forEach(each -> found.follow(members.signature(each.getter()).getReturnType()));
+        actor.rows().properties().forEach(each -> found.follow(members.signature(each.getter()).getReturnType(), List.of(actor.type())));
         // The records of a plain class are generated with its definition, so they cannot differ from it.
         actor.handlers()
                 .stream()
@@ -69,22 +71,31 @@ final class Assumptions {
     /** For a codec. */
     static AnnotationSpec of(MessageDeclaration message, Mirrors mirrors) {
         Assumptions found = new Assumptions(mirrors);
-        found.follow(message.record().asType());
-        message.answer().ifPresent(found::follow);
+        found.follow(message.record().asType(), List.of());
+        message.answer().ifPresent(answer -> found.follow(answer, List.of(message.record())));
         return found.write();
     }
 
-    /** Notes the enums and records in a type that {@link ShapeReader} has accepted. */
-    private void follow(TypeMirror type) {
+    /** Notes the enums, records and classes in a type that {@link ShapeReader} has accepted, within some users. */
+    private void follow(TypeMirror type, List<TypeElement> users) {
         if (type instanceof ArrayType array) {
-            follow(array.getComponentType());
+            follow(array.getComponentType(), users);
         }
         if (!(type instanceof DeclaredType declared) || !seen.add(type.toString())
                 || OPAQUE.stream().anyMatch(opaque -> mirrors.is(type, opaque))) {
             return;
         }
         TypeElement element = mirrors.element(type);
-        if (mirrors.is(type, CompositeCode.KEY_ADDRESS)) {
+        List<TypeElement> around = Stream.concat(users.stream(), Stream.of(element)).toList();
+        Converters converters = new Converters(mirrors);
+        Optional<Converters.Converter> converter = around.stream()
+                .flatMap(user -> converters.namedFor(user).stream())
+                .flatMap(named -> converters.read(named).stream())
+                .filter(each -> mirrors.types().isSameType(each.value(), type))
+                .findFirst();
+        if (converter.isPresent()) {
+            follow(converter.get().stored(), users);
+        } else if (mirrors.is(type, CompositeCode.KEY_ADDRESS)) {
             followKey(mirrors.element(declared.getTypeArguments().getFirst()));
         } else if (mirrors.isRecord(element) || element.getKind() == ElementKind.ENUM) {
             if (!Names.isOfPlain(element)) {
@@ -92,17 +103,21 @@ final class Assumptions {
             }
             for (RecordComponentElement component : element.getRecordComponents()) {
                 follow(((ExecutableType) mirrors.types().asMemberOf(declared, component.getAccessor()))
-                        .getReturnType());
+                        .getReturnType(), around);
             }
+        } else if (!ValueClasses.isForeign(element) && new ValueClasses(mirrors).whyNot(element).isEmpty()) {
+            uses.add(new Use(element, Role.CLASS));
+            new ValueClasses(mirrors).fields(element)
+                    .forEach(field -> follow(mirrors.types().asMemberOf(declared, field), around));
         } else {
-            declared.getTypeArguments().forEach(this::follow);
+            declared.getTypeArguments().forEach(argument -> follow(argument, users));
         }
     }
 
     private void followKey(TypeElement actor) {
         uses.add(new Use(actor, Role.ADDRESSED));
         Members members = new Members(mirrors, actor);
-        members.key().map(members::valueType).ifPresent(this::follow);
+        members.key().map(members::valueType).ifPresent(key -> follow(key, List.of()));
     }
 
     // @CompiledAgainst({

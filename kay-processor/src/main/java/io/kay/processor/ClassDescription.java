@@ -58,6 +58,13 @@ record ClassDescription(Mirrors mirrors, List<String> listed) {
 
     /** The declarations that count for a role, sorted. */
     List<String> declarations(TypeElement type, Role role) {
+        if (role == Role.CLASS) {
+            return new ValueClasses(mirrors).fields(type)
+                    .stream()
+                    .map(field -> type(field.asType()) + " " + field.getSimpleName())
+                    .sorted()
+                    .toList();
+        }
         List<TypeElement> hierarchy = mirrors.hierarchy(type).stream().filter(each -> !isPlatform(each)).toList();
         SortedSet<String> found = new TreeSet<>();
         if (role == Role.ACTOR || role == Role.ADDRESSED) {

@@ -65,6 +65,9 @@ final class CodecWriter {
             codec.addMethod(returningTrue("answersNothing")).addMethod(returningTrue("isAnswerMutable"));
         }
         message.answer().ifPresent(answer -> {
+            if (answer instanceof Shape.Option option && option.isNullable()) {
+                codec.addMethod(returningTrue("mayAnswerNull"));
+            }
             if (!answer.isFixed()) {
                 codec.addMethod(answerBound(answer));
             }

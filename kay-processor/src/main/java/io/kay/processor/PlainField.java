@@ -46,6 +46,9 @@ record PlainField(VariableElement element, TypeName type, TypeMirror mirror, Kin
     static PlainField of(VariableElement field, TypeMirror mirror, int index, ShapeProbe probe) {
         TypeName type = TypeName.get(mirror);
         Kind kind = kind(field, mirror, probe.mirrors());
+        if (EnumSet.range(Kind.LIST, Kind.MAP).contains(kind) && probe.isComposite(mirror)) {
+            kind = Kind.LARGE; // it has a converter
+        }
         boolean isValue = EnumSet.range(Kind.SCALAR, Kind.LARGE).contains(kind);
         boolean mutable = isValue ? probe.isMutable(mirror)
                 : EnumSet.range(Kind.LIST, Kind.MAP).contains(kind) && type instanceof ParameterizedTypeName

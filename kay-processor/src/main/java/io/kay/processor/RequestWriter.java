@@ -29,8 +29,10 @@ final class RequestWriter {
                         .build())
                 .addMethod(overriding("keepMicros", long.class)
                         .addStatement("return $LL", Long.toString(request.keepMicros()))
-                        .build())
-                .addMethod(components(message));
+                        .build());
+        if (Shapes.beyondPages(message).isEmpty()) {
+            codec.addMethod(components(message));
+        }
     }
 
     // @Override
@@ -48,10 +50,7 @@ final class RequestWriter {
                                 String.join(", ", Collections.nCopies(generic.typeArguments().size(), "?")))
                         : CodeBlock.of("$T", record.type());
                 List<CodeBlock> values =
-                        record.components().stream()
-                                .map(each -> record.isRecord() ? CodeBlock.of("it.$L()", each.name())
-                                        : CompositeCode.component(record, "it", each))
-                                .toList();
+                        record.components().stream().map(each -> CodeBlock.of("it.$L()", each.name())).toList();
                 method.beginControlFlow("if (value instanceof $L it)", type)
                         .addStatement("return new $T[] {$L}", Object.class, CodeBlock.join(values, ",$W"))
                         .endControlFlow();

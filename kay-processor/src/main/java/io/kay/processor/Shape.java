@@ -126,6 +126,10 @@ sealed interface Shape {
      * @param isMutable whether the one that is read can be changed
      */
     record Sequence(TypeName type, Shape element, boolean isArray, boolean isMutable) implements Shape {
+        Sequence(TypeName type, Shape element, boolean isArray) {
+            this(type, element, isArray, isArray);
+        }
+
         boolean isSet() {
             return type instanceof ParameterizedTypeName generic && generic.rawType().simpleName().endsWith("Set");
         }

@@ -23,6 +23,10 @@ record ShapeProbe(Mirrors mirrors, TypeElement actor) {
         return reader().read(type, actor, "").filter(Sequences::anyIn).isPresent();
     }
 
+    boolean isComposite(TypeMirror type) {
+        return reader().read(type, actor, "").filter(Shape.Composite.class::isInstance).isPresent();
+    }
+
     boolean isKeyOfMap(TypeMirror type) {
         return reader().read(type, actor, "").filter(Shape::isKey).isPresent();
     }

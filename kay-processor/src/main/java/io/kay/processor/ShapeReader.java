@@ -177,8 +177,8 @@ final class ShapeReader {
         if (name.isBoxedPrimitive()) {
             return Optional.of(new Shape.Primitive(name, Scalar.of(mirrors.unboxed(type).getKind())));
         }
-        if (type instanceof ArrayType array && usage.isState()
-                && array.getComponentType().getKind() == TypeKind.BYTE) {
+        if (type instanceof ArrayType array && (usage == Usage.STATE || (usage.isState() && Names.isOfPlain(where)))
+ && array.getComponentType().getKind() == TypeKind.BYTE) {
             return Optional.of(new Shape.Growing(name, GrowingKind.BYTES, Optional.empty()));
         }
         if (type instanceof ArrayType array) {

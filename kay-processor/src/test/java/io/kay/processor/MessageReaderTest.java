@@ -8,8 +8,9 @@ import io.kay.fixtures.Tier;
 @FromTier(Tier.CI)
 class MessageReaderTest extends RefusalTest {
 
-    private static final String ALLOWED = "; use a primitive, an enum, Id, String, BigDecimal, Instant, Duration,"
-            + " LocalDate, UUID, a record of these, or an array, List, Map or Optional of these";
+    private static final String ALLOWED = "; use a primitive, an enum, Id, String, BigDecimal, UUID,"
+ + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
+ + " these. Any other class needs a converter, named by @ConvertedBy";
 
     private static final String KEYS = " cannot be the key of a map; use a whole number, an enum, Id, String, Instant,"
             + " Duration, LocalDate or UUID, or a List of records";
@@ -31,10 +32,10 @@ class MessageReaderTest extends RefusalTest {
                 record Park(
                     int level,
                     Thread since, // here
-                    Set<String> names) // here
+                    Queue<String> names) // here
                     implements Message<Car> {}
                 """, "Park.since: Thread is not a type that a message can carry" + ALLOWED,
-                "Park.names: Set<String> is not a type that a message can carry" + ALLOWED);
+                "Park.names: Queue<String> is not a type that a message can carry" + ALLOWED);
     }
 
     @Test

@@ -27,20 +27,11 @@ class PropertyReaderTest extends RefusalTest {
     @Test
     void aTypeThatARowCannotHoldIsRefused() {
         assertStateRefused("""
-                abstract java.time.ZonedDateTime since(); // here
-                abstract void since(java.time.ZonedDateTime value);
-                """, "Car.since: ZonedDateTime is not a type that state can have;"
+                abstract java.time.Clock since(); // here
+                abstract void since(java.time.Clock value);
+                """, "Car.since: Clock is not a type that state can have;"
                 + " use a primitive, an enum, Id, String, byte[], BigDecimal, Instant, Duration, LocalDate, UUID, a record of these,"
                 + " or a growing type: IntList, LongList, DoubleList, IdList, TextList, RecordList, LongMap, IdMap, TextMap, External");
-    }
-
-    @Test
-    void aDecimalNumberInAnElementIsRefusedWithWhatToUseInstead() {
-        assertStateRefused("""
-                record Part(java.math.BigDecimal price) {}
-                abstract RecordList<Part> parts(); // here
-                """, "Car.parts.price: an element of a list or map cannot have a BigDecimal; use a long that counts"
-                + " the smallest unit, such as cents, or a String with @MaxLength");
     }
 
     @Test
@@ -125,8 +116,8 @@ class PropertyReaderTest extends RefusalTest {
                 record Wheel(byte[] bytes) {}
                 abstract LongMap<Wheel> wheels(); // here
                 """, "Car.wheels.bytes: byte[] is not a type that an element of a list or map can have;"
-                + " use a primitive, an enum, Id, String with @MaxLength, Instant, Duration, LocalDate, UUID,"
-                + " or a record of these");
+                + " use a primitive, an enum, Id, String with @MaxLength,"
+ + " BigDecimal, UUID, a class of java.time, or a record of these");
     }
 
     @Test

@@ -16,8 +16,9 @@ class PublishesCheckTest extends RefusalTest {
     private static final String ANNOTATION =
             "package io.kay.events; public @interface Publishes { Class<?>[] value(); }";
     private static final String ALLOWED = " is not a type that an event can have; use a primitive, an enum, Id, String,"
-            + " BigDecimal, Instant, Duration, LocalDate, UUID, a record of these, or an array, List, Map or Optional of"
-            + " these";
+            + " BigDecimal, UUID,"
+ + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
+ + " these. Any other class needs a converter, named by @ConvertedBy";
 
     private Map<String, String> library = Map.of("io/kay/events/Publishes.java", ANNOTATION);
 
@@ -92,13 +93,13 @@ class PublishesCheckTest extends RefusalTest {
     @Test
     void itsComponentsAreThoseOfAMessageWithoutAnAnswer() {
         assertRefused(IMPORT + """
-                record Line(Set<String> tags) {}
+                record Line(Queue<String> tags) {}
                 sealed interface Sale {}
                 record Sold(List<Line> lines) implements Sale {} // here
                 record Asked(Optional<Answer<Long>> answer) {} // here
                 @ActorType @Publishes({Sale.class, Asked.class}) abstract class Till implements Actor<Till> {}
                 @ActorTrait @Publishes(Sold.class) interface Selling {}
-                """, "Sold.lines.tags: Set<String>" + ALLOWED,
+                """, "Sold.lines.tags: Queue<String>" + ALLOWED,
                 "Asked.answer: an event leaves kay, so it cannot have an Answer; keep the handle in the instance's state");
     }
 

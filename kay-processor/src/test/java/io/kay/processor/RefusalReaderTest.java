@@ -55,8 +55,9 @@ class RefusalReaderTest extends RefusalTest {
                 @Refusal record Shipped(String status) {} // here
                 @Refusal record Leaky(List<Answer<Long>> handles) {} // here
                 """, "Odd.value: Object is not a type that a refusal can have; use a primitive, an enum, Id, String,"
-                + " BigDecimal, Instant, Duration, LocalDate, UUID, a record of these, or an array, List, Map or"
-                + " Optional of these",
+                + " BigDecimal, UUID,"
+ + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
+ + " these. Any other class needs a converter, named by @ConvertedBy",
                 "Shipped.status: a problem detail has a member of this name already; rename the component",
                 "Leaky: clients see a refusal, so it cannot have an Answer; leave the handle out");
     }

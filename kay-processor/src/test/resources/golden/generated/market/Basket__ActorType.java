@@ -42,7 +42,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(7)
+@GeneratedVersion(8)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Basket", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorType Basket",
@@ -266,9 +266,9 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
 
         @Override
         public void write(Basket.Item value, MemorySegment chunk, long row) {
-            Objects.requireNonNull(value, "Item is null; state carries no nulls");
+            Objects.requireNonNull(value, "Item is null; state carries no nulls without @Nullable");
             String name = value.name();
-            Objects.requireNonNull(name, "Item.name is null; use \"\" for no text");
+            Objects.requireNonNull(name, "Item.name is null; use \"\" for no text, or mark it @Nullable");
             RowAccess.requireFit(name, 8, "Item.name");
             int pieces = value.pieces();
             RowAccess.setText(chunk, row + 4, name, 8, "Item.name");

@@ -35,7 +35,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(7)
+@GeneratedVersion(8)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Crate", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorType(layout=COLUMNS) Crate",
@@ -153,7 +153,7 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
         @Override
         void label(String value) {
             Dispatcher.requireHere(this.owner, "Crate");
-            Objects.requireNonNull(value, "Crate.label is null; use \"\" for no text");
+            Objects.requireNonNull(value, "Crate.label is null; use \"\" for no text, or mark it @Nullable");
             stage.beforeDirectWrite(chunk, row);
             if ((this.wrote0 & 0x1L) == 0) {
                 this.wrote0 |= 0x1L;

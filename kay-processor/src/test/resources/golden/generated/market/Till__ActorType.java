@@ -39,7 +39,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(7)
+@GeneratedVersion(8)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Till", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorType Till",
@@ -147,7 +147,7 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
         @Override
         void customer(Answer<Long> value) {
             Dispatcher.requireHere(this.owner, "Till");
-            Objects.requireNonNull(value, "Till.customer is null; state carries no nulls");
+            Objects.requireNonNull(value, "Till.customer is null; state carries no nulls without @Nullable");
             cell$8(value.high());
             cell$16(value.low());
         }

@@ -54,9 +54,9 @@ class MistakesTest {
             public record Mail(@io.kay.transaction.Unique String text) {} | Mail.text | neither in a record
             long total;                                                        | Cart.total  | add private
             @interface Autowired {} @Autowired private Runnable mail;          | Cart.mail   | in the constructor
-            private ArrayList<String> lines;                                   | Cart.lines  | a List, Set or Map
-            private StringBuilder note;                                        | Cart.note   | a record of these
-            private Map<UUID, Long> seen;                                      | Cart.seen   | use String, Long
+            private TreeSet<String> lines;                                     | Cart.lines  | List, Set
+            private StringBuilder note;                                        | Cart.note   | @ConvertedBy
+            private Map<Float, Long> seen;                                     | Cart.seen   | use String, a whole number
             private transient long cache;                                      | Cart.cache  | remove transient
             private static long all;                                           | Cart.all    | remove static
             @Key private String id;                                            | Cart.id     | another name

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneId;
@@ -14,27 +15,36 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.Actors;
+import io.kay.KeyAddress;
 import io.kay.RefusedException;
 import io.kay.SnapshotSettings;
+import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
+import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
+import io.kay.reactive.ReactiveActorSystem;
 import io.kay.test.ActorTestKit;
 import io.kay.value.ConvertedBy;
 
@@ -82,6 +92,7 @@ class ValuesTest {
     @ActorType
     @ConvertedBy(PatternText.class)
     static class Order {
+        private World world;
         @Key private String number;
         private @Nullable Role role = null;
         @MaxLength(8) private @Nullable String note;
@@ -109,6 +120,19 @@ class ValuesTest {
         }
 
         public String optionals() { return Arrays.asList(role, note, paid, due, filter, best).toString(); }
+
+        public @Nullable String note() { NOTES_READ.incrementAndGet(); return note; }
+
+        public Line best() { return best; }
+
+        public @Nullable String noteOf(String other) { return world.of(Order.class, other).note(); }
+
+        public @Nullable String add(@RequestId String request, Set<String> products, Line gift) {
+            products.forEach(product -> lines.add(new Line(product)));
+            return lines.size() > products.size() ? "again" : null;
+        }
+
+        public void rate(@RequestId String request, @Nullable Integer stars) { readings.add(stars); }
 
         public void write(Mail to) { mail = to; }
 
@@ -171,6 +195,7 @@ class ValuesTest {
         public String totals() { return totals + " " + totals.containsKey(YearMonth.of(2030, 1)); }
     }
 
+    private static final AtomicLong NOTES_READ = new AtomicLong();
     private static final String NOTHING = "[null, null, Optional.empty, null, null, null]";
 
     @AutoClose private final ActorTestKit kay = ActorTestKit.of(Order.class).seed(1);
@@ -247,5 +272,40 @@ class ValuesTest {
         assertThatThrownBy(() -> order.set(null, null, null, null, cycle)).hasMessageContaining("Line refers back to itself");
         assertThatThrownBy(() -> order.set(null, null, null, null, new Line("tea") {})).hasMessageContaining("where a Line is declared");
         assertThat(order.optionals()).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void anAnswerMayBeNullOnEachWay() {
+        try (Engine system = new ActorSystemBuilder().actorType(Order.class).workers(1).failurePolicy(FailurePolicy.UNDO).start()) {
+            Actors<Order> orders = system.actors(Order.class);
+            var note = orders.question(Order::note);
+            ReactiveActorSystem reactive = new ReactiveActorSystem(system);
+
+            assertThat(orders.of("1").note()).isNull();
+            assertThat(orders.of("1").best()).isNull();
+            assertThat(orders.of("2").noteOf("1")).isNull();
+            assertThat(system.collect(orders.all(), note, Collectors.toList()).join()).containsExactly(null, null);
+            assertThat(reactive.askEach(orders.all(), note).collectList().block()).isEmpty();
+
+            long before = NOTES_READ.get();
+            var first = reactive.watchAnswers(new KeyAddress<>(Order.class, "1"), note, Duration.ofMillis(1)).next().toFuture();
+            while (NOTES_READ.get() < before + 3 && !first.isDone()) {
+                Thread.yield();
+            }
+            orders.of("1").set(null, "there", null, null, null);
+            assertThat(first.join()).isEqualTo("there");
+        }
+    }
+
+    @Test
+    void aRepeatedRequestIsKnownByItsValues() {
+        assertThat(order.add("a", new LinkedHashSet<>(List.of("tea", "jam")), new Line("card"))).isNull();
+        assertThat(order.add("a", new LinkedHashSet<>(List.of("jam", "tea")), new Line("card"))).isNull();
+        assertThatThrownBy(() -> order.add("a", Set.of("tea", "jam"), new Line("bow"))).isInstanceOf(RefusedException.class);
+
+        order.rate("b", null);
+        order.rate("b", null);
+        assertThatThrownBy(() -> order.rate("b", 0)).isInstanceOf(RefusedException.class);
+        assertThat(order.readings()).hasSize(1);
     }
 }

@@ -120,8 +120,9 @@ public final class Rechecks {
         }
 
         @Override
-        public byte[] encode(R answer) {
-            return bytesOf(input.type(), Objects.requireNonNull(answer));
+        @SuppressWarnings("NullAway") // only the codec of an answer that may be null gets null
+        public byte[] encode(@Nullable R answer) {
+            return bytesOf(input.type(), answer);
         }
 
         @Override

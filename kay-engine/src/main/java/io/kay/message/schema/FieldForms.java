@@ -66,8 +66,6 @@ public final class FieldForms {
     /** Bytes that hold a value of this schema, such as a collection inside a record. No bytes are an empty collection. */
     public record Packed(String schema) implements FieldForm {
 
-        private static final Map<String, Schema> PARSED = new ConcurrentHashMap<>();
-
         @Override
         public String name() {
             return "=" + schema;
@@ -81,7 +79,7 @@ public final class FieldForms {
         @Override
         public Object show(Object stored, @Nullable Object rest) {
             return Objects.requireNonNull(
-                    next(PARSED.computeIfAbsent(schema, SchemaParser::parse), PackedCodec.open((byte[]) stored)));
+                    next(SchemaParser.ofLoaded(schema), PackedCodec.open((byte[]) stored)));
         }
     }
 

@@ -10,10 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.kay.Answer;
 import io.kay.state.FieldKind;
 
 /**
- * Compares encoded messages by their values: 10.50 is 10.5, -0.0 is 0.0, and the entries of a map have no order. It reads
+ * Compares encoded messages by their values: 10.50 is 10.5, -0.0 is 0.0, and maps and sets have no order. It reads
  * them by their schema, so it runs no user code. Any thread.
  */
 public final class MessageValues {
@@ -33,8 +34,13 @@ public final class MessageValues {
         if (Arrays.equals(one, other)) {
             return true;
         }
-        Schema schema = SchemaParser.parse(declaredSchema);
+        Schema schema = SchemaParser.ofLoaded(declaredSchema);
         return new MessageValues(one).all(schema).equals(new MessageValues(other).all(schema));
+    }
+
+    /** The values of a payload as lists, maps, numbers, handles and buffers. Stored hashes of requests follow from them. */
+    public static Object of(String declaredSchema, byte[] payload) {
+        return new MessageValues(payload).value(SchemaParser.ofLoaded(declaredSchema.replace(" with a key", "")));
     }
 
     private List<Object> all(Schema schema) {
@@ -46,6 +52,7 @@ public final class MessageValues {
         return switch (schema) {
             case Schema.Fixed fixed when fixed.kind() == FieldKind.DOUBLE -> bytes.getDouble() + 0.0; // -0.0 + 0.0 is 0.0
             case Schema.Fixed fixed when fixed.kind() == FieldKind.FLOAT -> bytes.getFloat() + 0.0f;
+            case Schema.Fixed fixed when fixed.kind() == FieldKind.ANSWER -> Answer.ofBits(bytes.getLong(), bytes.getLong());
             case Schema.Fixed fixed -> take(fixed.bytes());
             case Schema.Enumeration _ -> bytes.getShort();
             case Schema.Text _ -> {
@@ -59,10 +66,12 @@ public final class MessageValues {
                 yield new BigDecimal(new BigInteger(unscaled), scale).stripTrailingZeros();
             }
             case Schema.Sequence sequence -> elements(sequence.element());
-            case Schema.Mapping mapping -> entries(mapping);
+            case Schema.Mapping mapping -> unordered(mapping.key(), mapping.value());
             case Schema.Option option -> bytes.get() == 0 ? List.of() : List.of(value(option.element()));
             case Schema.Composite composite ->
                 composite.components().stream().map(component -> value(component.schema())).toList();
+            case Schema.Named(String name, Schema.Sequence(Schema element)) when name.equals("Set") && !element.isEmpty() ->
+ unordered(element);
             case Schema.Named named -> value(named.stored());
             case Schema.Recursion recursion -> value(recursion.record());
         };
@@ -85,10 +94,10 @@ public final class MessageValues {
     }
 
     /** Counts the entries, as keys that differ in spelling are equal here. */
-    private Object entries(Schema.Mapping mapping) {
+    private Object unordered(Schema... partsOfEntry) {
         Map<Object, Integer> entries = new HashMap<>();
         for (int left = bytes.getInt(); left > 0; left--) {
-            entries.merge(List.of(value(mapping.key()), value(mapping.value())), 1, Integer::sum);
+            entries.merge(Arrays.stream(partsOfEntry).map(this::value).toList(), 1, Integer::sum);
         }
         return entries;
     }

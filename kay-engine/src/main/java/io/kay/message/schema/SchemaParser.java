@@ -3,6 +3,8 @@ package io.kay.message.schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.kay.SnapshotException;
 import io.kay.state.FieldKind;
@@ -20,6 +22,8 @@ import io.kay.state.FieldKind;
  */
 public final class SchemaParser {
 
+    private static final Map<String, Schema> OF_LOADED = new ConcurrentHashMap<>();
+
     private final String text;
     private final List<Schema.Composite> enclosing = new ArrayList<>();
     private int at;
@@ -34,6 +38,11 @@ public final class SchemaParser {
         Schema schema = parser.schema();
         parser.require(parser.at == text.length());
         return schema;
+    }
+
+    /** As {@link #parse}, but keeps the result: for the few schemas that are needed for each message or row. */
+    static Schema ofLoaded(String text) {
+        return OF_LOADED.computeIfAbsent(text, SchemaParser::parse);
     }
 
     private Schema schema() {

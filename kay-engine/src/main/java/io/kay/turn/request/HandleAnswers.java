@@ -72,12 +72,14 @@ public final class HandleAnswers {
     }
 
     /** See {@link io.kay.World#answer}. */
+    @SuppressWarnings("NullAway") // only the codec of an answer that may be null gets null
     public void answer(Answer<?> handle, @Nullable Object given) {
         turn.watermark().raise(); // the handle may have come from a partition whose change is not durable
         MessageType asked = question(handle);
         Object value = given == null && (asked == null || asked.question().answersNothing()) ? true : given;
-        Objects.requireNonNull(value,
-                "An answer must not be null: use an empty text or list, Id.none(), or a record that says so");
+        if (value == null && !asked.question().mayAnswerNull()) {
+ throw new NullPointerException("An answer must not be null: use an empty text or list, Id.none(), or a record that says so");
+        }
         if (asked != null && AnswerHandles.leadsToRecord(handle)) {
             send(handle, KeptOutcome.answered(asked, value));
         } else if (asked != null) {

@@ -1,5 +1,7 @@
 package io.kay.turn.request;
 
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -15,7 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Answer;
 import io.kay.Id;
+import io.kay.message.Block;
 import io.kay.message.MessageCodec;
+import io.kay.message.schema.MessageValues;
 import io.kay.state.KeyFormat;
 import io.kay.state.RequestTable.Request;
 
@@ -88,10 +92,15 @@ public final class RequestHash {
         }
     }
 
-    private long hash(Object value) {
+    private long hash(@Nullable Object value) {
+        if (value == null) {
+            return SEED; // zero is the hash of 0 and of an empty text
+        }
         Object[] components = codec.components(value);
         return components != null ? ofList(Arrays.asList(components)) : switch (value) {
             case Answer<?> _ -> 0;
+            case Record message when codec.type().isInstance(message) -> hash(storedValues(message));
+            case ByteBuffer bytes -> KeyFormat.hash(MemorySegment.ofBuffer(bytes).toArray(ValueLayout.JAVA_BYTE));
             case Double number -> number == 0 && scale == BY_VALUE ? 0 : Double.doubleToLongBits(number);
             case Float number -> number == 0 && scale == BY_VALUE ? 0 : Float.floatToIntBits(number);
             case BigDecimal number -> ofText(scaled(number).toString());
@@ -105,6 +114,15 @@ public final class RequestHash {
             case byte[] bytes -> KeyFormat.hash(bytes);
             default -> value.getClass().isArray() ? ofArray(value) : ofText(value.toString());
         };
+    }
+
+    /** The codec gives no components of a message with classes, converters or sets, as only their bytes tell their values. */
+    @SuppressWarnings("unchecked") // the caller has checked the class
+    private Object storedValues(Object message) {
+        MessageCodec<Object> untyped = (MessageCodec<Object>) codec;
+        byte[] bytes = new byte[untyped.bound(message)];
+        untyped.write(message, new Block(MemorySegment.ofArray(bytes)), 0);
+        return MessageValues.of(codec.declaredSchema(), bytes);
     }
 
     private BigDecimal scaled(BigDecimal number) {
@@ -135,7 +153,7 @@ public final class RequestHash {
     private long ofMap(Map<?, ?> map) {
         long sum = 0;
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            sum += ofList(List.of(entry.getKey(), entry.getValue()));
+            sum += ofList(Arrays.asList(entry.getKey(), entry.getValue()));
         }
         return sum;
     }

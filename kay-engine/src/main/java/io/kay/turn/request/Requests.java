@@ -378,7 +378,7 @@ public final class Requests {
     private Object ask(int row, MessageType type, Object question, @Nullable Request request) {
         try {
             Object answer = Answers.present(turn.dispatcher().answer(handler(type), question, turn.world()),
-                    turn.type(), question);
+                    turn.type(), type);
             turn.returned(row, false);
             if (request != null) {
                 remember(row, type, request, KeptOutcome.answered(type, answer).bytes());

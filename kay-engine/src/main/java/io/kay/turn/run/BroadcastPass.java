@@ -458,7 +458,7 @@ public final class BroadcastPass {
                     throw Suspended.SIGNAL;
                 }
                 taker.accept(AnswerCopy.of(passes.blocks(), message.type(),
-                        answer == null ? io.kay.turn.Answers.present(null, turn.type(), shown()) : answer));
+                        answer == null ? io.kay.turn.Answers.present(null, turn.type(), message.type()) : answer));
             };
         }
         if (!message.type().question().isAnswerMutable()) {

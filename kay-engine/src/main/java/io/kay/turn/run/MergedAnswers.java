@@ -37,7 +37,9 @@ final class MergedAnswers implements BroadcastPass.Answers {
         if (question == null) {
             question = (MergingQuestion<?, Object>) encoded.decode(blocks);
         }
-        merged = merged == null ? answer : question.merge(merged, answer);
+        if (answer != null) {
+            merged = merged == null ? answer : question.merge(merged, answer);
+        }
     }
 
     @Override

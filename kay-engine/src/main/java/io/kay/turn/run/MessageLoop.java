@@ -592,7 +592,7 @@ final class MessageLoop {
             turn.endCall();
             return;
         }
-        Object answer = Answers.present(dispatcher.answer(handler, question, turn.world()), type, question);
+        Object answer = Answers.present(dispatcher.answer(handler, question, turn.world()), type, asked);
         turn.returned(row, false);
         probe.after(1);
         counters.handled++;

@@ -38,6 +38,8 @@ final class CalleeWorld extends CallingWorld {
 
     /** What a handler gets that takes an answer handle. It must use it at once. */
     static final Answer<Object> HANDLE = Answer.ofBits(2, 0);
+    /** Stands for the answer null, as opposed to no answer yet. */
+    private static final Object NULL = new Object();
 
     final WriteSet writes = new WriteSet();
     private final Site site;
@@ -206,7 +208,7 @@ final class CalleeWorld extends CallingWorld {
     public <R> void answer(Answer<R> handle, R value) {
         frame();
         if (handle.equals(HANDLE)) {
-            answer = answer == null ? Objects.<Object>requireNonNullElse(value, true) : answer;
+            answer = answer == null ? Objects.<Object>requireNonNullElse(value, NULL) : answer;
         } else if (!AnswerHandles.leadsNowhere(handle)) {
             throw cannot("the Answer of another question");
         }
@@ -224,11 +226,12 @@ final class CalleeWorld extends CallingWorld {
     }
 
     /** Returns or throws what the handler has given to {@link #HANDLE}. */
-    Object givenAnswer() {
+    @SuppressWarnings("NullAway") // only the codec of an answer that may be null gets null
+    Object givenAnswer(boolean mayBeNull) {
         return switch (answer) {
             case null -> throw cannot("its Answer later");
             case RefusedException refusal -> throw refusal;
-            default -> answer;
+            default -> !NULL.equals(answer) ? answer : mayBeNull ? null : (Object) true;
         };
     }
 

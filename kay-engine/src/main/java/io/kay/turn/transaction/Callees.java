@@ -219,9 +219,9 @@ final class Callees {
             Object answer;
             if (turn.type().definition().answersLater(handler)) {
                 dies = turn.dispatcher().answerLater(handler, question, CalleeWorld.HANDLE, world) == Fate.DIE;
-                answer = world.givenAnswer();
+                answer = world.givenAnswer(asked.question().mayAnswerNull());
             } else {
-                answer = Answers.present(turn.dispatcher().answer(handler, question, world), turn.type(), question);
+                answer = Answers.present(turn.dispatcher().answer(handler, question, world), turn.type(), asked);
             }
             returned();
             return answer;

@@ -79,7 +79,7 @@ public final class CallScope {
 
     /** Whether a mutable value would be stored as other bytes than the stored one. Its class need not have {@code equals}. */
     public static <T> boolean differs(ValueCodec<T> codec, @Nullable T value, @Nullable T stored) {
-        return value == null || stored == null ? value != null || stored != null
+        return (value == null || stored == null) ? (value != null || stored != null)
                 : !Arrays.equals(codec.encode(value), codec.encode(stored));
     }
 

@@ -49,7 +49,7 @@ final class Nullness {
     /** An annotation that does not target components goes only to the field and the accessor. */
     private static boolean isOnMembers(RecordComponentElement component) {
         return isOn(component.getAccessor())
-                || ElementFilter.fieldsIn(component.getEnclosingElement().getEnclosedElements())
+                || ElementFilter.fieldsIn(Members.declaring(component).getEnclosedElements())
                         .stream()
                         .anyMatch(field -> field.getSimpleName().equals(component.getSimpleName()) && isOn(field));
     }

@@ -55,6 +55,10 @@ class MistakesTest {
             long total;                                                        | Cart.total  | add private
             @interface Autowired {} @Autowired private Runnable mail;          | Cart.mail   | in the constructor
             private TreeSet<String> lines;                                     | Cart.lines  | List, Set
+            sealed interface Pay {} record Cash() implements Pay {} private Pay pay; | Cart.pay | a @Nullable component
+            private Cart parent;                                               | Cart.parent | KeyAddress<Cart>
+            class Line { int count; } private Line line;                       | Cart.line   | make it static
+            @io.kay.value.ConvertedBy(Cart.class) static class Tax { int rate; } private Tax tax; | Cart.tax | S toStored(T value)
             private StringBuilder note;                                        | Cart.note   | @ConvertedBy
             private Map<Float, Long> seen;                                     | Cart.seen   | use String, a whole number
             private transient long cache;                                      | Cart.cache  | remove transient

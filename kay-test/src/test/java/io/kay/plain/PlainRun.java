@@ -16,10 +16,12 @@ import java.security.CodeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -167,11 +169,20 @@ final class PlainRun {
     }
 
     private Object copyValue(Object value) throws ReflectiveOperationException {
+        if (value == null) {
+            return null;
+        }
         Class<?> now = Class.forName(value.getClass().getName(), false, type.getClassLoader());
         if (value instanceof Collection<?> elements) {
             Collection<Object> copy = value instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
             for (Object element : elements) {
                 copy.add(copyValue(element));
+            }
+            return copy;
+        } else if (now.getSimpleName().equals("Crate")) {
+            Object copy = now.getConstructor().newInstance();
+            for (Field field : value.getClass().getFields()) {
+                now.getField(field.getName()).set(copy, copyValue(field.get(value)));
             }
             return copy;
         } else if (value instanceof Record) {
@@ -183,12 +194,15 @@ final class PlainRun {
         }
         return switch (value) {
             case Map<?, ?> map -> {
-                Map<Object, Object> copy = new TreeMap<>(map);
-                for (Map.Entry<Object, Object> entry : copy.entrySet()) {
-                    entry.setValue(copyValue(entry.getValue()));
+                Map<Object, Object> copy = new TreeMap<>();
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    copy.put(copyValue(entry.getKey()), copyValue(entry.getValue()));
                 }
                 yield copy;
             }
+            case long[] numbers -> numbers.clone();
+            case Date date -> date.clone();
+            case Optional<?> optional -> Optional.ofNullable(copyValue(optional.orElse(null)));
             case byte[] bytes -> bytes.clone();
             case Enum<?> constant -> now.getEnumConstants()[constant.ordinal()];
             default -> value;

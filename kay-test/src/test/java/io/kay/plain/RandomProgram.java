@@ -51,6 +51,20 @@ final class RandomProgram {
                     names.compute((int) n % 3, (_, v) -> v == null ? text : null);
                     notes.add(new Note(text, #, "\\u20ac".repeat((int) n % 3))); if (notes.size() > 5) notes.remove(2);
                     notes.replaceAll(e -> new Note(e.by(), #, other)); notes.forEach(e -> filed.put(e.at() % 3, e));
+                    maybe = maybe == null ? Long.valueOf(#) : null; hint = n % 3 == 0 ? null : text;
+                    feeling = feeling.isPresent() && n % 2 == 0 ? Optional.empty() : Optional.of(mood);
+                    due = n % 4 == 0 ? null : at.atZone(ZoneId.of(n % 2 == 0 ? "Asia/Tokyo" : "-03:00"));
+                    if (seen == null) seen = new Date(n); else seen.setTime(seen.getTime() + 1000 * n);
+                    if (crate == null || n % 7 == 0) crate = new Crate(); else crate.change(n);
+                    if (n % 5 == 0) crate = null; else if (crate != null) crate.label = hint;
+                    { Crate made = new Crate(); crates.add(made); made.change(n); if (crates.size() > 4) crates.remove(1); }
+                    for (Crate each : crates) each.change(# % 50);
+                    if (crate != null) crates.addFirst(crate); crate = crates.size() > 2 ? crates.removeLast() : null;
+                    crates.sort(Comparator.comparing(Crate::toString)); if (!crates.isEmpty()) crates.getLast().change(n);
+                    gaps.add(maybe); if (gaps.size() > 4) gaps.remove(gaps.get((int) n % 4));
+                    days.computeIfAbsent(mood, _ -> new ArrayList<>()).add(MonthDay.of(2, 1 + (int) n % 29));
+                    days.values().forEach(all -> all.removeIf(day -> day.getDayOfMonth() % 3 == n % 3));
+                    grid[(int) n % 2] += #;
                     viaBase(n);
                     visit(this, n);
                     # += ("" + this).length();
@@ -110,6 +124,13 @@ final class RandomProgram {
                     public record Line(int pieces, long cents) {}
                     public record Note(String text, long at, String by) {}
                     public record Shown(String value, List<Line> lines, Map<String, Long> counts) {}
+                    public static class Crate {
+                        public String label;
+                        public BigDecimal price;
+                        public Set<Long> marks = new LinkedHashSet<>();
+                        void change(long n) { price = BigDecimal.valueOf(n, 1); if (!marks.add(n %% 4)) marks.clear(); }
+                        @Override public String toString() { return label + price + marks; }
+                    }
                     class Inner { void bump(long n) { b += n; } }
 
                     @Key private String name;
@@ -131,6 +152,16 @@ final class RandomProgram {
                     private Set<Mood> moods = new LinkedHashSet<>();
                     private Map<String, Long> counts = new TreeMap<>();
                     private Map<Integer, String> names = new TreeMap<>();
+                    private @org.jspecify.annotations.Nullable Long maybe;
+                    private @org.jspecify.annotations.Nullable String hint = "hint";
+                    private Optional<Mood> feeling = Optional.empty();
+                    private ZonedDateTime due;
+                    private Date seen;
+                    private Crate crate;
+                    private long[] grid = {3, 4};
+                    private List<Crate> crates = new ArrayList<>();
+                    private List<@org.jspecify.annotations.Nullable Long> gaps = new ArrayList<>();
+                    private Map<Mood, List<MonthDay>> days = new TreeMap<>();
 
                     public long peek(long n) { return decoy; }
                     public long mark(long n) { return b = n + 1; }
@@ -138,7 +169,8 @@ final class RandomProgram {
                     public void hand(long n) { KEPT.add(Objects.requireNonNull(this)::toString); }
                     public String all(long n) {
                         return "" + List.of(name, a, b, %s, small, real, flag, mood, text, other, money, at, best,
-                                Arrays.toString(bytes), lines, tags, older, moods, counts, names, notes, filed, ofBase());
+                                Arrays.toString(bytes), lines, tags, older, moods, counts, names, notes, filed, ofBase())
+                                + maybe + hint + feeling + due + seen + crate + Arrays.toString(grid) + crates + gaps + days;
                     }
                     @Override protected long hook(long n) { return a -= n; }
                     @Override public String toString() { return name + other + small; }
@@ -153,7 +185,9 @@ final class RandomProgram {
                         private Line usual = new Line(3, 4);
                         private Mood first = Mood.SAD;
                         private char letter = 'x';
-                        """ : "private long c;", upgraded ? "renamed, added, patience, usual, first, letter" : "c",
+                        private @org.jspecify.annotations.Nullable Integer unknown;
+                        private LocalTime opens = LocalTime.of(9, 30);
+                        """ : "private long c;", upgraded ? "renamed, added, patience, usual, first, letter, \"\" + unknown, opens" : "c",
                         program.methods);
     }
 

@@ -18,7 +18,7 @@ import javax.lang.model.type.TypeMirror;
  * Warns of annotations and interfaces that only have an effect on a bean. The instances of an actor type are rows: no proxy
  * surrounds them, and no container calls them.
  */
-record BeanAnnotationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
+record BeanAnnotationCheck(Mirrors mirrors, Warnings warnings) {
 
     private static final String SPRING = "org.springframework.";
 
@@ -87,45 +87,42 @@ record BeanAnnotationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sou
 
     /** Looks at an actor type or trait and at all that it inherits. */
     void check(TypeElement type) {
-        if (SharedFieldCheck.isSilenced(type)) {
-            return;
-        }
         for (TypeElement declaring : mirrors.hierarchy(type)) {
-            if (SharedFieldCheck.isSilenced(declaring) || name(declaring).startsWith(SPRING)) {
+            if (name(declaring).startsWith(SPRING)) {
                 continue;
             }
-            Element where = sources.contains(declaring) ? declaring : type;
-            annotations(declaring, where, Names.display(declaring));
-            declaring.getInterfaces().forEach(each -> callback(each, where, Names.display(declaring)));
+            annotations(declaring, type, Names.display(declaring));
+            declaring.getInterfaces().forEach(each -> callback(each, declaring, type));
             for (Element member : declaring.getEnclosedElements()) {
                 // The constructor gets its arguments as that of a bean does, and a class inside may be a bean.
-                if ((member.getKind() == ElementKind.METHOD || member.getKind() == ElementKind.FIELD)
-                        && !SharedFieldCheck.isSilenced(member)) {
-                    member(member, sources.reportable(member, type),
-                            Names.display(declaring) + "." + member.getSimpleName());
+                if (member.getKind() == ElementKind.METHOD || member.getKind() == ElementKind.FIELD) {
+                    member(member, type, Names.display(declaring) + "." + member.getSimpleName());
                 }
             }
         }
     }
 
-    private void member(Element member, Element where, String path) {
-        annotations(member, where, path);
+    private void member(Element member, TypeElement actor, String path) {
+        annotations(member, actor, path);
         if (member instanceof ExecutableElement method) {
-            method.getParameters().forEach(parameter -> annotations(parameter, where, path));
+            method.getParameters().forEach(parameter -> annotations(parameter, actor, path));
         }
     }
 
-    private void annotations(Element annotated, Element where, String path) {
-        for (AnnotationMirror annotation : annotated.getAnnotationMirrors().stream().flatMap(this::repeated).toList()) {
+    private void annotations(Element annotated, TypeElement actor, String path) {
+        for (AnnotationMirror annotation : annotated.getAnnotationMirrors()
+                .stream()
+                .flatMap(BeanAnnotationCheck::repeated)
+                .toList()) {
             TypeElement type = mirrors.element(annotation.getAnnotationType());
             Set<String> names = new HashSet<>();
             composition(type, names);
-            advice(names).ifPresent(advice -> warn(where, path, "@" + type.getSimpleName(), advice));
+            advice(names).ifPresent(advice -> warn(annotated, actor, path, "@" + type.getSimpleName(), advice));
         }
     }
 
     /** The annotations in a container of repeated ones, else the annotation itself. */
-    private Stream<AnnotationMirror> repeated(AnnotationMirror annotation) {
+    static Stream<AnnotationMirror> repeated(AnnotationMirror annotation) {
         List<AnnotationMirror> inside = annotation.getElementValues()
                 .entrySet()
                 .stream()
@@ -139,22 +136,23 @@ record BeanAnnotationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sou
     }
 
     /** Spring takes an annotation for all that it is annotated with, at any depth. */
-    private void composition(TypeElement annotation, Set<String> names) {
+    static void composition(TypeElement annotation, Set<String> names) {
         if (names.add(name(annotation))) {
             annotation.getAnnotationMirrors()
                     .stream()
-                    .flatMap(this::repeated)
-                    .forEach(meta -> composition(mirrors.element(meta.getAnnotationType()), names));
+                    .flatMap(BeanAnnotationCheck::repeated)
+                    .forEach(meta -> composition((TypeElement) meta.getAnnotationType().asElement(), names));
         }
     }
 
     /** An interface of the user's is left to its own turn in the hierarchy. */
-    private void callback(TypeMirror implemented, Element where, String path) {
+    private void callback(TypeMirror implemented, TypeElement declaring, TypeElement actor) {
         if (implemented instanceof DeclaredType && name(mirrors.element(implemented)).startsWith(SPRING)) {
             TypeElement type = mirrors.element(implemented);
             Set<String> names = new HashSet<>();
             mirrors.hierarchy(type).forEach(each -> names.add(name(each)));
-            advice(names).ifPresent(advice -> warn(where, path, "implementing " + type.getSimpleName(), advice));
+            advice(names).ifPresent(advice -> warn(declaring, actor, Names.display(declaring),
+                    "implementing " + type.getSimpleName(), advice));
         }
     }
 
@@ -162,9 +160,9 @@ record BeanAnnotationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sou
         return ADVICE.stream().filter(advice -> names.stream().anyMatch(advice::covers)).findFirst();
     }
 
-    private void warn(Element where, String path, String what, Advice advice) {
-        diagnostics.warning(where, path + ": " + what + " has no effect, because instances of an actor type are not"
-                + " beans; " + advice.instead + ". @SuppressWarnings(\"kay\") silences this");
+    private void warn(Element where, TypeElement actor, String path, String what, Advice advice) {
+        warnings.at(where, actor, path + ": " + what + " has no effect, because instances of an actor type are not"
+                + " beans; " + advice.instead);
     }
 
     private static String name(TypeElement type) {

@@ -39,6 +39,8 @@ final class Compilation {
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
     private final Sources sources = new Sources();
+    private final Warnings warnings;
+    private final PlainChecks plainChecks;
     private final Filer filer;
     private final MessageReader messageReader;
     private final BrowserPlacement browserPlacement;
@@ -74,10 +76,11 @@ final class Compilation {
         this.browserPlacement = new BrowserPlacement(mirrors, diagnostics);
         this.keyPlacement = new KeyPlacement(mirrors, diagnostics);
         this.traitCheck = new TraitCheck(mirrors, diagnostics, sources);
-        this.actorReader = new ActorReader(mirrors, diagnostics, sources,
-                new SharedFieldCheck(mirrors, diagnostics, environment));
-        this.plainReader =
-                new PlainReader(mirrors, diagnostics, sources, new SharedFieldCheck(mirrors, diagnostics, environment));
+        this.warnings = new Warnings(mirrors, sources, environment);
+        SharedFieldCheck sharedFields = new SharedFieldCheck(mirrors, sources, warnings);
+        this.plainChecks = new PlainChecks(mirrors, warnings, sharedFields);
+        this.actorReader = new ActorReader(mirrors, diagnostics, sources, sharedFields);
+        this.plainReader = new PlainReader(mirrors, diagnostics, sources, sharedFields);
         this.textLimits = new TextLimitWriter(mirrors, environment);
         this.pageFiles = new PageFiles(mirrors, diagnostics, messageReader, environment);
         this.pageProgram = new PageProgramWriter(mirrors, diagnostics, environment);
@@ -85,8 +88,17 @@ final class Compilation {
         this.unhandledMessages = new UnhandledMessages(mirrors, diagnostics, sources);
     }
 
+    Warnings warnings() {
+        return warnings;
+    }
+
+    PlainChecks plainChecks() {
+        return plainChecks;
+    }
+
     void process(RoundEnvironment round) {
         List<TypeElement> types = ready(round);
+        types.forEach(warnings::compiles);
         if (types.isEmpty() || writesPlainClassesFirst(types) || hasStaleRecords(types)) {
             return;
         }
@@ -109,8 +121,13 @@ final class Compilation {
         pageProgram.note(types);
         List<MessageDeclaration> known = known();
         for (TypeElement type : types) {
-            if (mirrors.has(type, Names.ACTOR_TRAIT) || mirrors.has(type, Names.ACTOR_TYPE)) {
-                new BeanAnnotationCheck(mirrors, diagnostics, sources).check(type);
+            boolean isPlainOrBase = plainChecks.appliesTo(type);
+            if (isPlainOrBase) {
+                plainChecks.checkDeclarations(type);
+            }
+            if (isPlainOrBase || mirrors.has(type, Names.ACTOR_TRAIT) || mirrors.has(type, Names.ACTOR_TYPE)) {
+                new BeanAnnotationCheck(mirrors, warnings).check(type);
+                new EntityAnnotationCheck(mirrors, sources, warnings).check(type);
             }
             if (mirrors.has(type, Names.ACTOR_TRAIT)) {
                 processTrait(type, known);

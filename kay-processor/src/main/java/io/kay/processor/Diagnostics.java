@@ -50,13 +50,6 @@ final class Diagnostics {
         error(where, null, null, text);
     }
 
-    /** Reports code that is allowed but probably a mistake. Code is generated nevertheless. */
-    void warning(Element where, String text) {
-        if (reported.add(new Reported(where, text))) {
-            messager.printMessage(Kind.WARNING, text, written.apply(where));
-        }
-    }
-
     /** Prints what was asked for. */
     void note(Element where, String text) {
         messager.printMessage(Kind.NOTE, text, where);

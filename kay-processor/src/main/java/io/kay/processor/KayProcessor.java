@@ -26,6 +26,7 @@ public final class KayProcessor extends AbstractProcessor {
     private static final int OLDEST = 25;
 
     private @Nullable Compilation compilation;
+    private boolean checksBodies;
 
     /** For the compiler. */
     public KayProcessor() {}
@@ -41,7 +42,7 @@ public final class KayProcessor extends AbstractProcessor {
         int version = version(environment.getSourceVersion());
         if (version >= OLDEST) {
             compilation = new Compilation(environment);
-            checkMethodBodies(environment);
+            checksBodies = checkMethodBodies(environment, compilation);
         } else {
             environment.getMessager()
                     .printMessage(Kind.ERROR, "kay needs Java " + OLDEST + ", but this is compiled for Java " + version
@@ -50,11 +51,13 @@ public final class KayProcessor extends AbstractProcessor {
         }
     }
 
-    private static void checkMethodBodies(ProcessingEnvironment environment) {
+    private static boolean checkMethodBodies(ProcessingEnvironment environment, Compilation compilation) {
         try {
-            MethodBodyCheck.install(environment);
+            MethodBodyCheck.install(environment, compilation.plainChecks(), compilation.warnings());
+            return true;
         } catch (IllegalArgumentException | LinkageError e) {
             // Not javac: mistakes in method bodies are refused at run time instead.
+            return false;
         }
     }
 
@@ -66,6 +69,9 @@ public final class KayProcessor extends AbstractProcessor {
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         if (compilation != null && round.processingOver()) {
             compilation.finish();
+            if (!checksBodies) {
+                compilation.warnings().write();
+            }
         } else if (compilation != null) {
             compilation.process(round);
         }

@@ -22,15 +22,18 @@ final class MethodBodyCheck implements TaskListener {
     private final DroppedResults dropped;
     private final Mirrors mirrors;
     private final boolean warnsOfUnrepeatable;
+    private final PlainChecks plainChecks;
+    private final Warnings warnings;
 
-    private MethodBodyCheck(Trees trees, HandlerScopedTypes scopedTypes, AsynchronousCalls asynchronousCalls,
-            DroppedResults dropped, Mirrors mirrors, boolean warnsOfUnrepeatable) {
-        this.warnsOfUnrepeatable = warnsOfUnrepeatable;
-        this.trees = trees;
-        this.dropped = dropped;
-        this.mirrors = mirrors;
-        this.scopedTypes = scopedTypes;
-        this.asynchronousCalls = asynchronousCalls;
+    private MethodBodyCheck(ProcessingEnvironment environment, PlainChecks plainChecks, Warnings warnings) {
+        this.warnsOfUnrepeatable = !"ignore".equals(environment.getOptions().get(UnrepeatableCallScanner.OPTION));
+        this.trees = Trees.instance(environment);
+        this.mirrors = new Mirrors(environment);
+        this.dropped = new DroppedResults(mirrors);
+        this.scopedTypes = new HandlerScopedTypes(mirrors);
+        this.asynchronousCalls = new AsynchronousCalls(environment.getElementUtils(), environment.getTypeUtils());
+        this.plainChecks = plainChecks;
+        this.warnings = warnings;
     }
 
     /**
@@ -39,21 +42,15 @@ final class MethodBodyCheck implements TaskListener {
      * @throws IllegalArgumentException if the compiler is not javac
      * @throws LinkageError if the compiler is not javac
      */
-    static void install(ProcessingEnvironment environment) {
-        Trees trees = Trees.instance(environment);
-        Mirrors mirrors = new Mirrors(environment);
-        HandlerScopedTypes scopedTypes = new HandlerScopedTypes(mirrors);
-        AsynchronousCalls asynchronousCalls =
-                new AsynchronousCalls(environment.getElementUtils(), environment.getTypeUtils());
-        JavacTask.instance(environment)
-                .addTaskListener(
-                        new MethodBodyCheck(trees, scopedTypes, asynchronousCalls, new DroppedResults(mirrors),
-                                mirrors,
-                                !"ignore".equals(environment.getOptions().get(UnrepeatableCallScanner.OPTION))));
+    static void install(ProcessingEnvironment environment, PlainChecks plainChecks, Warnings warnings) {
+        JavacTask.instance(environment).addTaskListener(new MethodBodyCheck(environment, plainChecks, warnings));
     }
 
     @Override
     public void finished(TaskEvent event) {
+        if (event.getKind() == TaskEvent.Kind.COMPILATION) {
+            warnings.write();
+        }
         TypeElement type = event.getTypeElement();
         if (event.getKind() != TaskEvent.Kind.ANALYZE || type == null || Names.isGenerated(type)) {
             return;
@@ -70,6 +67,7 @@ final class MethodBodyCheck implements TaskListener {
             new RefusalScanner(trees, mirrors, this::refuse).scan(path, null);
             new HiddenFlowScanner(trees, mirrors, this::warn).scan(path, null);
             new PublishScanner(trees, mirrors, this::refuse).scan(path, null);
+            plainChecks.checkCode(trees, path);
         }
     }
 

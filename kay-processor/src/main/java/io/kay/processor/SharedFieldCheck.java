@@ -3,13 +3,13 @@ package io.kay.processor;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
-import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
 
 import com.palantir.javapoet.ClassName;
 import com.sun.source.tree.NewClassTree;
@@ -31,26 +31,66 @@ final class SharedFieldCheck {
     private static final Set<String> BUILDERS = Set.of("java.lang.StringBuilder", "java.lang.StringBuffer");
 
     private final Mirrors mirrors;
-    private final Diagnostics diagnostics;
+    private final Sources sources;
+    private final Warnings warnings;
     private final @Nullable Trees trees;
 
-    SharedFieldCheck(Mirrors mirrors, Diagnostics diagnostics, ProcessingEnvironment environment) {
+    SharedFieldCheck(Mirrors mirrors, Sources sources, Warnings warnings) {
         this.mirrors = mirrors;
-        this.diagnostics = diagnostics;
-        this.trees = Javac.trees(environment); // null for other compilers: then the declared type must do
+        this.sources = sources;
+        this.warnings = warnings;
+        this.trees = mirrors.trees(); // null for other compilers: then the declared type must do
     }
 
     /** Warns of a final instance field, unless the warning is suppressed. */
     void check(TypeElement actorType, VariableElement field) {
         Set<Modifier> modifiers = field.getModifiers();
-        if (!modifiers.contains(Modifier.FINAL) || modifiers.contains(Modifier.STATIC) || isSilenced(field)
-                || isSilenced(actorType)) {
+        if (!modifiers.contains(Modifier.FINAL) || modifiers.contains(Modifier.STATIC)) {
             return;
         }
-        mutable(field).ifPresent(what -> diagnostics.warning(field, Names.display(actorType) + "."
+        mutable(field).ifPresent(what -> warnings.at(field, actorType, Names.display(actorType) + "."
                 + field.getSimpleName() + ": all instances and all workers share this " + what
                 + "; declare the data of one instance as state, or add @SuppressWarnings(\"" + SILENCE
                 + "\") if the value is thread-safe"));
+    }
+
+    /**
+     * Judges by their types those final fields of a plain class whose code {@link FinalValueCheck} will not see: the
+     * ones from a library, and all with another compiler than javac.
+     */
+    void checkWithoutCode(TypeElement actor) {
+        MutableTypes types = new MutableTypes(mirrors, actor);
+        for (TypeElement declaring : mirrors.hierarchy(actor)) {
+            boolean hasSource = sources.contains(declaring);
+            for (VariableElement field : ElementFilter.fieldsIn(declaring.getEnclosedElements())) {
+                if (!field.getModifiers().contains(Modifier.FINAL) || field.getModifiers().contains(Modifier.STATIC)
+                        || isGiven(field, mirrors) || !types.isData(field.asType())
+                        || !types.isMutable(field.asType())) {
+                    continue;
+                }
+                if (hasSource && (trees != null || mutable(field).isPresent())) {
+                    warnings.judged(declaring);
+                } else {
+                    warnings.at(field, actor, sharedObject(field, field.asType(), mirrors));
+                }
+            }
+        }
+    }
+
+    /** Whether a constructor has a parameter that fits a field. */
+    static boolean isGiven(VariableElement field, Mirrors mirrors) {
+        return ElementFilter.constructorsIn(Members.declaring(field).getEnclosedElements())
+                .stream()
+                .flatMap(constructor -> constructor.getParameters().stream())
+                .anyMatch(parameter -> mirrors.types().isAssignable(parameter.asType(), field.asType()));
+    }
+
+    /** The warning for a final field of a plain class. */
+    static String sharedObject(VariableElement field, TypeMirror type, Mirrors mirrors) {
+        String name = type.getKind() == TypeKind.DECLARED ? mirrors.element(type).getSimpleName().toString() : "array";
+        return Members.path(field) + ": instances share this " + (name.isEmpty() ? "object" : name)
+                + ", and nothing stores it; keep the data of one instance in a field that is not final, or add static"
+                + " if the object is thread-safe and meant for all";
     }
 
     static boolean isSilenced(Element element) {
@@ -58,7 +98,8 @@ final class SharedFieldCheck {
         return silence != null && Arrays.asList(silence.value()).contains(SILENCE);
     }
 
-    private Optional<String> mutable(VariableElement field) {
+    /** Names the array, collection or builder of which {@link #check} warns. */
+    Optional<String> mutable(VariableElement field) {
         if (field.asType().getKind() == TypeKind.ARRAY) {
             return Optional.of("array");
         }

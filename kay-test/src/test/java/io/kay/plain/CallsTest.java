@@ -108,6 +108,7 @@ class CallsTest {
 
         public void leak() { shelf.accept(entries); shelf.accept(bonus); }
 
+        @SuppressWarnings("kay") // the test is of what happens then
         public void forget() { pin = null; }
 
         public void blab(@Hidden String secret) { throw new IllegalStateException(pin + " " + secret); }

@@ -1,0 +1,129 @@
+package io.kay.processor;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+
+import com.palantir.javapoet.ClassName;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.Trees;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the checks of method bodies which classes, fields and methods belong to a plain actor class. */
+final class ActorParts {
+
+    private final Mirrors mirrors;
+    private final Set<String> inherited = new HashSet<>();
+    private final Set<String> initialized = new HashSet<>();
+    /** For each class that is a value in state, the name of an actor type that stores it. */
+    private final Map<String, String> holders = new HashMap<>();
+
+    ActorParts(Mirrors mirrors) {
+        this.mirrors = mirrors;
+    }
+
+    /** Notes a plain class and its supertypes. Later, javac discards the tree of each class that it has translated. */
+    void add(TypeElement actor) {
+        Trees trees = mirrors.trees();
+        if (trees == null || Warnings.isSilenced(actor)) {
+            return;
+        }
+        mirrors.hierarchy(actor).forEach(type -> inherited.add(type.getQualifiedName().toString()));
+        for (VariableElement field : mirrors.variableFields(actor)) {
+            for (TypeElement value : new StateValues(mirrors, actor).in(field.asType())) {
+                if (!Warnings.isSilenced(field)) {
+                    holders.putIfAbsent(value.getQualifiedName().toString(), actor.getQualifiedName().toString());
+                }
+            }
+            if (trees.getTree(field) instanceof VariableTree declared && declared.getInitializer() != null
+                    && declared.getInitializer().getKind() != Tree.Kind.NULL_LITERAL) {
+                initialized.add(name(field));
+            }
+        }
+    }
+
+    /** Whether a class is a plain one or its supertype. */
+    boolean contains(@Nullable Element element) {
+        return element instanceof TypeElement type
+                && (inherited.contains(type.getQualifiedName().toString()) || isPlainOrKeyed(type));
+    }
+
+    boolean isPlainOrKeyed(TypeElement type) {
+        return mirrors.isPlain(type) || ElementFilter.fieldsIn(type.getEnclosedElements())
+                .stream()
+                .anyMatch(field -> !field.getModifiers().contains(Modifier.FINAL) && mirrors.has(field, Names.KEY));
+    }
+
+    /** Whether an element is a field that handlers assign and kay stores. */
+    boolean isState(Element element) {
+        return element.getKind() == ElementKind.FIELD
+                && Collections.disjoint(element.getModifiers(), Set.of(Modifier.FINAL, Modifier.STATIC))
+                && contains(element.getEnclosingElement()) && !isSetByKay(element);
+    }
+
+    /** An actor type that stores a field of a value; empty for any other element. */
+    Optional<Element> holder(Element field) {
+        if (field.getKind() != ElementKind.FIELD
+                || !Collections.disjoint(field.getModifiers(), Set.of(Modifier.STATIC, Modifier.TRANSIENT))) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(holders.get(Members.declaring(field).getQualifiedName().toString()))
+                .map(mirrors.elements()::getTypeElement);
+    }
+
+    boolean isSetByKay(Element field) {
+        TypeMirror type = field.asType();
+        return mirrors.has(field, Names.KEY) || mirrors.is(type, Names.WORLD) || mirrors.is(type, Names.ALARM)
+                || mirrors.is(type, ClassName.get("io.kay", "External"))
+                || (mirrors.is(type, Names.ID) && field.getSimpleName().contentEquals("id"));
+    }
+
+    boolean isView(Element field) {
+        return field.getKind() == ElementKind.FIELD && Stream.of(List.class, Set.class, Collection.class, Map.class)
+                .anyMatch(view -> mirrors.is(field.asType(), ClassName.get(view)));
+    }
+
+    /** Whether a field is known to have an initializer other than null. */
+    boolean isInitialized(Element field) {
+        return initialized.contains(name(field));
+    }
+
+    /** Whether the arguments and the result of a method travel as messages. */
+    boolean isHandler(@Nullable Element element) {
+        return element instanceof ExecutableElement method && method.getKind() == ElementKind.METHOD
+                && method.getModifiers().contains(Modifier.PUBLIC) && !method.getModifiers().contains(Modifier.STATIC)
+                && !isOfObject(method) && !mirrors.has(method, Names.ON_ALARM)
+                && !mirrors.has(Members.declaring(method), Names.ACTOR_TRAIT) && contains(Members.declaring(method));
+    }
+
+    static boolean isOfObject(ExecutableElement method) {
+        return Set.of("toString0", "hashCode0", "equals1")
+                .contains(method.getSimpleName().toString() + method.getParameters().size());
+    }
+
+    /** A field as {@code Cart.total}, and a parameter as {@code Cart.add(count)}. */
+    static String path(Element variable) {
+        return variable.getEnclosingElement() instanceof ExecutableElement method
+                ? Members.path(method) + "(" + variable.getSimpleName() + ")"
+                : Members.path(variable);
+    }
+
+    private static String name(Element field) {
+        return Members.declaring(field).getQualifiedName() + "." + field.getSimpleName();
+    }
+}

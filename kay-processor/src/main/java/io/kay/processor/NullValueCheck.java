@@ -1,0 +1,169 @@
+package io.kay.processor;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.util.Elements;
+
+import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.IdentifierTree;
+import com.sun.source.tree.IfTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreePath;
+
+/**
+ * Warns where null plainly goes into state or into an answer that takes none. This is no analysis of the flow: a value
+ * that its method may have checked counts as present.
+ */
+record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Warnings warnings) {
+
+    /** The methods that return null if their collection lacks something. */
+    private static final Pattern LOOK_UPS = Pattern.compile("java\\.util\\.[\\w.]*(Map\\.(get|remove|put|putIfAbsent)"
+            + "|(Queue|Deque)\\.(peek|poll)\\w*)");
+    /** The methods that may return their last argument. */
+    private static final Pattern DEFAULTS =
+            Pattern.compile("java\\.util\\.(Optional\\.orElse|[\\w.]*Map\\.getOrDefault)");
+
+    void check() {
+        for (Element member : source.assigned()) {
+            if (parts.isState(member) || parts.isHandler(member)) {
+                source.values(member).forEach(value -> check(value, member, member, new HashSet<>()));
+            }
+        }
+    }
+
+    /** Checks a value for a part of a field or answer: the member itself, or a component of its record. */
+    private void check(TreePath value, Element member, Element part, Set<Element> seen) {
+        cause(value, new HashSet<>()).filter(_ -> neverNull.holds(part))
+                .ifPresent(cause -> warnings.at(value, member, Members.path(member) + effect(value, member, part)
+                        + " (" + cause + "); " + neverNull.wayOut(part)));
+        for (TreePath origin : source.origins(value, seen)) {
+            // A constructor that the user has written may replace null.
+            if (source.element(origin) instanceof ExecutableElement constructor
+                    && mirrors.elements().isCanonicalConstructor(constructor) && !constructor.isVarArgs()
+                    && mirrors.elements().getOrigin(constructor) == Elements.Origin.MANDATED) {
+                TypeElement record = Members.declaring(constructor);
+                List<TreePath> arguments = SourceIndex.arguments(origin);
+                for (int i = 0; i < Math.min(arguments.size(), record.getRecordComponents().size()); i++) {
+                    check(arguments.get(i), member, mirrors.field(record, record.getRecordComponents().get(i)), seen);
+                }
+            }
+        }
+    }
+
+    private static String effect(TreePath value, Element member, Element part) {
+        String inside = part.equals(member) ? "" : " in " + Members.path(part);
+        if (member.getKind() == ElementKind.METHOD) {
+            return " can answer null" + inside + ", which fails the call";
+        }
+        return value.getParentPath().getLeaf() instanceof VariableTree
+                ? " is initialized with null, but in kay it begins as zero, empty or the first constant"
+                : " can be assigned null" + inside + ", which fails the call";
+    }
+
+    /** Says why an expression can be null; empty if that is not plain. */
+    private Optional<String> cause(TreePath value, Set<Element> seen) {
+        return source.branches(value).flatMap(branch -> causeOfBranch(branch, seen).stream()).findFirst();
+    }
+
+    private Optional<String> causeOfBranch(TreePath value, Set<Element> seen) {
+        if (value.getLeaf().getKind() == Tree.Kind.NULL_LITERAL) {
+            return Optional.of("see line " + line(value));
+        }
+        Element named = source.element(value);
+        String callee = source.callee(value);
+        if (named == null || SharedFieldCheck.isSilenced(named)) {
+            return Optional.empty();
+        } else if (DEFAULTS.matcher(callee).matches() && !SourceIndex.arguments(value).isEmpty()) {
+            return cause(SourceIndex.arguments(value).getLast(), seen);
+        } else if (LOOK_UPS.matcher(callee).matches()) {
+            // A constant table is usually complete.
+            return SourceIndex.receiver(value)
+                    .filter(map -> source.element(map) instanceof VariableElement variable
+                            && !variable.getModifiers().contains(Modifier.FINAL) && !mayBeChecked(variable, map))
+                    .map(map -> map.getLeaf() + "." + named.getSimpleName() + " may find nothing");
+        } else if (!seen.add(named)) {
+            return Optional.empty();
+        } else if (named.getKind() == ElementKind.LOCAL_VARIABLE) {
+            List<TreePath> values = source.values(named);
+            return !values.isEmpty() && source.uses(named).size() == 1
+                    && values.stream().skip(1).allMatch(NullValueCheck::mayBeSkipped) ? cause(values.getFirst(), seen)
+                            : Optional.empty();
+        } else if (mayBeChecked(named, value) || mayFollowFromState(value)) {
+            return Optional.empty();
+        } else if (neverNull.admitsNull(named)) {
+            return Optional.of(named.getSimpleName() + " may be null");
+        }
+        // A method that tests a parameter for null may return null only for such an argument.
+        return named.getKind() != ElementKind.METHOD ? Optional.empty()
+                : source.values(named)
+                        .stream()
+                        .filter(_ -> ((ExecutableElement) named).getParameters().stream().noneMatch(this::isTested))
+                        .flatMap(result -> cause(result, seen).stream())
+                        .findFirst();
+    }
+
+    private boolean isTested(Element parameter) {
+        return source.uses(parameter)
+                .stream()
+                .anyMatch(use -> use.getParentPath().getLeaf() instanceof BinaryTree test
+                        && test.getRightOperand().getKind() == Tree.Kind.NULL_LITERAL);
+    }
+
+    private long line(TreePath path) {
+        CompilationUnitTree file = path.getCompilationUnit();
+        return file.getLineMap()
+                .getLineNumber(Objects.requireNonNull(mirrors.trees())
+                        .getSourcePositions()
+                        .getStartPosition(file, path.getLeaf()));
+    }
+
+    private static boolean mayBeSkipped(TreePath assigned) {
+        return SourceIndex.around(assigned, Tree.Kind.IF, Tree.Kind.ENHANCED_FOR_LOOP)
+                .filter(outer -> !(outer.getLeaf() instanceof IfTree choice) || choice.getElseStatement() == null)
+                .isPresent();
+    }
+
+    /** Whether a method names something before a use of it, or calls a method of this source that does. */
+    private boolean mayBeChecked(Element named, TreePath use) {
+        Set<Element> involved = new HashSet<>(Set.of(named));
+        Stream.concat(source.uses(named).stream(), source.values(named).stream())
+                .flatMap(other -> SourceIndex.around(other, Tree.Kind.METHOD).map(source::element).stream())
+                .forEach(involved::add);
+        return before(use)
+                .filter(path -> path.getLeaf() instanceof IdentifierTree || path.getLeaf() instanceof MemberSelectTree)
+                .anyMatch(path -> involved.contains(source.element(path)));
+    }
+
+    /** One field often implies another, as in {@code if (status == PAID) return paidAt}. */
+    private boolean mayFollowFromState(TreePath use) {
+        return source.element(use) instanceof VariableElement field && parts.isState(field)
+                && before(use).anyMatch(path -> switch (path.getLeaf().getKind()) {
+                    case IF, SWITCH, SWITCH_EXPRESSION, CONDITIONAL_EXPRESSION -> true;
+                    case IDENTIFIER -> source.element(path) instanceof ExecutableElement guard
+                            && guard.getReturnType().getKind() == TypeKind.VOID;
+                    default -> false;
+                });
+    }
+
+    private static Stream<TreePath> before(TreePath use) {
+        return SourceIndex.around(use, Tree.Kind.METHOD)
+                .stream()
+                .flatMap(SourceIndex::inside)
+                .takeWhile(path -> !path.getLeaf().equals(use.getLeaf()));
+    }
+}

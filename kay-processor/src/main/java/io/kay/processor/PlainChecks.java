@@ -1,0 +1,46 @@
+package io.kay.processor;
+
+import javax.lang.model.element.TypeElement;
+
+import com.sun.source.util.TreePath;
+import com.sun.source.util.Trees;
+
+/** Runs the checks for code that does something else in a plain actor class than in an ordinary object. */
+final class PlainChecks {
+
+    private final Mirrors mirrors;
+    private final Warnings warnings;
+    private final SharedFieldCheck sharedFields;
+    private final ActorParts parts;
+    private final NeverNull neverNull;
+
+    PlainChecks(Mirrors mirrors, Warnings warnings, SharedFieldCheck sharedFields) {
+        this.mirrors = mirrors;
+        this.warnings = warnings;
+        this.sharedFields = sharedFields;
+        this.parts = new ActorParts(mirrors);
+        this.neverNull = new NeverNull(mirrors, parts);
+    }
+
+    /** Whether a class is a plain one, or shows by its key that plain classes in other builds will extend it. */
+    boolean appliesTo(TypeElement type) {
+        return parts.isPlainOrKeyed(type);
+    }
+
+    /** Checks what every compiler shows of a plain class. */
+    void checkDeclarations(TypeElement actor) {
+        parts.add(actor);
+        new NullableMarkCheck(mirrors, parts, warnings).check(actor);
+        sharedFields.checkWithoutCode(actor);
+    }
+
+    /** Checks the code of any top-level class, since a controller too can test the result of a getter for null. */
+    void checkCode(Trees trees, TreePath type) {
+        SourceIndex source = new SourceIndex(trees, type);
+        new NullTestCheck(mirrors, source, parts, neverNull, warnings).check(type);
+        new NullValueCheck(mirrors, source, parts, neverNull, warnings).check();
+        new FinalValueCheck(mirrors, source, parts, sharedFields, warnings).check();
+        new CollectionClassCheck(mirrors, source, parts, warnings).check();
+        new ChangedParameterCheck(source, parts, warnings).check();
+    }
+}

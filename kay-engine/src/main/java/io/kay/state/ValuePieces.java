@@ -55,11 +55,11 @@ public final class ValuePieces {
      * Converts all pieces, and joins them to one value.
      *
      * @param now the field that gets the value
-     * @param conversion keeps the elements of a piece and their order; texts keep their bytes
+     * @param conversion keeps the elements of a piece and their order
      * @param memory gives the memory of the result, once
      */
     public MemorySegment convert(StateField now, UnaryOperator<byte[]> conversion, LongFunction<MemorySegment> memory) {
-        if (now.holdsTexts()) {
+        if (field.holdsTexts() && now.holdsTexts() && now.form() == null) {
             return memory.apply(value.byteSize()).copyFrom(value);
         }
         if (now.kind().isSlotted()) {

@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Gives a new field, parameter or component of a record its initial value in all that was stored without it:
- * instances, elements of their lists and maps, messages and answers. Without this annotation it starts as zero or empty.
+ * instances, elements of their lists and maps, messages and answers. Without this annotation it starts as absent,
+ * zero or empty. It also replaces the absent values of what is no longer {@code @Nullable}.
  * It has no effect on instances that are born later; their {@code @Spawn} handler sets their state.
  *
  * <pre>{@code
@@ -26,8 +27,9 @@ public @interface Backfill {
 
     /**
      * The value as text: a number, {@code true} or {@code false}, a character, a string, the name of an enum constant, a
-     * {@code UUID}, an {@code Instant} or {@code LocalDate} in ISO 8601, or a {@code Duration} such as {@code 30m}. An
-     * {@code Optional} of these is present with that value.
+     * {@code UUID}, a date or time in ISO 8601, a {@code Duration} such as {@code 30m}, or the usual text of another
+     * class of the JDK, such as {@code EUR} or {@code de-CH}. A class with a converter takes the text of its stored
+     * value. An {@code Optional} of these is present with that value.
      *
      * @return the value
      */

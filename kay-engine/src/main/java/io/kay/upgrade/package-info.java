@@ -8,19 +8,31 @@
  *
  * <h2>Fields</h2>
  *
- * <p>Fields are matched by name. The same rules apply to each record or plain value in a list or map.
+ * <p>Fields are matched by name. The same rules apply inside records, classes, arrays, lists and maps.
  *
  * <ul>
- * <li>A new field starts with its {@link io.kay.upgrade.Backfill}, or as zero, false, empty or the first constant. For
- *     a record, annotate its components. The compiler checks the text.
+ * <li>A new field starts with its {@link io.kay.upgrade.Backfill} or its initializer. Otherwise it is absent if it can
+ *     be, and else zero, false, empty or the first constant. For a record, annotate its components. In a class that is
+ *     a value, an initializer counts if the constructor without parameters gives two objects the same value.
+ * <li>A value may become {@code @Nullable} or an {@code Optional}. Each stored one is then present, also a zero that
+ *     was never set. Only a record whose constructor rejects its zeros stays null.
+ * <li>The way back is refused while a value is absent, unless a {@code @Backfill} replaces it. A record needs one on
+ *     each component. An initializer replaces nothing.
+ * <li>A record may become a class with the same fields, and back. The references in a class count as {@code @Nullable}.
+ * <li>A class of the JDK may become the type as which it is stored, as {@code Date} may become {@code Instant}. The
+ *     dates and times of {@code java.time} may not, because their values would change their meaning.
+ * <li>A class with a converter may become its stored type. It may take over values of that type, and those of the class
+ *     that a {@code @Formerly} on it or its converter names. The start is refused if {@code fromStored} rejects one of
+ *     them. What is converted to a record follows the rules for that record.
  * <li>A field or component that was renamed keeps its value with {@link io.kay.annotation.Formerly}.
  * <li>{@code byte}, {@code short} and {@code int} may become wider, {@code float} and {@code int} may become
  *     {@code double}, and a {@code @MaxLength} may grow.
  * <li>The {@code @MaxLength} of a list may be added, changed or removed. If a stored list is longer, the refusal names
  *     its instance.
- * <li>The constants of an enum are found by name. A removed constant is refused if an instance has it.
+ * <li>The constants of an enum are found by name. A removed constant is refused if an instance has it,
+ *     also as the key of a map.
  * <li>The {@code layout} may change from rows to columns, and back.
- * <li>The plain values of a map, other than texts, may become records. Each value goes to the component with
+ * <li>The plain values of a list or map may become records. Each value goes to the component with
  *     {@code @Formerly("this")}; without one, the start is refused.
  * <li>Anything else, such as {@code String} to {@code int}, is refused with both layouts.
  * </ul>
@@ -32,7 +44,8 @@
  *
  * <p>The values of a removed field are dropped, and the start warns with their number: {@code Wallet.balance: 1200
  * values dropped}. A list or map that is dropped whole counts as one value. Zero, false and empty values are no loss
- * and do not count, unless a new field of that type or class has a {@code @Backfill}.
+ * and do not count, unless a new field of that type or class has a {@code @Backfill}. The same goes for absent values,
+ * but a zero that could have been absent counts.
  *
  * <p>If commits are on or have written the state, a start is refused when one actor type or message class both drops
  * values and adds a field, as that may be a rename. Pods, and machines that take over a domain, drop nothing unasked.
@@ -75,8 +88,8 @@
  *     values.
  * <li>A new {@code @RequestId} component is refused if it is no {@code String} or has a {@code @Backfill}, as all
  *     messages would have the same id.
- * <li>A message whose class or handler is gone is refused. So is any other change, such as {@code String} to
- *     {@code Optional<String>}.
+ * <li>A message whose class or handler is gone is refused. So is any other change, such as {@code List} to
+ *     {@code Set}.
  * <li>After a crash, a journal with a skipped panic may refuse a changed class even so. Start and stop the old version
  *     first.
  * </ul>

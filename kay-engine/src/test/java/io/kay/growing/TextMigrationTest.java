@@ -120,7 +120,8 @@ class TextMigrationTest {
             system.findOrSpawn(new First.Open("ann")).join();
         }
         assertThatThrownBy(() -> start(Unfit.class)).isInstanceOf(SnapshotException.class)
-                .hasMessageContainingAll("items held plain values", "ranks was LONG_MAP", "labels: this was STRING");
+                .hasMessageContainingAll("items held plain values", "ranks: each element was int and is now String",
+                        "labels: each element was String and is now long");
         try (Engine system = start(Second.class)) {
             system.ask(ann, new Second.Add("plum")).join();
         }

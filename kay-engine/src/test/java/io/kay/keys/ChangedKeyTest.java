@@ -158,7 +158,7 @@ class ChangedKeyTest {
 
         assertRefused(builder(Seats.Renamed.class, 1), "annotate spot with @Formerly(\"place\")");
         assertRefused(builder(Seats.PartRenamed.class, 1), "annotate line with @Formerly(\"row\")");
-        assertRefused(builder(Seats.Retyped.class, 1), "place.row was INT", "A key cannot change its type");
+        assertRefused(builder(Seats.Retyped.class, 1), "place.row was int", "A key cannot change its type");
     }
 
     @ParameterizedTest

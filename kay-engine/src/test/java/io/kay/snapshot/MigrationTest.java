@@ -146,7 +146,7 @@ class MigrationTest {
 
         assertThat(report).contains("Car: 400 instances converted", "Car: note is now called remark",
                 "Car: place.x is now called position.east", "Car: place.y is now called position.y",
-                "Car: tiny was BYTE and is now SHORT", "Car: count was INT and is now DOUBLE",
+                "Car: tiny was byte and is now short", "Car: count was int and is now double",
                 "Car: dropped is dropped", "Car: droppedToo is dropped",
                 "Car: added is new and starts as zero or empty",
                 "Car: mood was one of [CALM, GLAD, GRIM] and is now one of [GRIM, ANGRY, CALM, GLAD]",
@@ -165,10 +165,10 @@ class MigrationTest {
     @Test
     void whatCannotBeConvertedIsRefusedWithBothLayouts() {
         assertThatThrownBy(() -> builder(OddCar.class, Other.class).start()).isInstanceOf(SnapshotException.class)
-                .hasMessageContaining("real was FLOAT and is now INT, which cannot be converted")
-                .hasMessageContaining("plate was a text of 4 chars and is now a text of 2 chars")
-                .hasMessageContaining("In the snapshot:\nfield tiny BYTE")
-                .hasMessageContaining("Now:\nfield whole INT")
+                .hasMessageContaining("real was float and is now int, which cannot be converted")
+                .hasMessageContaining("plate was @MaxLength(4) String and is now @MaxLength(2) String")
+                .hasMessageContaining("In the snapshot:\n  tiny: byte")
+                .hasMessageContaining("Now:\n  whole: int")
                 .hasMessageContaining("Rename the field");
         assertThatThrownBy(() -> builder(OddCar.class, Other.class).dryRun()).isInstanceOf(SnapshotException.class);
     }
@@ -238,9 +238,9 @@ class MigrationTest {
                 .hasMessageContaining("was taken by domain 0")
                 .hasMessageContaining("this is domain 7");
 
-        Tampering.manifest(directory, "kay-snapshot 6", "kay-snapshot 7");
+        Tampering.manifest(directory, "kay-snapshot 6", "kay-snapshot 8");
         assertThatThrownBy(() -> builder(OldCar.class, Other.class).start()).isInstanceOf(SnapshotException.class)
-                .hasMessageContaining("it has snapshot format 7, but this version reads up to format 6");
+                .hasMessageContaining("it has snapshot format 8, but this version reads up to format 7");
     }
 
     /** An actor type whose name comes before those in the snapshot. */

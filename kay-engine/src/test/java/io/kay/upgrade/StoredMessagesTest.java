@@ -225,7 +225,7 @@ class StoredMessagesTest {
 
         assertThat(builder(Second.class).dryRun()).contains(SHIP + ": 1 messages converted",
                 SHIP + ": is now called " + Second.Ship.class.getName(), SHIP + ": round is now called turn",
-                SHIP + ": turn was int and is now long", SHIP + ": reason is new and starts as zero or empty");
+                SHIP + ": turn was int and is now long", SHIP + ": reason is new and starts as absent");
         assertThat(builder(Second.class, SHIP).dryRun()).contains(SHIP + ": 1 messages discarded");
         assertThat(files()).isEqualTo(files);
     }

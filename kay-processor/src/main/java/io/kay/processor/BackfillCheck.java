@@ -1,5 +1,7 @@
 package io.kay.processor;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -86,6 +89,14 @@ final class BackfillCheck {
                     .ifPresent(problem -> diagnostics.error(mirrors.field(type, component),
                             Names.display(type) + "." + component.getSimpleName() + ": " + problem));
         }
+        // The fields of an actor are checked as its generated getters. Those of other classes have always compiled.
+        if (!mirrors.isRecord(type) && !mirrors.has(type, Names.ACTOR_TYPE)) {
+            for (Element field : ElementFilter.fieldsIn(type.getEnclosedElements())) {
+                text(field).flatMap(text -> problem(text, field.asType(), List.of(field)))
+                        .ifPresent(problem -> diagnostics.warning(field,
+                                Names.display(type) + "." + field.getSimpleName() + ": " + problem));
+            }
+        }
         for (ExecutableElement method : ElementFilter.methodsIn(type.getEnclosedElements())) {
             if (type.getRecordComponents().stream().noneMatch(component -> method.equals(component.getAccessor()))) {
                 text(method)
@@ -130,6 +141,46 @@ final class BackfillCheck {
     private Optional<Form> form(TypeMirror type, List<Element> declarations) {
         if (type.getKind() != TypeKind.DECLARED) {
             return Optional.ofNullable(FORMS.get(TypeName.get(type).withoutAnnotations().toString()));
+        }
+        TypeElement element = mirrors.element(type);
+        Converters converters = new Converters(mirrors);
+        Optional<Converters.Converter> own = Stream.of(declarations.getFirst(), element)
+                .flatMap(user -> converters.namedFor(user).stream())
+                .flatMap(named -> converters.read(named).stream())
+                .filter(converter -> mirrors.types().isSameType(converter.value(), type))
+                .findFirst();
+        if (own.isPresent()) {
+            return ofStored(own.get().stored(), declarations);
+        }
+        return converters.ofJdk(element)
+                .flatMap(converter -> ofJdk(element).or(() -> ofStored(converter.stored(), declarations)))
+                .or(() -> ofStored(type, declarations));
+    }
+
+    /**
+     * The processor cannot load the engine's converters, so it asks the factory that a class of the JDK has for texts.
+     */
+    private static Optional<Form> ofJdk(TypeElement type) {
+        return Stream.ofNullable(Class.forName(Object.class.getModule(), type.getQualifiedName().toString()))
+                .flatMap(loaded -> Stream.of(loaded.getMethods()).filter(method -> method.getReturnType() == loaded))
+                .filter(method -> Modifier.isStatic(method.getModifiers()) && method.getParameterCount() == 1
+                        && method.getParameterTypes()[0].isAssignableFrom(String.class))
+                .findFirst()
+                .map(factory -> new Form("a text that " + type.getSimpleName() + "." + factory.getName() + " accepts",
+                        text -> accepts(factory, text)));
+    }
+
+    private static boolean accepts(Method factory, String text) {
+        try {
+            return factory.invoke(null, text) != null;
+        } catch (ReflectiveOperationException _) {
+            return false;
+        }
+    }
+
+    private Optional<Form> ofStored(TypeMirror type, List<Element> declarations) {
+        if (type.getKind() != TypeKind.DECLARED) {
+            return form(type, declarations);
         }
         TypeElement element = mirrors.element(type);
         ClassName name = ClassName.get(element);

@@ -15,6 +15,9 @@ class BackfillCheckTest extends RefusalTest {
             "java.time.Duration | 30 | Duration; write a whole number and one of ms, s, m, h and d, such as 30m",
             "java.util.UUID | 1-2-3-4-5 | UUID; write all 36 characters of a UUID",
             "java.util.Optional<Integer> | many | Integer; write a whole number that fits, such as 1000",
+            "java.time.LocalDateTime | 2030-01-02 | LocalDateTime; write a text that LocalDateTime.parse accepts",
+            "java.util.Currency | Euro | Currency; write a text that Currency.getInstance accepts",
+            "java.util.Date | today | Date; write a time such as 2026-03-01T10:00:00Z",
             "Color | red | Color; write one of [RED, GREEN]"})
     void aTextThatDoesNotFitItsComponentIsRefused(String type, String text, String end) {
         assertRefused("""

@@ -33,7 +33,7 @@ final class Checksums {
     /** What the checksums of a call depend on. A build that has all of it computes the same. */
     static List<Integer> schemas(StateLayout layout, MessageCodec<?> message) {
         List<Integer> schemas = new ArrayList<>(List.of(message.schema().hashCode()));
-        layout.fields().forEach(field -> schemas.add(Objects.hash(field.name(), FieldValue.shape(field))));
+        layout.fields().forEach(field -> schemas.add(Objects.hash(field.name(), FieldValue.shapeIfPresent(field))));
         return schemas;
     }
 
@@ -70,7 +70,7 @@ final class Checksums {
 
     /**
      * The checksum of the plain values of an instance and the sizes of its growing ones. It leaves out what a replay may choose
-     * otherwise, and what a new build may add: the order of the fields, and those that are zero.
+     * otherwise, and what a new build may add: the order of the fields, those that are zero, and flags.
      *
      * @param before an earlier state of the row; null for its present one
      */
@@ -85,6 +85,8 @@ final class Checksums {
                 value = changed != null ? changed.used()
                         : (int) InstanceBytes.value(store.chunk(row), store.offset(row), field, store.tails())
                                 .byteSize();
+            } else if (field.isFlag()) {
+                value = 0;
             } else if (field.isBoundedList()) {
                 value = ListWords.content(MemorySegment.ofArray(bytes), field).length;
             } else {

@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.state.FieldForm;
 import io.kay.state.FieldKind;
 import io.kay.state.StateBefore;
 import io.kay.state.StateField;
@@ -44,10 +45,17 @@ record FieldValue(String name, int shape, byte[] bytes) {
         return changes;
     }
 
+    /** A field without a flag and a form keeps the hash that journals of earlier releases have. */
     static int shape(StateField field) {
+        return shapeIfPresent(field) + (field.mayBeAbsent() ? 1 : 0);
+    }
+
+    static int shapeIfPresent(StateField field) {
+        FieldForm form = field.form();
         int size = field.isBoundedList() ? -field.inRow() : field.size(); // two bounds can have one size
         return Objects.hash(field.kind().name(), size, field.constants(), field.elementBytes(),
-                field.element().stream().map(part -> Objects.hash(part.name(), part.offset(), shape(part))).toList());
+                field.element().stream().map(part -> Objects.hash(part.name(), part.offset(), shape(part))).toList())
+                + (form == null ? 0 : 2 * form.name().hashCode());
     }
 
     /** The field that this value belongs to, empty if the layout no longer has it. */
@@ -59,7 +67,7 @@ record FieldValue(String name, int shape, byte[] bytes) {
     }
 
     boolean fits(StateField field) {
-        return shape(field) == shape;
+        return shape(field) == shape || shapeIfPresent(field) == shape;
     }
 
     /** Writes the value to a touched row. */
@@ -69,6 +77,12 @@ record FieldValue(String name, int shape, byte[] bytes) {
             store.tails().content(store.chunk(row), store.offset(row), field, bytes);
         } else if (field != null) {
             store.layout().write(bytes, 0, store.chunk(row), store.offset(row), field);
+        }
+        if (field != null && shape(field) != shape) { // the version that wrote the journal had no flags to record
+            for (StateField part = field; part.mayBeAbsent();) {
+                part = store.layout().at(part.presentAt());
+                store.layout().write(new byte[] {1}, 0, store.chunk(row), store.offset(row), part);
+            }
         }
     }
 }

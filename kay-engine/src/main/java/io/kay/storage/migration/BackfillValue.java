@@ -1,5 +1,6 @@
 package io.kay.storage.migration;
 
+import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
@@ -11,11 +12,12 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.message.Block;
@@ -27,8 +29,9 @@ import io.kay.state.StateField;
 import io.kay.state.TextBytes;
 
 /**
- * Turns the text of a {@code @Backfill} into stored bytes. The processor checks that text too, but not in a library that
- * was compiled without it. The text of each {@link SnapshotException} is a clause that follows the name of the field.
+ * Turns {@link ValueTrees} into stored bytes. The processor checks the text of a {@code @Backfill} too, but not in a
+ * library that was compiled without it. The text of each {@link SnapshotException} is a clause that follows the name of
+ * the field.
  */
 final class BackfillValue {
 
@@ -37,8 +40,15 @@ final class BackfillValue {
     private BackfillValue() {}
 
     /** The bytes of a field in a row or an element, or the content of its tail. */
-    static byte[] ofField(StateField field, String text) {
-        return parsed(text, field.kind().name().toLowerCase(Locale.ROOT), () -> switch (field.kind()) {
+    static byte[] ofField(StateField field, @Nullable Object tree) {
+        if (tree != null && field.kind() == FieldKind.BYTES) {
+            byte[] bytes = ofComponent(FieldSchemas.of(field), tree);
+            return field.isPacked() ? bytes : Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length);
+        }
+        if (!(tree instanceof String text)) {
+            return new byte[0];
+        }
+        return parsed(text, JavaTypes.of(field), () -> switch (field.kind()) {
             case STRING -> TextBytes.encode(text);
             case DECIMAL -> TextBytes.encode(new BigDecimal(text).toString());
             case ENUM -> constant(field.constants(), text);
@@ -53,16 +63,58 @@ final class BackfillValue {
     }
 
     /** The bytes of a component in a message. */
-    static byte[] ofComponent(Schema schema, String text) {
-        return parsed(text, schema.show(), () -> component(schema, text));
+    static byte[] ofComponent(Schema schema, @Nullable Object tree) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        write(schema, tree, out);
+        return out.toByteArray();
+    }
+
+    private static void write(Schema schema, @Nullable Object tree, ByteArrayOutputStream out) {
+        switch (schema) {
+            case Schema.Named named -> write(named.stored(), tree, out);
+            case Schema.Option option -> {
+                out.write(tree == null ? 0 : 1);
+                if (tree != null) {
+                    write(option.element(), tree, out);
+                }
+            }
+            case Schema _ when tree instanceof String text ->
+                out.writeBytes(parsed(text, JavaTypes.of(schema), () -> component(schema, text)));
+            case Schema.Recursion recursion -> write(recursion.record(), tree, out);
+            case Schema.Composite whole ->
+                whole.components().forEach(part -> write(part.schema(), ValueTrees.part(tree, part.name()), out));
+            case Schema.Sequence(Schema element) -> counted(tree, out).forEach(each -> {
+                write(element, each, out);
+                out.writeBytes(new byte[element.isEmpty() ? 1 : 0]);
+            });
+            case Schema.Mapping mapping -> counted(tree, out).forEach(entry -> {
+                write(mapping.key(), ValueTrees.elements(entry).getFirst(), out);
+                write(mapping.value(), ValueTrees.elements(entry).getLast(), out);
+            });
+            case Schema.Fixed fixed -> out.writeBytes(new byte[fixed.bytes()]);
+            case Schema.Enumeration _ -> out.writeBytes(new byte[Short.BYTES]);
+            case Schema.Text _ -> write(schema, "", out);
+            case Schema.Decimal _ -> write(schema, "0", out);
+        }
+    }
+
+    /** Writes the size of a collection, and returns its elements. */
+    private static List<?> counted(@Nullable Object tree, ByteArrayOutputStream out) {
+        List<?> elements = ValueTrees.elements(tree);
+        out.writeBytes(fixed(FieldKind.INT, Integer.toString(elements.size())));
+        return elements;
+    }
+
+    static String misfit(String text, String type) {
+        return "has @Backfill(\"" + text + "\"), which does not fit its type (" + type
+                + "); correct or remove the annotation";
     }
 
     private static byte[] parsed(String text, String type, Supplier<byte[]> parsing) {
         try {
             return parsing.get();
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
-            throw new SnapshotException("has @Backfill(\"" + text + "\"), which does not fit its type (" + type
-                    + "); correct or remove the annotation", e);
+            throw new SnapshotException(misfit(text, type), e);
         }
     }
 
@@ -80,12 +132,6 @@ final class BackfillValue {
                 BigDecimal number = new BigDecimal(text);
                 byte[] bytes = new byte[Decimals.bound(number, text)];
                 Decimals.put(new Block(MemorySegment.ofArray(bytes)), number);
-                yield bytes;
-            }
-            case Schema.Option option -> {
-                byte[] present = component(option.element(), text);
-                byte[] bytes = new byte[1 + present.length];
-                ByteBuffer.wrap(bytes).put((byte) 1).put(present);
                 yield bytes;
             }
             default -> throw new IllegalArgumentException(schema.show());
@@ -136,7 +182,7 @@ final class BackfillValue {
         return bytes;
     }
 
-    private static Duration duration(String text) {
+    static Duration duration(String text) {
         Matcher simple = SIMPLE_DURATION.matcher(text);
         return !simple.matches() ? Duration.parse(text)
                 : Duration.of(Long.parseLong(simple.group(1)), switch (simple.group(2)) {

@@ -1,14 +1,9 @@
 package io.kay.storage.migration;
 
 import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,32 +12,57 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.IdMap;
 import io.kay.KeyAddress;
-import io.kay.Question;
-import io.kay.extension.KeyText;
+import io.kay.LongMap;
+import io.kay.RecordList;
+import io.kay.SnapshotException;
+import io.kay.TextMap;
+import io.kay.form.Form;
+import io.kay.form.ValueTexts;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.guard.ActorClasses;
 import io.kay.guard.UserCode;
+import io.kay.message.schema.Schema;
 import io.kay.plain.ClassScan;
+import io.kay.state.StateField;
 import io.kay.upgrade.Backfill;
 
 /**
- * Finds the {@link Backfill}s of an actor type, a message or an answer. It uses reflection, but only for a field that
- * the stored state lacks, and for the {@link StoredBackfills} of a cluster. One thread.
+ * Finds what an actor type, a message or an answer says about values that are not stored: its {@link Backfill}s and
+ * initializers. It uses reflection, but only for what has changed, and for the {@link StoredBackfills} of a cluster.
+ * Paths look like {@code lines.[].price}, and values are {@link ValueTrees}. One thread.
  */
 public final class Backfills {
 
-    /** In a path, leads from a list, array, map or {@code Optional} to what it holds. */
+    /** In a path, leads from a list, array or map to what it holds. */
     static final String ELEMENT = "[]";
+
+    private static final Set<Class<?>> VIEWS = Set.of(RecordList.class, LongMap.class, IdMap.class, TextMap.class);
+    private static final Place UNKNOWN = new Place(new ValueType.Unsupported(Object.class, Object.class), null);
 
     private final Class<?> owner;
     /** Null unless the owner stands for a plain class, whose initializers count as backfills. */
     private final @Nullable ClassScan plain;
     private final boolean ofAnswer;
-    /** The type arguments that were passed on the way. */
-    private final Map<Type, Type> arguments = new HashMap<>();
+    private final Map<String, Place> places = new HashMap<>();
+
+    /** What is declared at a path: the type, and the text of the annotation. */
+    private record Place(ValueType type, @Nullable String text) {
+
+        ValueType stored() {
+            return type.present() instanceof ValueType.Converted converted ? converted.stored() : type.present();
+        }
+
+        List<ValueType.Component> components() {
+            return stored() instanceof ValueType.Composite whole ? whole.components() : List.of();
+        }
+    }
 
     private Backfills(Class<?> owner, boolean ofAnswer) {
         this.owner = ActorClasses.withAccessors(owner);
@@ -60,145 +80,246 @@ public final class Backfills {
         return new Backfills(question, true);
     }
 
-    /** The text of the annotation at a path such as {@code lines.[].price}, null if there is none. */
-    @Nullable
-    String at(String path) {
-        Type type = root();
-        Backfill found = null;
-        for (String name : path.split("\\.", -1)) {
-            found = null;
-            if (name.equals(ELEMENT)) {
-                type = element(type);
-                continue;
-            }
-            List<Class<?>> classes = hierarchy(type);
-            type = Object.class;
-            for (Class<?> declaring : classes.reversed()) { // a subclass has the last word
-                for (Method getter : declaring.getDeclaredMethods()) {
-                    if (getter.getName().equals(name) && getter.getParameterCount() == 0 && !getter.isBridge()) {
-                        type = resolved(getter.getGenericReturnType());
-                        found = annotation(getter, annotation(component(declaring, name), found));
-                    }
-                }
-            }
-        }
-        return found == null ? initial(path) : found.value();
+    /** The path of a part. A plain element has that of the element. */
+    static String path(String whole, String part) {
+        return part.equals(StateField.PLAIN) ? whole : whole.isEmpty() ? part : whole + "." + part;
     }
 
-    /** The value that an initializer gives a field or a component of it, as text; null if it starts as zero or empty. */
-    private @Nullable String initial(String path) {
-        String[] names = path.split("\\.", -1);
-        Object value = plain == null ? null : plain.initial(names[0]);
-        for (int i = 1; i < names.length && value != null; i++) {
-            Object record = value;
-            Method accessor = Objects.requireNonNull(component(record.getClass(), names[i])).getAccessor();
-            accessor.setAccessible(true);
-            value = UserCode.call(() -> accessor.invoke(record)).value();
+    /**
+     * The value with which something new starts; null if that is what a new row has.
+     *
+     * @throws SnapshotException if an annotation does not fit its type
+     */
+    @Nullable
+    Object initial(String path) {
+        Place place = at(path);
+        if (place.text != null) {
+            return parsed(place.type.present(), place.text);
         }
-        return switch (value) {
-            case null -> null;
-            case Enum<?> constant -> constant.name();
-            case KeyAddress<?> address -> KeyText.of(address.key());
-            case Record _,byte[] _ -> null;
-            case String text -> text.isEmpty() ? null : text;
-            default -> Set.of("0", "0.0", "false").contains(value.toString()) && !(value instanceof Character) ? null
-                    : value.toString();
+        Object tree = ofInitializer(path);
+        boolean mayBeAbsent = place.type instanceof ValueType.Option;
+        if (tree == null && mayBeAbsent) {
+            return null;
+        }
+        if (place.stored() instanceof ValueType.Composite) {
+            Map<String, @Nullable Object> parts = new HashMap<>();
+            place.components().forEach(part -> parts.put(part.name(), initial(path(path, part.name()))));
+            return mayBeAbsent || parts.values().stream().anyMatch(Objects::nonNull) ? parts : null;
+        }
+        return tree == null || (!mayBeAbsent && isZero(place.type.type(), tree)) ? null : tree;
+    }
+
+    private static boolean isZero(Class<?> type, Object tree) {
+        boolean isText = Set.of(String.class, char.class, Character.class, KeyAddress.class).contains(type);
+        return (isText ? List.of("") : List.of("0", "0.0", "false", List.of(), ValueTrees.ZERO)).contains(tree);
+    }
+
+    /** What a report says that something new starts as. */
+    String showInitial(String path, boolean mayBeAbsent) {
+        Place place = at(path);
+        return place.text != null ? place.text : switch (initial(path)) {
+            case null -> mayBeAbsent ? "absent" : "zero or empty";
+            case String text when !(place.type.present() instanceof ValueType.Converted) -> text;
+            default -> ofInitializer(path) == null ? "its components say" : "its initializer says";
         };
     }
 
-    /** The paths of all that have the annotation or contain one, as users write them: {@code lines.price}. */
+    /**
+     * The value that takes the place of an absent one; null if there is none. An initializer does not count, as it was
+     * there when the value was made absent. A record needs the annotation on each component.
+     */
+    @Nullable
+    Object replacement(String path) {
+        Place place = at(path);
+        if (place.text != null) {
+            return parsed(place.type.present(), place.text);
+        } else if (place.type instanceof ValueType.Option) {
+            return null;
+        }
+        Map<String, @Nullable Object> parts = new HashMap<>();
+        place.components().forEach(part -> parts.put(part.name(), replacement(path(path, part.name()))));
+        return parts.isEmpty() || parts.containsValue(null) ? null : parts;
+    }
+
+    /** The refusal of an absent value that has no {@link #replacement}. */
+    SnapshotException stillAbsent(String path) {
+        ValueType type = at(path).stored();
+        boolean named = !path.isEmpty() && !path.endsWith(ELEMENT);
+        return new SnapshotException((path.isEmpty() ? "the value" : FieldChanges.subject(path))
+                + " is absent, but is no longer @Nullable or an Optional. Keep it so"
+                + (type instanceof ValueType.Composite ? ", give each of its components a @Backfill"
+                        : named && type instanceof ValueType.Simple ? ", give it a @Backfill" : "")
+                + ", or replace the absent values before the upgrade");
+    }
+
+    /** The converter at a path, if it is to read values that it has not written. */
+    @Nullable
+    Form newConverter(String path, Schema from, Schema to) {
+        return Conversions.gainsConverter(from, to) && at(path).type.present() instanceof ValueType.Converted converted
+                ? converted.form()
+                : null;
+    }
+
+    /**
+     * Whether the constructor of a record rejects what an upgrade would make of one that was never set.
+     *
+     * @param given by path, the parts that would be other than present and zero
+     */
+    boolean rejectsUnset(String path, Map<String, @Nullable Object> given) {
+        Place place = at(path);
+        return !place.components().isEmpty() && !ValueTrees.isAccepted(place.type, unset(path, given));
+    }
+
+    private @Nullable Object unset(String path, Map<String, @Nullable Object> given) {
+        if (given.containsKey(path)) {
+            return given.get(path);
+        }
+        Map<String, @Nullable Object> parts = new HashMap<>();
+        at(path).components().forEach(part -> parts.put(part.name(), unset(path(path, part.name()), given)));
+        return parts;
+    }
+
+    /** A class of the JDK has a text of its own. A class with the user's converter has that of its stored value. */
+    private static Object parsed(ValueType type, String text) {
+        if (!(type instanceof ValueType.Converted converted)) {
+            return text;
+        }
+        Object tree = !converted.form().isOfJdk() ? text
+                : UserCode.call(() -> ValueTrees.of(type, ValueTexts.parse(type.type(), text))).value();
+        if (tree == null || !ValueTrees.isAccepted(type, tree)) {
+            throw new SnapshotException(BackfillValue.misfit(text, type.type().getSimpleName()));
+        }
+        return tree;
+    }
+
+    /** What the outermost initializer on the way gives a value. */
+    private @Nullable Object ofInitializer(String path) {
+        if (path.isEmpty()) {
+            return null;
+        }
+        String parent = parent(path);
+        if (parent.isEmpty() && plain != null) {
+            return ValueTrees.of(at(path).type, plain.initial(path));
+        }
+        Object whole = ofInitializer(parent);
+        if (whole != null || !(at(parent).stored() instanceof ValueType.Composite type) || type.type().isRecord()) {
+            return ValueTrees.part(whole, name(path));
+        }
+        // What differs from object to object, such as a random id, must not be given to all of them.
+        Object once = ValueTrees.part(ofNewObject(type), name(path));
+        return Objects.equals(once, ValueTrees.part(ofNewObject(type), name(path))) ? once : null;
+    }
+
+    /** Null if the class has no constructor without parameters. */
+    private static @Nullable Object ofNewObject(ValueType.Composite type) {
+        return UserCode.call(() -> {
+            Constructor<?> constructor = type.type().getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return ValueTrees.of(type, constructor.newInstance());
+        }).value();
+    }
+
+    /** The paths of all that have an initial value or contain one, as users write them: {@code lines.price}. */
     SortedSet<String> paths() {
         SortedSet<String> paths = new TreeSet<>();
-        var _ = collect(root(), "", new HashSet<>(), paths);
+        if (hasAccessors()) {
+            getters(owner).filter(getter -> Modifier.isAbstract(getter.getModifiers()))
+                    .forEach(getter -> collect(getter.getName(), new HashSet<>(), paths));
+        } else {
+            collect("", new HashSet<>(), paths);
+        }
         return paths;
     }
 
-    /** Returns whether it has found any. {@code enclosing} ends the descent into a record that contains itself. */
-    private boolean collect(Type type, String prefix, Set<Class<?>> enclosing, Set<String> paths) {
-        Class<?> raw =
-                (type instanceof ParameterizedType generic ? generic.getRawType() : type) instanceof Class<?> plain
-                        ? plain
-                        : Object.class;
-        if (!raw.isRecord() && !(raw == owner && prefix.isEmpty())) {
-            Type element = element(type);
-            return !element.equals(Object.class) && collect(element, prefix, enclosing, paths);
+    /** {@code enclosing} ends the descent into a record that contains itself. */
+    private void collect(String path, Set<ValueType> enclosing, Set<String> paths) {
+        Place place = at(path);
+        int found = paths.size();
+        if (place.stored() instanceof ValueType.Sequence || place.stored() instanceof ValueType.Mapping) {
+            collect(path(path, ELEMENT), enclosing, paths);
+        } else if (enclosing.add(place.stored())) {
+            place.components().forEach(part -> collect(path(path, part.name()), enclosing, paths));
+            enclosing.remove(place.stored());
         }
-        if (!enclosing.add(raw)) {
-            return false;
+        if (!path.isEmpty() && !path.endsWith(ELEMENT)
+                && (paths.size() > found || place.text != null || UserCode.call(() -> initial(path)).value() != null)) {
+            paths.add(FieldChanges.shown(path));
         }
-        boolean any = false;
-        for (Class<?> declaring : hierarchy(type)) {
-            for (Method getter : declaring.getDeclaredMethods()) {
-                RecordComponent component = component(declaring, getter.getName());
-                if (getter.getParameterCount() > 0 || (component == null && (raw.isRecord()
-                        || !Modifier.isAbstract(getter.getModifiers())))) {
-                    continue;
-                }
-                String path = prefix + getter.getName();
-                if (collect(resolved(getter.getGenericReturnType()), path + ".", enclosing, paths)
-                        || annotation(getter, annotation(component, null)) != null
-                        || UserCode.call(() -> initial(path)).value() != null) {
-                    paths.add(path);
-                    any = true;
-                }
-            }
-        }
-        enclosing.remove(raw);
-        return any;
     }
 
-    private Type root() {
-        if (!ofAnswer) {
-            return owner;
+    private boolean hasAccessors() {
+        return !ofAnswer && !owner.isRecord();
+    }
+
+    private Place at(String path) {
+        Place place = places.get(path);
+        if (place == null) {
+            place = find(path);
+            places.put(path, place);
         }
-        var _ = hierarchy(owner);
-        return resolved(Question.class.getTypeParameters()[1]);
+        return place;
     }
 
-    private static @Nullable Backfill annotation(@Nullable AnnotatedElement element, @Nullable Backfill otherwise) {
-        Backfill own = element == null ? null : element.getAnnotation(Backfill.class);
-        return own == null ? otherwise : own;
-    }
-
-    /** An accessor that is written out does not inherit the annotations of its component. */
-    private static @Nullable RecordComponent component(Class<?> type, String name) {
-        for (RecordComponent component : type.isRecord() ? type.getRecordComponents() : new RecordComponent[0]) {
-            if (component.getName().equals(name)) {
-                return component;
-            }
+    private Place find(String path) {
+        if (hasAccessors() && parent(path).isEmpty()) {
+            return ofAccessor(path);
+        } else if (path.isEmpty()) {
+            return new Place(ofAnswer ? ValueTypes.ofAnswer(owner) : ValueTypes.of(owner), null);
         }
-        return null;
-    }
-
-    private Type element(Type holder) {
-        return switch (holder) {
-            case ParameterizedType generic ->
-                resolved(generic.getActualTypeArguments()[generic.getActualTypeArguments().length - 1]);
-            case GenericArrayType array -> resolved(array.getGenericComponentType());
-            case Class<?> array when array.isArray() -> array.getComponentType();
-            default -> Object.class;
+        return switch (at(parent(path)).stored()) {
+            case ValueType.Sequence sequence when path.endsWith(ELEMENT) -> new Place(sequence.element(), null);
+            case ValueType.Mapping mapping when path.endsWith(ELEMENT) -> new Place(mapping.value(), null);
+            case ValueType.Composite whole -> whole.components()
+                    .stream()
+                    .filter(part -> part.name().equals(name(path)))
+                    .map(part -> new Place(part.type(), text(declarations(whole.type(), part))))
+                    .findFirst()
+                    .orElse(UNKNOWN);
+            default -> UNKNOWN;
         };
     }
 
-    private Type resolved(Type type) {
-        return type instanceof TypeVariable<?> ? arguments.getOrDefault(type, Object.class) : type;
+    private Place ofAccessor(String name) {
+        List<Method> getters = getters(owner).filter(getter -> getter.getName().equals(name)).toList();
+        if (getters.isEmpty()) {
+            return UNKNOWN;
+        }
+        ValueType type = ValueTypes.ofResult(getters.getFirst(), owner);
+        return new Place(VIEWS.contains(type.type())
+                ? new ValueType.Sequence(List.class, ValueTypes.ofElements(getters.getFirst(), owner))
+                : type, text(getters.stream()));
     }
 
-    /** A class and all its supertypes. Notes their type arguments. */
-    private List<Class<?>> hierarchy(@Nullable Type type) {
-        List<Class<?>> classes = new ArrayList<>();
-        if (type instanceof ParameterizedType generic && generic.getRawType() instanceof Class<?> raw) {
-            for (int i = 0; i < raw.getTypeParameters().length; i++) {
-                arguments.put(raw.getTypeParameters()[i], resolved(generic.getActualTypeArguments()[i]));
-            }
-            classes.addAll(hierarchy(raw));
-        } else if (type instanceof Class<?> plain) {
-            classes.add(plain);
-            classes.addAll(hierarchy(plain.getGenericSuperclass()));
-            for (Type implemented : plain.getGenericInterfaces()) {
-                classes.addAll(hierarchy(implemented));
-            }
-        }
-        return classes;
+    /** An accessor that is written out does not inherit the annotations of its component. */
+    private static Stream<AnnotatedElement> declarations(Class<?> whole, ValueType.Component part) {
+        return !whole.isRecord() ? Stream.of(part.field())
+                : Stream.concat(
+                        Stream.of(whole.getRecordComponents())
+                                .filter(component -> component.getName().equals(part.name()))
+                                .flatMap(component -> Stream.<AnnotatedElement>of(component.getAccessor(), component)),
+                        getters(whole).filter(getter -> getter.getName().equals(part.name())));
+    }
+
+    private static @Nullable String text(Stream<? extends AnnotatedElement> declarations) {
+        return declarations.flatMap(each -> Stream.ofNullable(each.getAnnotation(Backfill.class)))
+                .map(Backfill::value)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The methods without parameters of a class, and then those of its supertypes. */
+    private static Stream<Method> getters(Class<?> type) {
+        return Stream.concat(
+                Stream.of(type.getDeclaredMethods()).filter(each -> each.getParameterCount() == 0 && !each.isBridge()),
+                Stream.concat(Stream.<Class<?>>ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                        .flatMap(Backfills::getters));
+    }
+
+    static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('.')));
+    }
+
+    private static String name(String path) {
+        return path.substring(path.lastIndexOf('.') + 1);
     }
 }

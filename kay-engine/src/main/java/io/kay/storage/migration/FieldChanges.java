@@ -24,7 +24,12 @@ public final class FieldChanges {
 
     /** A path as users write it. */
     static String shown(String path) {
-        return path.replace(Backfills.ELEMENT + ".", "");
+        return path.replace(Backfills.ELEMENT + ".", "").replace("." + Backfills.ELEMENT, "");
+    }
+
+    /** What an error calls the value at a path. */
+    static String subject(String path) {
+        return path.replace("." + Backfills.ELEMENT, Backfills.ELEMENT);
     }
 
     void add(String path, boolean backfilled) {

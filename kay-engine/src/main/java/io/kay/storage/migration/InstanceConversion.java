@@ -4,7 +4,6 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,7 @@ import io.kay.store.InstanceStore;
  */
 public final class InstanceConversion {
 
-    /** The source of a field that is new, or whose stored value lies in the row. */
+    /** The source of a field that is new or the rest of a form, or whose stored value lies in the row. */
     private static final int NO_TAIL = -1;
 
     private final String type;
@@ -94,7 +93,9 @@ public final class InstanceConversion {
         for (int i = 0; i < newTails.size(); i++) {
             StateField field = newTails.get(i);
             int source = source(field);
-            if (source != NO_TAIL && !before.hasChanged(source)) {
+            // An empty value and an absent one have the same tail, but only the second gets a backfill.
+            if (source != NO_TAIL && !before.hasChanged(source)
+                    && !(oldTails.get(source).mayBeAbsent() && stored.values().get(source).byteSize() == 0)) {
                 continue;
             }
             if (!isLarge(stored, source)) {
@@ -131,7 +132,8 @@ public final class InstanceConversion {
     }
 
     private boolean isLarge(InstanceBytes stored, int tail) {
-        return tail != NO_TAIL && ValuePieces.isLarge(oldTails.get(tail), stored.values().get(tail));
+        return tail != NO_TAIL && ValuePieces.isLarge(oldTails.get(tail), stored.values().get(tail))
+                && !migration.needsWhole(oldTails.get(tail));
     }
 
     /** The instance with only the first piece of each large value. */
@@ -159,12 +161,8 @@ public final class InstanceConversion {
     private MemorySegment convertLarge(long id, InstanceBytes stored, StateField field,
             LongFunction<MemorySegment> memory) {
         int source = source(field);
-        int target = newTails.indexOf(field);
-        return new ValuePieces(oldTails.get(source), stored.values().get(source)).convert(field, piece -> {
-            List<byte[]> contents = new ArrayList<>(Collections.nCopies(oldTails.size(), new byte[0]));
-            contents.set(source, piece);
-            return migration.convert(id, RowImage.of(stored.layout(), stored.row(), contents)).contents().get(target);
-        }, memory);
+        return new ValuePieces(oldTails.get(source), stored.values().get(source)).convert(field,
+                piece -> migration.convertPiece(id, field, piece), memory);
     }
 
     private void requirePossible(long id, StateField field, long bytes) {

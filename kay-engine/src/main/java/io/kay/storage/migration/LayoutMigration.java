@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 import io.kay.Id;
 import io.kay.SnapshotException;
@@ -16,6 +17,7 @@ import io.kay.state.ListWords;
 import io.kay.state.RowImage;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
+import io.kay.state.StateReader;
 import io.kay.state.ValuePieces;
 import io.kay.storage.snapshot.ManifestWriter;
 
@@ -27,11 +29,9 @@ public final class LayoutMigration {
     private final StateLayout now;
     private final FieldMigration rows;
     /** How the elements of lists and maps change, by current field name. */
-    private final Map<String, FieldMigration> elements = new LinkedHashMap<>();
+    private final Map<String, ElementMigration> elements = new LinkedHashMap<>();
     private final boolean drops;
-    private final FieldChanges fields = new FieldChanges();
-    private final List<String> changes = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
+    private final Findings findings;
 
     /**
      * Compares two layouts.
@@ -45,23 +45,17 @@ public final class LayoutMigration {
         this.type = type;
         this.old = old;
         this.now = now;
+        findings = new Findings(backfills);
         if (old.columnar() != now.columnar()) {
-            changes.add("now stored in " + (now.columnar() ? "columns" : "rows"));
+            findings.changes().add("now stored in " + (now.columnar() ? "columns" : "rows"));
         }
-        rows = new FieldMigration(null, old.fields(), now.fields(), backfills, fields, changes, problems);
-        rows.pairs().forEach((field, before) -> {
-            if (FieldMigration.isSameKind(before, field)
-                    && !(field.element().isEmpty() && before.element().isEmpty())) {
-                FieldMigration element = new FieldMigration(field.name(), before.element(), field.element(), backfills,
-                        fields, changes, problems);
-                elements.put(field.name(), element);
-                if (field.holdsPlainValues() != before.holdsPlainValues() && element.pairs().isEmpty()) {
-                    problems.add(field.name() + (field.holdsPlainValues() ? " held records and now holds plain values"
-                            : " held plain values and now holds records without a @Formerly(\"this\") component"));
-                }
+        rows = new FieldMigration(null, old.fields(), now.fields(), findings);
+        for (FieldStep step : rows.steps()) {
+            if (step.isPossible() && FieldSchemas.isCollection(step.now)) {
+                elements.put(step.now.name(), new ElementMigration(step.before, step.now, findings));
             }
-        });
-        drops = rows.drops() || elements.values().stream().anyMatch(FieldMigration::drops);
+        }
+        drops = rows.drops() || elements.values().stream().anyMatch(ElementMigration::drops);
     }
 
     /** {@return whether nothing has changed, so that rows can be used as they are} */
@@ -71,12 +65,12 @@ public final class LayoutMigration {
 
     /** {@return what has changed, one change per line} */
     public List<String> changes() {
-        return List.copyOf(changes);
+        return List.copyOf(findings.changes());
     }
 
     /** {@return the new fields, and the values that {@link #countDropped} has found} */
     public FieldChanges fields() {
-        return fields;
+        return findings.fields();
     }
 
     /** {@return whether fields of rows or elements have no successor} */
@@ -100,22 +94,25 @@ public final class LayoutMigration {
                         MemorySegment.ofArray(ListWords.content(MemorySegment.ofArray(stored.row()), field)));
             }
         }
-        rows.countDropped(stored.row(), 0, values);
-        rows.pairs().forEach((field, before) -> {
-            FieldMigration element = elements.get(field.name());
-            if (element != null && element.drops()) {
-                ValuePieces pieces = new ValuePieces(before, Objects.requireNonNull(values.get(before.name())));
-                while (pieces.hasNext()) {
-                    new ElementMigration(before, field, element).countDropped(pieces.next());
+        try {
+            rows.countDropped(stored.row(), values);
+            elements.values().stream().filter(ElementMigration::drops).forEach(element -> {
+                MemorySegment value = Objects.requireNonNull(values.get(element.before.name()));
+                for (ValuePieces pieces = new ValuePieces(element.before, value); pieces.hasNext();) {
+                    element.countDropped(pieces.next());
                 }
-            }
-        });
+            });
+        } catch (SnapshotException e) {
+            throw naming(StateReader.id(MemorySegment.ofArray(stored.row()), 0), e);
+        }
     }
 
     /** {@return for each field that is not new, by its current name, its name in the snapshot} */
     public Map<String, String> sources() {
         Map<String, String> sources = new LinkedHashMap<>();
-        rows.pairs().forEach((field, before) -> sources.put(field.name(), before.name()));
+        for (FieldStep step : rows.steps()) {
+            sources.put(step.now.name(), step.before.name());
+        }
         return sources;
     }
 
@@ -125,11 +122,12 @@ public final class LayoutMigration {
      * @param name its current name
      */
     public boolean converts(String name) {
-        return rows.pairs()
-                .entrySet()
-                .stream()
-                .filter(pair -> pair.getKey().name().equals(name))
-                .allMatch(pair -> FieldMigration.isConvertible(pair.getValue(), pair.getKey()));
+        return rows.steps().stream().filter(step -> step.now.name().equals(name)).allMatch(FieldStep::isPossible);
+    }
+
+    /** Whether a stored field cannot be converted in pieces. Its value was on the heap as a whole when it was set. */
+    boolean needsWhole(StateField stored) {
+        return rows.steps().stream().anyMatch(step -> step.needsWhole() && step.before.name().equals(stored.name()));
     }
 
     /** {@return what cannot be converted, with both layouts and the remedy; empty if everything can} */
@@ -144,9 +142,17 @@ public final class LayoutMigration {
      * @param remedy what to do
      */
     public String refusal(String remedy) {
-        return problems.isEmpty() ? ""
-                : type + ": " + String.join("; ", problems) + ". In the snapshot:\n" + ManifestWriter.layout(old)
-                        + "Now:\n" + ManifestWriter.layout(now) + remedy;
+        return findings.problems().isEmpty() ? ""
+                : type + ": " + String.join("; ", findings.problems()) + ". In the snapshot:\n" + show(old) + "Now:\n"
+                        + show(now) + remedy;
+    }
+
+    private static String show(StateLayout layout) {
+        return layout.fields()
+                .stream()
+                .filter(field -> !field.isHidden())
+                .map(field -> "  " + field.name() + ": " + JavaTypes.of(field) + "\n")
+                .collect(Collectors.joining());
     }
 
     /**
@@ -154,25 +160,36 @@ public final class LayoutMigration {
      *
      * @param id the instance
      * @param image its row in the old layout
-     * @throws SnapshotException if it contains an enum constant that no longer exists, or a list above its bound
+     * @throws SnapshotException if it has a value that the new type lacks, or a list above its bound
      */
     public RowImage convert(long id, RowImage image) {
-        byte[] row = new byte[now.stride()];
-        Map<String, byte[]> contents = contents(image);
         try {
-            rows.convert(image.row(), 0, row, 0);
+            FieldBytes row = rows.convert(new FieldBytes(image.row(), contents(image)), now.stride());
             List<byte[]> converted = new ArrayList<>();
             for (StateField field : now.fields()) {
                 if (field.hasTail()) {
-                    converted.add(content(field, contents));
+                    converted.add(withElements(field, row.get(field)));
                 } else if (field.isBoundedList()) {
-                    fill(row, field, content(field, contents));
+                    fill(row.bytes(), field, withElements(field, row.get(field)));
                 }
             }
-            return RowImage.of(now, row, converted);
+            return RowImage.of(now, row.bytes(), converted);
         } catch (SnapshotException e) {
-            throw new SnapshotException(type + " " + new Id<>(id) + ": " + e.getMessage(), e);
+            throw naming(id, e);
         }
+    }
+
+    /** Converts one of the {@link ValuePieces} of the stored value that a current field takes over. */
+    byte[] convertPiece(long id, StateField field, byte[] piece) {
+        try {
+            return withElements(field, piece);
+        } catch (SnapshotException e) {
+            throw naming(id, e);
+        }
+    }
+
+    private SnapshotException naming(long id, SnapshotException refusal) {
+        return new SnapshotException(type + " " + new Id<>(id) + ": " + refusal.getMessage(), refusal);
     }
 
     private static void fill(byte[] row, StateField list, byte[] content) {
@@ -197,13 +214,8 @@ public final class LayoutMigration {
         return contents;
     }
 
-    private byte[] content(StateField field, Map<String, byte[]> contents) {
-        StateField before = rows.pairs().get(field);
-        byte[] content =
-                before == null ? rows.initialContent(field) : contents.getOrDefault(before.name(), new byte[0]);
-        FieldMigration element = elements.get(field.name());
-        return before == null || element == null ? content
-                : new ElementMigration(before, field, element).convert(content);
+    private byte[] withElements(StateField field, byte[] content) {
+        ElementMigration element = elements.get(field.name());
+        return element == null ? content : element.convert(content);
     }
-
 }

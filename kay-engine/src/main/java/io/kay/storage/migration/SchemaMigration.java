@@ -1,6 +1,5 @@
 package io.kay.storage.migration;
 
-import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.form.Form;
 import io.kay.message.schema.Schema;
 import io.kay.message.schema.Schema.Component;
 import io.kay.message.schema.Schema.Composite;
@@ -30,7 +30,8 @@ import io.kay.message.schema.SchemaParser;
 
 /**
  * Maps the stored schema of a message or an answer to its current one, by the rules of {@link LayoutMigration}: components
- * and constants match by name, numbers widen, and new components are backfilled, zero or empty. One thread.
+ * and constants match by name, types change as {@link Conversions} allows, and new components are backfilled, absent,
+ * zero or empty. One thread.
  */
 public final class SchemaMigration {
 
@@ -40,14 +41,21 @@ public final class SchemaMigration {
     private final Schema old;
     private final Schema now;
     private final Backfills backfills;
-    private final FieldChanges fields = new FieldChanges();
+    private final Findings findings;
     /** By old and current record. */
     private final IdentityHashMap<Composite, IdentityHashMap<Composite, Pairing>> sources = new IdentityHashMap<>();
     private final Map<Recursion, Composite> targets = new HashMap<>();
-    private final List<String> changes = new ArrayList<>();
+    /** By the current schema of each value that can no longer be absent. */
+    private final IdentityHashMap<Schema, Replacement> replacements = new IdentityHashMap<>();
+    /** By the current schema of each value that a converter takes over. */
+    private final IdentityHashMap<Schema, Form> converters = new IdentityHashMap<>();
     private final Set<String> zeros = new HashSet<>();
     private final Set<String> backfilled = new HashSet<>();
-    private final List<String> problems = new ArrayList<>();
+    private boolean drops;
+
+    /** What takes the place of an absent value at a path; without bytes, it is refused. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Replacement(String path, byte @Nullable [] bytes) {}
 
     /**
      * A converted value.
@@ -62,7 +70,7 @@ public final class SchemaMigration {
 
         /** For each current component, the index of the old one, or {@link #NEW}. */
         final int[] sources;
-        /** By index, the bytes of the new components that do not start as zero. */
+        /** By index, the bytes of the new components. */
         final Map<Integer, byte[]> initial = new HashMap<>();
         /** By index, the paths of the old components without a successor. */
         final Map<Integer, String> dropped = new TreeMap<>();
@@ -92,19 +100,27 @@ public final class SchemaMigration {
      * @throws SnapshotException if values cannot be converted; its text is a clause that says why
      */
     public SchemaMigration(String old, String now, Backfills backfills) {
-        this.backfills = backfills;
-        this.old = SchemaParser.parse(old);
-        this.now = SchemaParser.parse(now);
-        compare("", "", this.old, this.now);
-        if (!problems.isEmpty()) {
-            throw new SnapshotException(String.join("; ", problems));
+        this(SchemaParser.parse(old), SchemaParser.parse(now), "", new Findings(backfills));
+        if (!findings.problems().isEmpty()) {
+            throw new SnapshotException(String.join("; ", findings.problems()));
         }
-        resolveAll(this.old); // a dropped component must still be skipped
+    }
+
+    /** Compares the schemas of the value at a path, such as a packed field. Its problems are only noted. */
+    SchemaMigration(Schema old, Schema now, String path, Findings findings) {
+        this.backfills = findings.backfills();
+        this.findings = findings;
+        this.old = old;
+        this.now = now;
+        compare(FieldChanges.subject(path), path, old, now);
+        if (findings.problems().isEmpty()) {
+            resolveAll(old); // a dropped component must still be skipped
+        }
     }
 
     /** {@return what has changed, one change per line} */
     public List<String> changes() {
-        return List.copyOf(changes);
+        return List.copyOf(findings.changes());
     }
 
     /**
@@ -127,7 +143,7 @@ public final class SchemaMigration {
 
     /** {@return the new components, and the values that the conversions so far have dropped} */
     public FieldChanges fields() {
-        return fields;
+        return findings.fields();
     }
 
     /**
@@ -138,7 +154,32 @@ public final class SchemaMigration {
      * @throws SnapshotException if this value cannot be converted; its text is a clause that says why
      */
     public Converted convert(MemorySegment stored, int limit) {
-        return new ValueConverter(this, stored, limit).convert(old, now);
+        return convert("the value", stored, limit, fields());
+    }
+
+    /** The same for a value with a name, whose dropped parts are counted in a given place. */
+    Converted convert(String name, MemorySegment stored, int limit, FieldChanges counted) {
+        return new ValueConverter(this, stored, limit, counted).convert(name, old, now);
+    }
+
+    /** Whether a component has no successor. */
+    boolean drops() {
+        return drops;
+    }
+
+    /** The bytes for an absent value that can no longer be absent. Throws its refusal if there are none. */
+    byte[] replacement(Schema current) {
+        Replacement replacement = Objects.requireNonNull(replacements.get(current));
+        if (replacement.bytes == null) {
+            throw backfills.stillAbsent(replacement.path);
+        }
+        return replacement.bytes;
+    }
+
+    /** The converter that has to accept each value; null if nothing needs to be checked. */
+    @Nullable
+    Form newConverter(Schema current) {
+        return converters.get(current);
     }
 
     Pairing pairing(Composite from, Composite to) {
@@ -186,37 +227,62 @@ public final class SchemaMigration {
         }
     }
 
-    /** @param inside begins the paths of the value's parts for {@link Backfills} */
-    private void compare(String path, String inside, Schema stored, Schema current) {
-        String element = inside + Backfills.ELEMENT + ".";
-        Schema from = resolved(stored);
-        Schema to = resolved(current);
+    /**
+     * @param path what reports call the value
+     * @param declared its path for {@link Backfills}
+     */
+    private void compare(String path, String declared, Schema from, Schema to) {
         String name = path.isEmpty() ? "the value" : path;
-        String change = name + " was " + from.show() + " and is now " + to.show();
-        switch (from) {
-            case Composite was when to instanceof Composite is ->
-                pair(path.isEmpty() ? "" : path + ".", inside, was, is);
-            case Sequence was when to instanceof Sequence is ->
-                compare(name + "[]", element, was.element(), is.element());
-            case Named was when to instanceof Named is && was.name().equals(is.name()) ->
-                compare(path, inside, was.stored(), is.stored());
-            case Option was when to instanceof Option is -> compare(path, element, was.element(), is.element());
-            case Mapping was when to instanceof Mapping is -> {
-                compare(name + ".key", inside, was.key(), is.key());
-                compare(name + ".value", element, was.value(), is.value());
+        if ((from instanceof Option) != (to instanceof Option)) {
+            findings.absence(name, to instanceof Option);
+        }
+        if (from instanceof Option && !(to instanceof Option)) {
+            try {
+                Object tree = backfills.replacement(declared);
+                replacements.put(to,
+                        new Replacement(declared, tree == null ? null : BackfillValue.ofComponent(to, tree)));
+            } catch (SnapshotException e) {
+                findings.problems().add(name + " " + e.getMessage());
             }
-            case Schema _ when from.equals(to) -> {
-                // copied as it is
+        }
+        comparePresent(path, declared, present(from), present(to));
+    }
+
+    static Schema present(Schema schema) {
+        return schema instanceof Option option ? option.element() : schema;
+    }
+
+    private void comparePresent(String path, String declared, Schema from, Schema to) {
+        String name = path.isEmpty() ? "the value" : path;
+        String change = name + " was " + JavaTypes.of(from) + " and is now " + JavaTypes.of(to);
+        Form converter = backfills.newConverter(declared, from, to);
+        if (!Conversions.mayBecome(from, to, converter)) {
+            findings.problems().add(change + Conversions.refusal(from, to));
+            return;
+        }
+        if (converter != null) {
+            converters.put(to, converter);
+        }
+        if (!Conversions.form(from).equals(Conversions.form(to)) || (from instanceof Fixed && !from.equals(to))) {
+            findings.changes().add(change);
+        }
+        String element = Backfills.path(declared, Backfills.ELEMENT);
+        Schema is = resolved(Conversions.stored(to));
+        switch (resolved(Conversions.stored(from))) {
+            case Composite was -> pair(path.isEmpty() ? "" : path + ".", declared, was, (Composite) is);
+            case Sequence was -> compare(name + "[]", element, was.element(), ((Sequence) is).element());
+            case Mapping was -> {
+                compare(name + ".key", Backfills.path(declared, "key"), was.key(), ((Mapping) is).key());
+                compare(name + ".value", element, was.value(), ((Mapping) is).value());
             }
-            case Enumeration was when to instanceof Enumeration is ->
-                changes.add(name + " was one of " + was.constants() + " and is now one of " + is.constants());
-            case Fixed was when to instanceof Fixed is && FieldMigration.widens(was.kind(), is.kind()) ->
-                changes.add(change);
-            default -> problems.add(change + ", which cannot be converted");
+            case Enumeration was -> findings.constants(name, was.constants(), ((Enumeration) is).constants());
+            default -> {
+                // It has no parts.
+            }
         }
     }
 
-    private void pair(String prefix, String inside, Composite from, Composite to) {
+    private void pair(String prefix, String whole, Composite from, Composite to) {
         Pairing pairing = new Pairing(to.components().size());
         int[] indexes = pairing.sources;
         if (sources.computeIfAbsent(from, _ -> new IdentityHashMap<>()).putIfAbsent(to, pairing) != null) {
@@ -230,54 +296,39 @@ public final class SchemaMigration {
             String path = prefix + component.name();
             String source = names.contains(component.name()) ? component.name()
                     : component.formerly().stream().filter(gone::contains).findFirst().orElse(null);
+            String declared = Backfills.path(whole, component.name());
             if (source == null) {
-                String text = backfills.at(inside + component.name());
-                byte[] initial = initial(path, inside + component.name(), component.schema());
-                if (initial != null) {
-                    pairing.initial.put(i, initial);
-                    backfilled.add(path);
-                } else if (component.schema() instanceof Fixed) {
-                    zeros.add(path);
+                try {
+                    pairing.initial.put(i, add(path, declared, component.schema()));
+                } catch (SnapshotException e) {
+                    findings.problems().add(path + " " + e.getMessage());
                 }
-                fields.add(inside + component.name(), initial != null);
-                changes.add(path + " is new and starts as " + (text != null ? text
-                        : initial != null ? "its components say" : "zero or empty"));
                 continue;
             }
             if (gone.remove(source)) {
-                changes.add(prefix + source + " is now called " + component.name());
+                findings.changes().add(prefix + source + " is now called " + component.name());
             }
             indexes[i] = names.indexOf(source);
-            compare(path, inside + component.name() + ".", from.components().get(indexes[i]).schema(),
-                    component.schema());
+            compare(path, declared, from.components().get(indexes[i]).schema(), component.schema());
         }
         for (String name : gone) {
-            changes.add(prefix + name + " is dropped");
-            pairing.dropped.put(names.indexOf(name), FieldChanges.shown(inside + name));
+            drops = true;
+            findings.changes().add(prefix + name + " is dropped");
+            pairing.dropped.put(names.indexOf(name), FieldChanges.shown(Backfills.path(whole, name)));
         }
     }
 
-    /** The bytes of a new component; null if neither it nor a part of it has a {@code @Backfill}. */
-    private byte @Nullable [] initial(String path, String declared, Schema schema) {
-        String text = backfills.at(declared);
-        if (text != null) {
-            try {
-                return BackfillValue.ofComponent(schema, text);
-            } catch (SnapshotException e) {
-                problems.add(path + " " + e.getMessage());
-                return null;
-            }
+    /** Notes a new component, and returns the bytes with which it starts. */
+    private byte[] add(String path, String declared, Schema schema) {
+        Object tree = backfills.initial(declared);
+        if (tree != null) {
+            backfilled.add(path);
+        } else if (schema instanceof Fixed) {
+            zeros.add(path);
         }
-        if (!(resolved(schema) instanceof Composite composite)) {
-            return null;
-        }
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        boolean found = false;
-        for (Component part : composite.components()) {
-            byte[] initial = initial(path + "." + part.name(), declared + "." + part.name(), part.schema());
-            found |= initial != null;
-            bytes.writeBytes(initial != null ? initial : ValueConverter.zeroOf(this, part.schema()));
-        }
-        return found ? bytes.toByteArray() : null;
+        findings.fields().add(declared, tree != null);
+        findings.changes()
+                .add(path + " is new and starts as " + backfills.showInitial(declared, schema instanceof Option));
+        return BackfillValue.ofComponent(schema, tree);
     }
 }

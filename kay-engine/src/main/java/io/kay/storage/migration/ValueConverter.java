@@ -7,6 +7,9 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
 import java.lang.foreign.MemorySegment;
 
 import io.kay.SnapshotException;
+import io.kay.form.Form;
+import io.kay.message.Block;
+import io.kay.message.Decimals;
 import io.kay.message.schema.Schema;
 import io.kay.message.schema.Schema.Component;
 import io.kay.message.schema.Schema.Composite;
@@ -19,6 +22,7 @@ import io.kay.message.schema.Schema.Option;
 import io.kay.message.schema.Schema.Recursion;
 import io.kay.message.schema.Schema.Sequence;
 import io.kay.message.schema.Schema.Text;
+import io.kay.state.StateReader;
 
 /** Rewrites the bytes of one value as a {@link SchemaMigration} says. Used once. */
 final class ValueConverter {
@@ -26,33 +30,59 @@ final class ValueConverter {
     private final SchemaMigration migration;
     private final MemorySegment source;
     private final int limit;
+    private final FieldChanges counted;
     private MemorySegment target = MemorySegment.ofArray(new byte[64]);
     private long read;
     private long written;
 
-    ValueConverter(SchemaMigration migration, MemorySegment source, int limit) {
+    ValueConverter(SchemaMigration migration, MemorySegment source, int limit, FieldChanges counted) {
         this.migration = migration;
         this.source = source;
         this.limit = limit;
+        this.counted = counted;
     }
 
-    SchemaMigration.Converted convert(Schema from, Schema to) {
-        value("the value", from, to);
+    SchemaMigration.Converted convert(String name, Schema from, Schema to) {
+        value(name, from, to);
         return new SchemaMigration.Converted(target.asSlice(0, written), (int) read);
     }
 
-    /** The bytes of a value that is zero or empty. */
-    static byte[] zeroOf(SchemaMigration migration, Schema schema) {
-        ValueConverter converter = new ValueConverter(migration, MemorySegment.NULL, Integer.MAX_VALUE);
-        converter.zero(schema);
-        return converter.target.asSlice(0, converter.written).toArray(JAVA_BYTE);
+    private void value(String name, Schema from, Schema to) {
+        boolean present = !(from instanceof Option) || nextBoolean();
+        if (to instanceof Option) {
+            long at = append(1);
+            target.set(JAVA_BYTE, at, (byte) (present ? 1 : 0));
+        } else if (!present) {
+            write(migration.replacement(to));
+        }
+        if (present) {
+            long start = written;
+            Schema now = SchemaMigration.present(to);
+            stored(name, Conversions.stored(SchemaMigration.present(from)), Conversions.stored(now));
+            Form converter = migration.newConverter(now);
+            if (converter != null) {
+                ValueTrees.requireAccepted(name, converter, writtenSince(start, Conversions.stored(now)));
+            }
+        }
     }
 
-    private void value(String name, Schema from, Schema current) {
+    /** The simple value that was written last. */
+    private Object writtenSince(long start, Schema schema) {
+        MemorySegment bytes = target.asSlice(start, written - start);
+        Block block = new Block(bytes);
+        return switch (schema) {
+            case Fixed fixed -> StateReader.fixed(fixed.kind(), bytes.toArray(JAVA_BYTE));
+            case Text _ -> block.nextString();
+            case Decimal _ -> Decimals.next(block);
+            case Enumeration all -> all.constants().get(Short.toUnsignedInt(block.nextShort()));
+            default -> block.nextBytes();
+        };
+    }
+
+    private void stored(String name, Schema from, Schema current) {
         Schema to = migration.resolved(current);
         switch (migration.resolved(from)) {
             case Composite was -> components(was, (Composite) to);
-            case Named was -> value(name, was.stored(), ((Named) to).stored());
             case Enumeration was -> constant(name, was, (Enumeration) to);
             case Sequence was -> elements(name, was.element(), ((Sequence) to).element());
             case Mapping was -> {
@@ -61,16 +91,9 @@ final class ValueConverter {
                     value(name, was.value(), ((Mapping) to).value());
                 }
             }
-            case Option was -> {
-                boolean present = nextBoolean();
-                copySince(read - 1);
-                if (present) {
-                    value(name, was.element(), ((Option) to).element());
-                }
-            }
             case Fixed was when to instanceof Fixed is && was.kind() != is.kind() -> {
                 long at = append(is.bytes());
-                FieldMigration.widen(source, take(was.bytes()), was.kind(), target, at, is.kind());
+                Conversions.widen(source, take(was.bytes()), was.kind(), target, at, is.kind());
             }
             default -> {
                 long start = read;
@@ -90,7 +113,7 @@ final class ValueConverter {
             if (dropped == null) {
                 skip(from.components().get(i).schema());
             } else {
-                migration.fields().drop(dropped, skipsBlank(from.components().get(i).schema()));
+                counted.drop(dropped, skipsBlank(from.components().get(i).schema()));
             }
         }
         long end = read;
@@ -99,10 +122,7 @@ final class ValueConverter {
             Component component = to.components().get(i);
             byte[] initial = pairing.initial.get(i);
             if (initial != null) {
-                long at = append(initial.length);
-                MemorySegment.copy(initial, 0, target, JAVA_BYTE, at, initial.length);
-            } else if (sources[i] == SchemaMigration.NEW) {
-                zero(component.schema());
+                write(initial);
             } else {
                 read = starts[sources[i]];
                 value(component.name(), from.components().get(sources[i]).schema(), component.schema());
@@ -133,20 +153,9 @@ final class ValueConverter {
         target.set(JAVA_SHORT_UNALIGNED, at, (short) now);
     }
 
-    private void zero(Schema schema) {
-        switch (schema) {
-            case Fixed fixed -> append(fixed.bytes());
-            case Text _,Sequence _,Mapping _ -> append(Integer.BYTES);
-            case Enumeration _ -> append(Short.BYTES);
-            case Option _ -> append(1);
-            case Decimal _ -> {
-                long at = append(Short.BYTES + Integer.BYTES + 1);
-                target.set(JAVA_INT_UNALIGNED, at + Short.BYTES, 1);
-            }
-            case Composite composite -> composite.components().forEach(component -> zero(component.schema()));
-            case Named named -> zero(named.stored());
-            case Recursion _ -> zero(migration.resolved(schema));
-        }
+    private void write(byte[] bytes) {
+        long at = append(bytes.length);
+        MemorySegment.copy(bytes, 0, target, JAVA_BYTE, at, bytes.length);
     }
 
     /** Skips a value, and returns whether it is zero or empty. The first constant of an enum is neither. */

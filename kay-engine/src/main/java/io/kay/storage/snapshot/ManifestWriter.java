@@ -7,6 +7,7 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 import io.kay.state.FieldForm;
+import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.storage.file.Checksum;
@@ -22,7 +23,7 @@ import io.kay.store.TimerTableImage;
  * Writes a manifest as lines of words that people can read too. One line of each kind, with what it says:
  *
  * <pre>
- * kay-snapshot 6                           version of the format
+ * kay-snapshot 7                           version of the format
  * name 2026-11-27T21-43-39-1
  * system bank
  * machine 0                                domain
@@ -58,7 +59,8 @@ import io.kay.store.TimerTableImage;
 public final class ManifestWriter {
 
     static final String FORMAT = "kay-snapshot";
-    static final int VERSION = 6;
+    static final int VERSION = 7;
+    private static final int BEFORE_FORMS = 6;
     static final String FORM = "form";
     static final String IN_ROW = "in-row";
     public static final String CHECKSUM = "crc32c ";
@@ -88,8 +90,21 @@ public final class ManifestWriter {
         return writer.text.toString();
     }
 
+    /** A snapshot that has nothing of format 7 keeps format 6, so pods of Elm can take it over during an update. */
+    private static int version(Manifest manifest) {
+        return manifest.types().stream().anyMatch(it -> it.layout().fields().stream().anyMatch(ManifestWriter::isNew))
+                || manifest.messageTypes().stream().anyMatch(type -> type.schema().contains("<")) ? VERSION
+                        : BEFORE_FORMS;
+    }
+
+    private static boolean isNew(StateField field) {
+        return field.isFlag() || field.form() != null || field.element()
+                .stream()
+                .anyMatch(part -> isNew(part) || (part.hasTail() && part.kind() != FieldKind.STRING));
+    }
+
     private void all(Manifest manifest) {
-        line(FORMAT, VERSION);
+        line(FORMAT, version(manifest));
         line("name", word(manifest.name()));
         line("system", word(manifest.system()));
         line("machine", manifest.domain());

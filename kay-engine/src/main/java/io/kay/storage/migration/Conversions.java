@@ -1,0 +1,111 @@
+package io.kay.storage.migration;
+
+import java.lang.foreign.MemorySegment;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.annotation.Formerly;
+import io.kay.form.Form;
+import io.kay.message.schema.Schema;
+import io.kay.state.FieldKind;
+import io.kay.state.RowAccess;
+
+/** Says what a stored type may become, in rows and in schemas alike. */
+public final class Conversions {
+
+    private Conversions() {}
+
+    /**
+     * Whether the present values of one type can become those of another without a loss. The caller goes on to compare
+     * the parts of records and collections, and refuses single values that the new type lacks, such as a constant.
+     *
+     * @param converter of the new type, if that is the user's and has not written the values
+     */
+    static boolean mayBecome(Schema from, Schema to, @Nullable Form converter) {
+        Schema now = stored(to);
+        return keepsMeaning(form(from), form(to), converter) && switch (stored(from)) {
+            case Schema.Fixed(FieldKind was) ->
+                now instanceof Schema.Fixed(FieldKind is) && (was == is || widens(was, is));
+            case Schema.Composite _,Schema.Recursion _ -> isRecord(now);
+            case Schema other -> other.getClass() == now.getClass();
+        };
+    }
+
+    /** Whether another kind of number holds all values of one exactly. */
+    public static boolean widens(FieldKind from, FieldKind to) {
+        return switch (from) {
+            case BYTE -> Set.of(FieldKind.SHORT, FieldKind.INT, FieldKind.LONG, FieldKind.FLOAT, FieldKind.DOUBLE)
+                    .contains(to);
+            case SHORT -> Set.of(FieldKind.INT, FieldKind.LONG, FieldKind.FLOAT, FieldKind.DOUBLE).contains(to);
+            case INT -> Set.of(FieldKind.LONG, FieldKind.DOUBLE).contains(to);
+            case FLOAT -> to == FieldKind.DOUBLE;
+            default -> false;
+        };
+    }
+
+    /**
+     * A class may become the type as which it is stored, if that says the same: the instant of a {@code Date} does, and
+     * that of a {@code LocalDateTime} does not. A converter may take over plain values, or those of a former name.
+     */
+    private static boolean keepsMeaning(String was, String is, @Nullable Form converter) {
+        if (was.equals(is)) {
+            return true;
+        } else if (is.isEmpty()) {
+            return Form.named(was).filter(Form::isShownAsItself).isEmpty();
+        }
+        return converter != null && (was.isEmpty() || Stream.<Class<?>>of(converter.type(), converter.converter())
+                .flatMap(type -> Stream.ofNullable(type.getAnnotation(Formerly.class)))
+                .flatMap(former -> Stream.of(former.value()))
+                .anyMatch(name -> was.equals("$" + name.substring(name.lastIndexOf('.') + 1))));
+    }
+
+    /** Whether a converter of the user is to read values that it has not written. */
+    static boolean gainsConverter(Schema from, Schema to) {
+        return form(to).startsWith("$") && !form(to).equals(form(from));
+    }
+
+    /** The end of the clause that refuses a change. */
+    static String refusal(Schema from, Schema to) {
+        boolean renamed = gainsConverter(from, to) && form(from).startsWith("$");
+        return ", which cannot be converted" + (!renamed ? ""
+                : " (if the class was only renamed, annotate it or its converter with @Formerly(\""
+                        + JavaTypes.of(from) + "\"))");
+    }
+
+    /** The name of a form, or the empty text. What the user converts to a record has none, as records have none. */
+    static String form(Schema schema) {
+        return schema instanceof Schema.Named(String name, Schema stored) && !(name.startsWith("$") && isRecord(stored))
+                ? name
+                : "";
+    }
+
+    static Schema stored(Schema schema) {
+        return schema instanceof Schema.Named named ? named.stored() : schema;
+    }
+
+    private static boolean isRecord(Schema schema) {
+        return schema instanceof Schema.Composite || schema instanceof Schema.Recursion;
+    }
+
+    /** Writes a number as one of a kind to which it {@link #widens}. */
+    static void widen(MemorySegment source, long from, FieldKind kind, MemorySegment target, long to,
+            FieldKind wanted) {
+        long whole = switch (kind) {
+            case BYTE -> source.get(RowAccess.BYTE, from);
+            case SHORT -> source.get(RowAccess.SHORT, from);
+            case INT -> source.get(RowAccess.INT, from);
+            default -> 0;
+        };
+        double real = kind == FieldKind.FLOAT ? source.get(RowAccess.FLOAT, from) : whole;
+        switch (wanted) {
+            case SHORT -> target.set(RowAccess.SHORT, to, (short) whole);
+            case INT -> target.set(RowAccess.INT, to, (int) whole);
+            case LONG -> target.set(RowAccess.LONG, to, whole);
+            case FLOAT -> target.set(RowAccess.FLOAT, to, (float) real);
+            case DOUBLE -> target.set(RowAccess.DOUBLE, to, real);
+            default -> throw new IllegalArgumentException(kind + " to " + wanted);
+        }
+    }
+}

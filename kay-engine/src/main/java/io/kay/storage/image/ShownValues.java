@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Excerpt;
 import io.kay.Id;
+import io.kay.form.Form;
+import io.kay.form.ValueTexts;
 
 /**
  * Stores the state that a panic or a parked message shows to people, without a layout: it must outlive any number of new versions. Each value
@@ -62,8 +64,9 @@ public final class ShownValues {
                 out.writeLong(id.bits());
             }
             case null, default -> {
-                out.write(letter(value));
-                writeText(out, String.valueOf(value));
+                Form form = value == null ? null : Form.ofJdkValue(value).filter(Form::isShownAsItself).orElse(null);
+                out.write(form == null ? letter(value) : 'j');
+                writeText(out, (form == null ? "" : form.name() + " ") + String.valueOf(value));
             }
         }
     }
@@ -83,7 +86,8 @@ public final class ShownValues {
             case Duration _ -> 'p';
             case LocalDate _ -> 'y';
             case UUID _ -> 'u';
-            case null, default -> 'x';
+            case null -> '0';
+            default -> 'x';
         };
     }
 
@@ -113,6 +117,7 @@ public final class ShownValues {
         return map;
     }
 
+    @SuppressWarnings("NullAway") // an absent value is null, and always lies inside a map or list
     private static Object parse(int letter, String text) {
         return switch (letter) {
             case 'z' -> Boolean.valueOf(text);
@@ -128,8 +133,16 @@ public final class ShownValues {
             case 'p' -> Duration.parse(text);
             case 'y' -> LocalDate.parse(text);
             case 'u' -> UUID.fromString(text);
+            case '0' -> null;
+            case 'j' -> ofForm(text.split(" ", 2));
             default -> text;
         };
+    }
+
+    private static Object ofForm(String[] nameAndText) {
+        return Form.named(nameAndText[0])
+                .<Object>map(form -> ValueTexts.parse(form.type(), nameAndText[1]))
+                .orElse(nameAndText[1]);
     }
 
     /** Unlike {@code writeUTF}, for any length. */

@@ -48,8 +48,12 @@ public final class Conversions {
     /**
      * A class may become the type as which it is stored, if that says the same: the instant of a {@code Date} does, and
      * that of a {@code LocalDateTime} does not. A converter may take over plain values, or those of a former name.
+     *
+     * @param was the name of the stored form, or the empty text
+     * @param is the same for the current type
+     * @param converter of the current type, if that is the user's
      */
-    private static boolean keepsMeaning(String was, String is, @Nullable Form converter) {
+    public static boolean keepsMeaning(String was, String is, @Nullable Form converter) {
         if (was.equals(is)) {
             return true;
         } else if (is.isEmpty()) {

@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
  *
  * <h2>Which queries use it</h2>
  *
- * <p>An index serves {@code =}, {@code in}, {@code is null} of an id, and {@code contains} of a list or set.
+ * <p>An index serves {@code =}, {@code in}, {@code is null}, and {@code contains} of a list or set.
  * An {@link OrderedIndex} also serves ranges and orders. An {@code and}
  * needs one such part, and takes the one with the fewest instances. An {@code or} needs one in each part. Comparisons
  * that ignore case and {@code not} use no index.
@@ -39,7 +39,8 @@ import java.lang.annotation.Target;
  *
  * <h2>Which fields can have it</h2>
  *
- * <p>Numbers, texts, enums, booleans, UUIDs, ids, {@code KeyAddress}es, dates, instants and durations can, also in a
+ * <p>Numbers, texts, enums, booleans, UUIDs, ids, {@code KeyAddress}es, times and converted values can, also if
+ * they are nullable, and in a
  * trait or superclass. Each component of a record gets an index of its own. The key needs no index, unless it is a
  * record: then an index lets queries find instances by its components. A key may also have an {@link OrderedIndex}. A list or set of such values can have an
  * index without an order, unless it has {@code @MaxLength}. The compiler refuses an index on lists of records, maps,

@@ -55,7 +55,7 @@ public sealed interface Condition<A> {
         return new AnyOf<>(List.copyOf(parts));
     }
 
-    /** {@return the condition that exactly the other instances meet} */
+    /** {@return the negation} As in SQL, an absent value meets neither a comparison nor its negation. */
     default Condition<A> not() {
         return this instanceof Not<A> not ? not.part() : new Not<>(this);
     }

@@ -4,6 +4,12 @@ import java.util.Collection;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
+import io.kay.api.Internal;
+import io.kay.form.Form;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
+
 /**
  * A field of an actor type. For {@code Car} the processor writes one constant for each into {@code Car__Fields}.
  * Immutable.
@@ -19,7 +25,13 @@ import org.jspecify.annotations.Nullable;
  * <li>An alarm that is not set is neither before, at nor after a time, and is ordered as the greatest value.
  *     {@link #isNot} and {@link Condition#not} give exactly the other instances, so they include such alarms, and ids
  *     that are {@code Id.none()}.
- * <li>A {@code byte[]}, an {@code Answer} and an {@code External} can be selected, but not compared.
+ * <li>An absent value is SQL's {@code NULL}: neither a comparison nor its negation holds for it. It is ordered as the
+ *     greatest value.
+ * <li>Times with an offset or a zone compare by their instants. Their groups also tell the zones apart.
+ * <li>A converted value compares as its stored value. Orders, ranges and summaries need
+ *     {@link io.kay.value.KeepsOrder}; a {@code Period} and a {@code ZoneOffset} have none.
+ * <li>An array, a collection inside a value, an {@code Answer} and an {@code External} can be selected, but
+ *     not compared.
  * </ul>
  *
  * @param <A> the actor type
@@ -30,6 +42,9 @@ public class Field<A, V> {
     private final String name;
     private final Class<? super V> type;
 
+    /** Null if a row has the value itself. */
+    private final @Nullable Conversion fromStored;
+
     /**
      * For generated code.
      *
@@ -37,8 +52,26 @@ public class Field<A, V> {
      * @param type the class of its values
      */
     public Field(String name, Class<? super V> type) {
+        this(name, type, Form.ofJdk(type).isPresent() ? ValueTypes.of(type) : null);
+    }
+
+    /**
+     * For generated code, if the field has a converter of the user.
+     *
+     * @param name its name in queries
+     * @param type the class of its values
+     * @param actor the actor type, which leads to the converter
+     */
+    @Internal
+    public Field(String name, Class<? super V> type, Class<A> actor) {
+        this(name, type, DeclaredTypes.at(actor, name));
+    }
+
+    private Field(String name, Class<? super V> type, @Nullable ValueType declared) {
         this.name = name;
         this.type = type;
+        this.fromStored = declared instanceof ValueType.Converted
+                ? new Unpacking(type.getSimpleName(), name).of(declared, declared) : null;
     }
 
     /** {@return its name in texts and errors} */
@@ -119,9 +152,14 @@ public class Field<A, V> {
         return Condition.of(name, Operator.BETWEEN, lowest, highest);
     }
 
-    /** {@return the condition that an alarm is not set, or an id is that of nobody} Other state is never null. */
+    /** {@return the condition that the value is absent, an alarm is not set, or an id is that of nobody} */
     public final Condition<A> isNull() {
         return Condition.of(name, Operator.NULL);
+    }
+
+    /** {@return the opposite of {@link #isNull}} */
+    public Condition<A> isNotNull() {
+        return isNull().not();
     }
 
     /** {@return the order with the least value first} */
@@ -134,14 +172,51 @@ public class Field<A, V> {
         return new Ordering<>(name, true);
     }
 
-    /** Results have enum constants as their names. */
-    @SuppressWarnings({"unchecked", "rawtypes", "NullAway"}) // null only for an alarm, or where nothing matched
+    final boolean holdsIds() {
+        return type.isAssignableFrom(Id.class);
+    }
+
+    /** Rows have enum constants as their names, and most converted values as they are stored. */
+    @SuppressWarnings({"unchecked", "rawtypes", "NullAway"}) // null for an absent value, or where nothing matched
     final V typed(@Nullable Object value) {
+        if (fromStored != null) {
+            return (V) fromStored.of(value);
+        }
         return (V) (type.isEnum() && value instanceof String constant ? Enum.valueOf((Class) type, constant) : value);
     }
 
     @Override
     public final String toString() {
         return name;
+    }
+
+    /**
+     * A nullable value that is no single comparable one: a record, a class or an array. Its parts have constants of
+     * their own, and a projection reads it.
+     *
+     * @param <A> the actor type
+     * @param name its name in texts and errors
+     */
+    public record Whole<A>(String name) {
+
+        /** {@return the condition that it is absent} */
+        public Condition<A> isNull() {
+            return Condition.of(name, Operator.NULL);
+        }
+
+        /** {@return the condition that it is present} */
+        public Condition<A> isNotNull() {
+            return isNull().not();
+        }
+
+        /**
+         * {@return the condition that each of its parts is equal to that of a value} A query refuses it for an array,
+         * and inside a list or map.
+         *
+         * @param value of the declared class
+         */
+        public Condition<A> is(Object value) {
+            return Condition.of(name, Operator.IN, value);
+        }
     }
 }

@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.TemporalAccessor;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -12,7 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.api.Internal;
+import io.kay.form.Form;
+import io.kay.form.Pair;
+import io.kay.form.ValueTexts;
 import io.kay.state.FieldKind;
+import io.kay.state.RowAccess;
 import io.kay.state.StateField;
 
 /**
@@ -23,12 +29,14 @@ import io.kay.state.StateField;
  * @param stored the field of the row
  * @param value describes one value; its offset counts from the row, or from an element's value
  * @param key that of the only entry of a map whose value it reads; else null
+ * @param form the converter of the value; null if it is stored as itself
  */
 @Internal
-public record FieldPath(String name, Part part, StateField stored, StateField value, @Nullable Object key) {
+public record FieldPath(String name, Part part, StateField stored, StateField value, @Nullable Object key,
+        @Nullable Form form) {
 
     FieldPath(String name, Part part, StateField stored, StateField value) {
-        this(name, part, stored, value, null);
+        this(name, part, stored, value, null, null);
     }
 
     /** What a path reads of a stored field. */
@@ -43,7 +51,7 @@ public record FieldPath(String name, Part part, StateField stored, StateField va
         KEYS,
         /** Each value of a list or map, or one component of each. */
         VALUES,
-        /** A field that can only be selected: bytes, an answer handle, a companion. */
+        /** A field that can only be selected: bytes, an answer handle, a companion, a packed value. */
         OPAQUE
     }
 
@@ -72,9 +80,13 @@ public record FieldPath(String name, Part part, StateField stored, StateField va
     * @param element as a result has it, where a record is a map
     */
     public @Nullable Object partOf(@Nullable Object element) {
+        if (part == Part.KEYS) {
+            return isStoredAsText() && element instanceof String text ? parse(text) : element;
+        }
         Object found = element;
-        if (element instanceof Map) {
-            for (String step : value.name().split("\\.", -1)) {
+        String inside = value.isFlag() ? value.subject() : value.name();
+        if (element instanceof Map && !inside.equals(StateField.PLAIN)) {
+            for (String step : inside.split("\\.", -1)) {
                 found = found instanceof Map<?, ?> record ? record.get(step) : found;
             }
         }
@@ -88,6 +100,10 @@ public record FieldPath(String name, Part part, StateField stored, StateField va
 
     /** {@return the class of a value in a result, where an enum constant is its name} */
     public Class<?> type() {
+        return form != null && form.isShownAsItself() ? form.type() : storedType();
+    }
+
+    Class<?> storedType() {
         return switch (kind()) {
             case BOOLEAN, EXTERNAL -> Boolean.class;
             case BYTE -> Byte.class;
@@ -108,5 +124,75 @@ public record FieldPath(String name, Part part, StateField stored, StateField va
             case INT_LIST, LONG_LIST, DOUBLE_LIST, ID_LIST, RECORD_LIST, TEXT_LIST -> List.class;
             case LONG_MAP, ID_MAP, TEXT_MAP, LONG_TEXT_MAP, ID_TEXT_MAP -> Map.class;
         };
+    }
+
+    /** {@return whether it is nullable, or lies in a value that is} */
+    public boolean mayBeAbsent() {
+        return value.mayBeAbsent();
+    }
+
+    /** {@return whether it stands for a nullable record or class, whose parts have paths of their own} */
+    public boolean isWhole() {
+        return part != Part.SCALAR && value.isFlag();
+    }
+
+    /** {@return whether results have a class of {@code java.time} in place of the stored value} */
+    public boolean isShownAsItself() {
+        return form != null && form.isShownAsItself();
+    }
+
+    /** {@return whether it is stored as its text without being one, as decimals in elements and some keys are} */
+    public boolean isStoredAsText() {
+        return part == Part.KEYS ? stored.kind() == FieldKind.TEXT_MAP && !isText()
+                : part == Part.VALUES && kind() == FieldKind.DECIMAL;
+    }
+
+    /**
+     * {@return the value with a text, as a result has it}
+     *
+     * @param text as it is stored
+     */
+    public Object parse(String text) {
+        return kind() == FieldKind.DECIMAL ? RowAccess.decimal(text) : ValueTexts.parse(type(), text);
+    }
+
+    /**
+     * {@return the stored value by which a value compares}
+     *
+     * @param given of the declared class; any other is returned as it is
+     */
+    public Object toStored(Object given) {
+        Object converted = form != null && form.type().isInstance(given) ? form.toStored(given) : given;
+        return converted instanceof Pair<?, ?> pair ? pair.first() : converted;
+    }
+
+    /**
+     * {@return the value that a field of times has at an instant, in UTC}
+     *
+     * @param time any instant
+     */
+    public TemporalAccessor at(Instant time) {
+        try {
+            return (TemporalAccessor) type().getMethod("from", TemporalAccessor.class)
+                    .invoke(null, time.atZone(ZoneOffset.UTC));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(name + " is no point in time", e);
+        }
+    }
+
+    /**
+     * Checks that the order of the stored values is that of the declared ones.
+     *
+     * @throws InvalidQueryException if it is not
+     */
+    public void requireOrder() {
+        if (isWhole()) {
+            throw new InvalidQueryException(name + " has several parts, and no order; use one of its parts", name);
+        }
+        if (form != null && !form.keepsOrder()) {
+            throw new InvalidQueryException(name + " is a " + form.type().getSimpleName() + ", which has no order in"
+                    + " queries; compare it by = or in" + (form.isOfJdk() ? ""
+                            : ", or put @KeepsOrder on its converter if the stored values have the same order"), name);
+        }
     }
 }

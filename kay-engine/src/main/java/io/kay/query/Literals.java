@@ -5,6 +5,8 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoField;
+import java.util.IllformedLocaleException;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.form.Form;
 import io.kay.state.FieldKind;
 
 /** Converts what a field is compared with. A number for a whole field becomes a long or a decimal, so that it compares exactly. */
@@ -23,10 +26,15 @@ final class Literals {
     /** {@link UUID#fromString} fills groups that are too short with zeros, so a cut UUID would be another one. */
     private static final Pattern WHOLE_UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
+    private static final Instant EXAMPLE = Instant.parse("2030-01-31T12:00:00Z");
+
     private Literals() {}
 
-    static Object convert(FieldPath field, Object value) {
+    /** Also takes a value that is converted already, since each machine checks a condition again. */
+    static Object convert(FieldPath field, Object given) {
         try {
+            boolean isTime = given instanceof String && field.isShownAsItself() && !isDay(field, given);
+            Object value = field.toStored(isTime ? field.parse((String) given) : given);
             Object plain = value instanceof KeyAddress<?> address ? address.key() : value;
             Object converted = converted(field, plain instanceof String text ? parsed(field, text) : plain);
             if (converted != null) {
@@ -38,6 +46,17 @@ final class Literals {
         throw mismatch(field);
     }
 
+    /** As {@link #convert}, but a text for a class of the JDK gets its stored spelling, such as P7D for P1W. */
+    static Object convertForEquality(FieldPath field, Object value) {
+        Form form = field.form();
+        try {
+            return convert(field, form != null && form.isOfJdk() && field.isText() && value instanceof String text
+                    ? form.fromStored(text) : value);
+        } catch (IllegalArgumentException | DateTimeException | IllformedLocaleException _) {
+            throw mismatch(field);
+        }
+    }
+
     /** The key in the name of an entry. Inside quotes, a quote is written twice. */
     static String unquoted(String key) {
         return key.length() > 1 && key.startsWith("'") && key.endsWith("'")
@@ -47,7 +66,8 @@ final class Literals {
 
     /** Whether a value that {@link #convert} accepts names a whole day of a field of instants. */
     static boolean isDay(FieldPath field, Object value) {
-        return field.type() == Instant.class && value instanceof String text && !text.contains("T");
+        return field.storedType() == Instant.class && value instanceof String text && !text.contains("T")
+                && (!field.isShownAsItself() || field.at(EXAMPLE).isSupported(ChronoField.EPOCH_DAY));
     }
 
     /** The last instant of a day in UTC, whose first one {@link #convert} gives; or else the instant itself. */
@@ -71,7 +91,7 @@ final class Literals {
     }
 
     static String neverNull(FieldPath field) {
-        return field.name() + " is never null, as only alarms and ids can be; compare it with "
+        return field.name() + " is never null, as it is not @Nullable; compare it with "
                 + switch (field.kind()) {
                     case BOOLEAN -> "false";
                     case CHAR -> "the character U+0000";
@@ -114,7 +134,7 @@ final class Literals {
                 Object name = value instanceof Enum<?> constant ? constant.name() : value;
                 yield field.value().constants().contains(name) ? name : null;
             }
-            default -> field.type().isInstance(value) ? value : null;
+            default -> field.storedType().isInstance(value) ? value : null;
         };
     }
 
@@ -124,6 +144,12 @@ final class Literals {
     }
 
     private static InvalidQueryException mismatch(FieldPath field) {
+        Form form = field.form();
+        if (form != null && form.isOfJdk() && (field.isShownAsItself() || field.isText())) {
+            return new InvalidQueryException(field.name() + " is compared with a wrong value; use a "
+                    + form.type().getSimpleName() + (field.isText() ? "" : ", such as " + field.at(EXAMPLE)),
+                            field.name());
+        }
         return new InvalidQueryException(
                 field.name() + " is compared with a wrong value; use " + switch (field.kind()) {
                     case BOOLEAN -> "true or false";

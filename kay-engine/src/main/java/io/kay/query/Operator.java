@@ -22,7 +22,7 @@ public enum Operator {
     LIKE_IGNORING_CASE,
     /** A text, list or map is empty. Takes no value. */
     EMPTY,
-    /** An alarm is not set, or an id is that of nobody. Takes no value. */
+    /** A value is absent, an alarm is not set, or an id is that of nobody. Takes no value. */
     NULL;
 
     /**

@@ -1,19 +1,14 @@
 package io.kay.query;
 
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -22,16 +17,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.IdList;
 import io.kay.KeyAddress;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.form.Form;
+import io.kay.form.ValueTexts;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.state.FieldKind;
+import io.kay.state.StateField;
 
 /**
- * Makes records or interfaces of rows. A component takes the field of its name: {@code id} the id, {@code positionX} the field
- * {@code position.x}, and {@code linesSize} the size of {@code lines}. Lists become {@code List} or {@code Set}, maps
- * {@code Map}, and an alarm an {@code Instant}, which may be null or {@code Optional}. Immutable.
+ * Makes records, classes or interfaces of rows. A component takes the field of its name: {@code id} the id,
+ * {@code positionX} the field {@code position.x}, and {@code linesSize} the size of {@code lines}. Lists become
+ * {@code List} or {@code Set}, maps {@code Map}, and an alarm an {@code Instant}. Each may be in an {@code Optional}.
+ * Immutable.
  *
  * @param <R> what it makes
  */
@@ -40,6 +40,9 @@ public final class Projection<R> {
 
     private final QuerySchema schema;
     private final Set<String> fields = new LinkedHashSet<>();
+
+    /** The records that a result takes as they are stored. One that refuses its zeros makes the outermost null. */
+    private final Set<String> readBack = new HashSet<>();
     private final Conversion conversion;
     private final List<String> selected;
     /** By the name under which {@link #readAll} adds their results to a row. */
@@ -47,13 +50,7 @@ public final class Projection<R> {
     /** The results of the references that have led here. */
     private final List<Class<?>> enclosing;
 
-    /** Converts a row, or a value in it. */
-    private interface Conversion {
-        @Nullable
-        Object of(@Nullable Object value);
-    }
-
-    private Projection(QuerySchema schema, String name, Type type, List<Class<?>> enclosing) {
+    private Projection(QuerySchema schema, String name, ValueType type, List<Class<?>> enclosing) {
         this.enclosing = enclosing;
         this.schema = schema;
         this.conversion = conversion(name, type, null);
@@ -70,13 +67,22 @@ public final class Projection<R> {
      */
     @SuppressWarnings("unchecked") // each is stored under its class
     public static <R> Projection<R> of(QuerySchema schema, Class<R> record) {
-        if (!isComposite(record)) {
-            throw new InvalidQueryException("A result cannot be a " + record.getSimpleName()
-                    + "; use a record or an interface of getters with some of " + String.join(", ", schema.stored()),
-                    null);
-        }
-        return (Projection<R>) schema.projections.computeIfAbsent(record,
-                _ -> new Projection<>(schema, "", record, List.of()));
+        return (Projection<R>) schema.projections.computeIfAbsent(record, _ -> {
+            if (!canMake(record)) {
+                throw new InvalidQueryException("A result cannot be a " + record.getSimpleName() + "; use a record or"
+                        + " an interface of getters with some of " + String.join(", ", schema.stored()), null);
+            }
+            return new Projection<>(schema, "", ValueTypes.of(record), List.of());
+        });
+    }
+
+    /**
+     * {@return whether a class is a record, an interface of getters, or an ordinary class that is no actor type}
+     *
+     * @param result any class
+     */
+    public static boolean canMake(Class<?> result) {
+        return Composites.isOne(ValueTypes.of(result));
     }
 
     /**
@@ -87,7 +93,7 @@ public final class Projection<R> {
      * @param type of the component
      * @throws InvalidQueryException if it has no field, or a class that does not fit
      */
-    public static Projection<Object> of(QuerySchema schema, String name, Type type) {
+    public static Projection<Object> of(QuerySchema schema, String name, ValueType type) {
         return new Projection<>(schema, name, type, List.of());
     }
 
@@ -148,91 +154,78 @@ public final class Projection<R> {
         return (R) conversion.of(row);
     }
 
-    private static boolean isComposite(Class<?> type) {
-        return (type.isRecord() && type != Id.class && type != KeyAddress.class) || Getters.isResult(type);
-    }
-
-    /** Null unless the field has addresses, and the result has records or interfaces in their place. */
-    private @Nullable Conversion reference(String name, Type type) {
-        boolean many = Iterable.class.isAssignableFrom(raw(type));
-        Class<?> result = raw(many ? argument(type, 0) : type);
-        Type declared = isComposite(result) ? Referent.declaredType(schema.definition.type(), name) : Object.class;
-        Type address = many && raw(declared) != IdList.class ? argument(declared, 0) : declared;
-        boolean byKey = raw(address) == KeyAddress.class;
+    /** Null unless the field has addresses, and the result has records, classes or interfaces in their place. */
+    private @Nullable Conversion reference(String name, ValueType type, boolean optional) {
+        boolean many = type instanceof ValueType.Sequence;
+        ValueType result = elementOf(type);
+        ValueType declared = Composites.isOne(result) ? declared(name) : DeclaredTypes.UNKNOWN;
+        ValueType address = many ? elementOf(declared) : declared;
+        boolean byKey = address.type() == KeyAddress.class;
         // A record with parts of the key is read from the address itself.
-        if (byKey
-                ? result.isRecord() && Stream.of(result.getRecordComponents())
-                        .allMatch(part -> hasField(name + "." + part.getName()))
-                : raw(address) != Id.class && !(many && raw(address) == IdList.class)) {
+        if (byKey ? result instanceof ValueType.Composite record
+                && record.components().stream().allMatch(part -> hasField(name + "." + part.name()))
+                : address.type() != Id.class) {
             return null;
         }
-        Class<?> actor = raw(argument(address, 0));
-        if (actor.isInterface() || actor == Object.class || enclosing.contains(result)) {
-            throw new InvalidQueryException(schema.type() + "." + name + " cannot be read as " + result.getSimpleName()
-                    + (enclosing.contains(result) ? ", which would contain itself"
-                            : ", as it may refer to several actor types")
-                    + "; declare it as " + raw(address).getSimpleName(), name);
+        Class<?> actor = DeclaredTypes.actorOf(address);
+        boolean recurs = enclosing.contains(result.type());
+        if (actor.isInterface() || actor == Object.class || recurs) {
+            throw new InvalidQueryException(schema.type() + "." + name + " cannot be read as "
+                    + result.type().getSimpleName()
+                    + (recurs ? ", which would contain itself" : ", as it may refer to several actor types")
+                    + "; declare it as " + address.type().getSimpleName(), name);
         }
         QuerySchema target = new QuerySchema(ActorTypeDefinitions.of(actor));
-        Projection<Object> addresses = of(schema, name, many ? new ListOf(byKey ? address : Id.class) : address);
+        Projection<Object> addresses = of(schema, name, many ? new ValueType.Sequence(List.class, address) : address);
         String added = "#" + name + referents.size();
         fields.addAll(addresses.fields());
         referents.put(added, new Referent<>(target, byKey, addresses,
-                new Projection<>(target, "", result, Stream.concat(enclosing.stream(), Stream.of(result)).toList())));
-        return row -> {
-            Object value = ((Row<?>) Objects.requireNonNull(row)).get(added);
-            return raw(type) == Set.class && value instanceof List<?> list ? new LinkedHashSet<>(list) : value;
-        };
+                new Projection<>(target, "", result,
+                        Stream.concat(enclosing.stream(), Stream.of(result.type())).toList()),
+                byKey && !many ? UnsetValue.ofAddress(schema, name) : null, optional));
+        Conversion fetched = row -> ((Row<?>) Objects.requireNonNull(row)).get(added);
+        return type instanceof ValueType.Sequence list ? fetched.then(Conversion.toSequence(list,
+                each -> list.element() instanceof ValueType.Option option ? option.wrap(each) : each)::of) : fetched;
     }
 
-    /** The type of a list, as no class has it. */
-    private record ListOf(Type element) implements Type {}
+    private static ValueType elementOf(ValueType type) {
+        return type instanceof ValueType.Sequence list ? list.element().present() : type;
+    }
+
+    private ValueType declared(String name) {
+        return name.isEmpty() ? DeclaredTypes.UNKNOWN : DeclaredTypes.at(schema.definition.type(), name);
+    }
 
     private boolean hasField(String name) {
-        return schema.has(name) || schema.paths().stream().anyMatch(path -> path.name().startsWith(name + "."));
-    }
-
-    private Conversion getters(String prefix, Class<?> type, @Nullable FieldPath collection) {
-        Map<String, Conversion> parts = new LinkedHashMap<>();
-        for (Method getter : Getters.of(type)) {
-            parts.put(getter.getName(),
-                    conversion(prefix + Getters.field(getter), getter.getGenericReturnType(), collection));
-        }
-        return from -> {
-            Map<String, @Nullable Object> values = new LinkedHashMap<>();
-            parts.forEach((getter, part) -> values.put(getter, part.of(from)));
-            return new Getters(type, values).instance();
-        };
+        return schema.has(name) || !schema.inside(name).isEmpty();
     }
 
     /** Converts a row; or one of its elements, if there is a collection. */
-    private Conversion conversion(String name, Type type, @Nullable FieldPath collection) {
-        Class<?> raw = raw(type);
-        if (raw == Optional.class) {
-            Conversion value = conversion(name, argument(type, 0), collection);
-            return from -> Optional.ofNullable(value.of(from));
+    private Conversion conversion(String name, ValueType result, @Nullable FieldPath collection) {
+        ValueType type = DeclaredTypes.ofResult(result);
+        return type instanceof ValueType.Option option
+                ? ofPresent(name, DeclaredTypes.ofResult(option.element()), collection, true).into(option)
+                : ofPresent(name, type, collection, false);
+    }
+
+    private Conversion ofPresent(String name, ValueType type, @Nullable FieldPath collection, boolean optional) {
+        if (type.type() == KeyAddress.class) {
+            Class<?> actor = DeclaredTypes.actorOf(type);
+            return conversion(name, DeclaredTypes.keyOf(actor), collection).then(key -> new KeyAddress<>(actor, key));
         }
-        if (raw == KeyAddress.class) {
-            Class<?> actor = raw(argument(type, 0));
-            Conversion key = conversion(name, Objects.requireNonNull(ActorTypeDefinitions.of(actor).key()).type(),
-                    collection);
-            return from -> new KeyAddress<>(actor, Objects.requireNonNull(key.of(from)));
-        }
-        Conversion reference = collection == null && !name.isEmpty() ? reference(name, type) : null;
-        if (reference != null) {
-            return reference;
-        }
-        if (isComposite(raw)) {
-            return record(name, raw, collection);
+        Conversion other = collection == null ? reference(name, type, optional) : null;
+        other = other == null ? ofParts(name, type, collection) : other;
+        if (other != null) {
+            return other;
         }
         if (collection != null) {
             FieldPath field = name.equals(collection.name()) ? schema.members(collection) : schema.path(name);
-            Conversion value = scalar(field, raw);
+            Conversion value = value(field, type);
             return element -> value.of(field.partOf(element));
         }
         FieldPath field = named(name);
         fields.addAll(schema.selected(field.name()));
-        Conversion value = field.part() == FieldPath.Part.COLLECTION ? collection(field, type) : scalar(field, raw);
+        Conversion value = field.part() == FieldPath.Part.COLLECTION ? collection(field, type) : value(field, type);
         return row -> value.of(((Row<?>) Objects.requireNonNull(row)).get(field.name()));
     }
 
@@ -249,91 +242,115 @@ public final class Projection<R> {
         return schema.path(name);
     }
 
-    private Conversion record(String name, Class<?> type, @Nullable FieldPath collection) {
-        String prefix = name.isEmpty() ? "" : name + ".";
-        if (schema.paths().stream().noneMatch(path -> path.name().startsWith(prefix))) {
-            throw mismatch(schema.path(name), type);
+    /** Null unless the value is stored as several parts, and the result can be made of these. */
+    private @Nullable Conversion ofParts(String name, ValueType type, @Nullable FieldPath collection) {
+        List<FieldPath> parts = schema.inside(name);
+        boolean isCollection = collection == null && schema.has(name) && !schema.path(name).isSingle();
+        if (isCollection || (parts.isEmpty() && schema.whole(name) == null)) {
+            return null;
         }
-        if (type.isInterface()) {
-            return getters(prefix, type, collection);
+        boolean isElement = collection != null && name.equals(collection.name());
+        boolean isPlain = isElement && parts.getFirst().value().name().equals(StateField.PLAIN);
+        if (isPlain && (parts.getFirst().value().form() != null || !Composites.isOne(type))) {
+            return null;
         }
-        List<RecordComponent> components = List.of(type.getRecordComponents());
-        Constructor<?> constructor = constructor(type, components);
-        // The record that a field stores is only read back. It may have @Value because it also serves as a bean.
-        if (raw(Referent.declaredType(schema.definition.type(), name)) != type) {
-            for (int i = 0; i < components.size(); i++) {
-                Getters.refuseExpression(type, components.get(i).getName(), components.get(i).getAccessor());
-                Getters.refuseExpression(type, components.get(i).getName(), constructor.getParameters()[i]);
-            }
+        ValueType declared = isElement ? elementOf(declared(name)) : declared(name);
+        if (declared instanceof ValueType.Converted converted && type.type().isAssignableFrom(declared.type())) {
+            return conversion(name, converted.stored(), collection).then(converted.form()::fromStored);
+        } else if (!Composites.isOne(type)) {
+            return null;
         }
-        List<Conversion> parts = components.stream()
-                .map(component -> conversion(prefix + component.getName(), component.getGenericType(), collection))
-                .toList();
-        return from -> {
-            @Nullable
-            Object[] arguments = new Object[parts.size()];
-            for (int i = 0; i < arguments.length; i++) {
-                arguments[i] = parts.get(i).of(from);
-            }
+        boolean isStored = declared.type() == type.type();
+        boolean isOutermost = isStored && collection == null
+                && readBack.stream().noneMatch(outer -> name.startsWith(outer + "."));
+        if (isOutermost) {
+            readBack.add(name);
+        }
+        Conversion made = Composites.of(type, isStored, schema.type(),
+                (part, wanted) -> conversion(name.isEmpty() ? part : name + "." + part, wanted, collection));
+        return isElement ? Conversion.ofPresent(made::of) : unlessAbsent(name, made, isOutermost);
+    }
+
+    /** No constructor runs for an absent value, and a record that refuses its zeros is null, as in a handler. */
+    private Conversion unlessAbsent(String name, Conversion made, boolean mayRefuseZeros) {
+        FieldPath whole = schema.whole(name);
+        if (whole != null && whole.isOfElements()) {
+            return element -> whole.partOf(element) == null ? null : made.of(element);
+        } else if (whole != null) {
+            String flag = QuerySchema.presenceOf(name);
+            fields.add(flag);
+            return Conversion.ofPresent(row -> ((Row<?>) row).get(flag) == null ? null : made.of(row));
+        } else if (!mayRefuseZeros) {
+            return made;
+        }
+        UnsetValue unset = new UnsetValue(schema, name);
+        return Conversion.ofPresent(row -> {
             try {
-                return constructor.newInstance(arguments);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("The constructor of " + type.getName() + " failed for an instance of "
-                        + schema.type() + "; let it accept all stored values", e.getCause());
+                return made.of(row);
+            } catch (Composites.ConstructorFailure e) {
+                if (unset.isIn((Row<?>) row)) {
+                    return null;
+                }
+                throw e;
             }
-        };
+        });
     }
 
-    private static Constructor<?> constructor(Class<?> type, List<RecordComponent> components) {
-        try {
-            Constructor<?> canonical = type
-                    .getDeclaredConstructor(components.stream().map(RecordComponent::getType).toArray(Class[]::new));
-            canonical.setAccessible(true);
-            return canonical;
-        } catch (NoSuchMethodException e) {
-            throw new LinkageError("Each record has a canonical constructor", e);
+    private Conversion collection(FieldPath field, ValueType type) {
+        if (field.type() == Map.class && type.type().isAssignableFrom(LinkedHashMap.class)) {
+            Conversion map = Conversion.toMap(
+                    conversion(field.name() + ".key", DeclaredTypes.inside(type, "key"), field),
+                    conversion(field.name() + ".value", DeclaredTypes.inside(type, "value"), field));
+            FieldPath keys = schema.keys(field.name());
+            return keys.isStoredAsText() ? Conversion.ofPresent(from -> map.of(inOrder(keys, (Map<?, ?>) from))) : map;
         }
+        ValueType wanted = type.type() == Object.class ? DeclaredTypes.of(List.class) : type;
+        if (field.type() != List.class || !(wanted instanceof ValueType.Sequence list)) {
+            throw mismatch(field, type.type());
+        }
+        return Conversion.toSequence(list, conversion(field.name(), list.element(), field));
     }
 
-    private Conversion collection(FieldPath field, Type type) {
-        Class<?> raw = raw(type);
-        if (field.type() == Map.class && raw.isAssignableFrom(LinkedHashMap.class)) {
-            Conversion key = conversion(field.name() + ".key", argument(type, 0), field);
-            Conversion value = conversion(field.name() + ".value", argument(type, 1), field);
-            return from -> {
-                Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
-                ((Map<?, ?>) Objects.requireNonNull(from)).forEach((k, v) -> map.put(key.of(k), value.of(v)));
-                return map;
-            };
+    /** A handler sees a map in the order of its keys, which is not that of their texts. */
+    private static Map<?, ?> inOrder(FieldPath keys, Map<?, ?> byText) {
+        Map<Object, Object> texts = new TreeMap<>();
+        for (Object text : byText.keySet()) {
+            texts.put(keys.kind() == FieldKind.ENUM ? keys.value().constants().indexOf(text)
+                    : keys.parse((String) text), text);
         }
-        if (field.type() != List.class || !(raw == Set.class || raw.isAssignableFrom(List.class))) {
-            throw mismatch(field, raw);
+        Map<Object, @Nullable Object> sorted = new LinkedHashMap<>();
+        texts.values().forEach(text -> sorted.put(text, byText.get(text)));
+        return sorted;
+    }
+
+    private Conversion value(FieldPath field, ValueType type) {
+        Form form = field.form();
+        if (field.isWhole()) {
+            throw mismatch(field, type.type());
+        } else if (field.value().isPacked() || (form != null && type.type().isAssignableFrom(form.type()))) {
+            ValueType declared = form != null && form.isOfJdk() ? ValueTypes.of(form.type()) : declared(field.name());
+            return new Unpacking(schema.type(), field.name()).of(declared, type);
         }
-        Conversion element = conversion(field.name(), argument(type, 0), field);
-        return from -> {
-            List<?> list = ((List<?>) Objects.requireNonNull(from)).stream().map(element::of).toList();
-            return raw == Set.class ? new LinkedHashSet<>(list) : list;
-        };
+        Conversion scalar = scalar(field, type.type());
+        return field.mayBeAbsent() ? scalar.into(type.type(), schema.type() + "." + field.name()) : scalar;
     }
 
     private Conversion scalar(FieldPath field, Class<?> type) {
-        Class<?> boxed = MethodType.methodType(type).wrap().returnType();
-        boolean small = Set.of(FieldKind.BYTE, FieldKind.SHORT, FieldKind.INT).contains(field.kind());
+        Class<?> boxed = Conversion.boxed(type);
+        boolean small = Set.<Class<?>>of(Byte.class, Short.class, Integer.class).contains(field.type());
         if (boxed.isAssignableFrom(field.type())) {
             return value -> value;
         } else if (boxed == Integer.class && small) {
-            return value -> ((Number) Objects.requireNonNull(value)).intValue();
+            return Conversion.ofPresent(value -> ((Number) value).intValue());
         } else if (boxed == Long.class && small) {
-            return value -> ((Number) Objects.requireNonNull(value)).longValue();
+            return Conversion.ofPresent(value -> ((Number) value).longValue());
         } else if (boxed == Double.class && (small || field.kind() == FieldKind.FLOAT)) {
-            return value -> ((Number) Objects.requireNonNull(value)).doubleValue();
-        } else if (type.isEnum() && field.kind() == FieldKind.ENUM) {
-            Map<Object, Object> constants = Stream.of(type.getEnumConstants())
-                    .collect(Collectors.toMap(constant -> ((Enum<?>) constant).name(), constant -> constant));
-            if (constants.keySet().containsAll(field.value().constants())) {
-                return value -> Objects.requireNonNull(constants.get(value),
-                        () -> "Another machine has more constants of " + type.getName() + "; update this one");
-            }
+            return Conversion.ofPresent(value -> ((Number) value).doubleValue());
+        } else if (type.isEnum() && field.kind() == FieldKind.ENUM && Stream.of(type.getEnumConstants())
+                .map(ValueTexts::of)
+                .collect(Collectors.toSet())
+                .containsAll(field.value().constants())) {
+            return Conversion.toEnum(type);
         }
         throw mismatch(field, type);
     }
@@ -341,20 +358,6 @@ public final class Projection<R> {
     private InvalidQueryException mismatch(FieldPath field, Class<?> type) {
         return new InvalidQueryException(schema.type() + "." + field.name() + " cannot be read as "
                 + type.getSimpleName() + "; declare it as " + (field.kind() == FieldKind.ENUM ? "its enum or as " : "")
-                + field.type().getSimpleName(), field.name());
-    }
-
-    static Class<?> raw(Type type) {
-        return switch (type) {
-            case Class<?> plain -> plain;
-            case ParameterizedType generic -> raw(generic.getRawType());
-            case ListOf _ -> List.class;
-            default -> Object.class;
-        };
-    }
-
-    private static Type argument(Type type, int index) {
-        return type instanceof ListOf list ? list.element
-                : type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
+                + schema.classOf(field).getSimpleName(), field.name());
     }
 }

@@ -48,8 +48,8 @@ import io.kay.stale.StaleReads;
  * query still delays some asks. A query by id, key or index that reads up to 64 instances of each partition is not
  * throttled, and scans make room for it as for an ask.
  *
- * <p>A row that does not match becomes no object, unless the condition reads a decimal of more than 16 digits or a
- * bounded list of records.
+ * <p>A row that does not match becomes no object, unless the condition reads a decimal of more than 16 digits or in
+ * an element, a bounded list of records, or keys of a map that are stored as texts.
  *
  * <h2>Heap</h2>
  *
@@ -132,7 +132,7 @@ public final class Query<A> {
     public List<FieldPath> compared() {
         return Stream.concat(scope.where().fields(), order.stream().map(Ordering::field))
                 .distinct()
-                .map(schema()::path)
+                .flatMap(schema()::revealedBy)
                 .toList();
     }
 
@@ -161,7 +161,9 @@ public final class Query<A> {
     public final Query<A> orderBy(Ordering<A>... keys) {
         List<Ordering<?>> longer = new ArrayList<>(order);
         for (Ordering<A> key : keys) {
-            String field = schema().single(key.field()).name();
+            FieldPath path = schema().single(key.field());
+            path.requireOrder();
+            String field = path.name();
             if (longer.stream().noneMatch(earlier -> earlier.field().equals(field))) {
                 longer.add(key);
             }
@@ -353,7 +355,8 @@ public final class Query<A> {
     }
 
     /**
-     * {@return the same as {@link #list(Class)}, also for an interface}
+     * {@return the same as {@link #list(Class)}, also for an interface or a class} A class needs a constructor
+     * without parameters, after which its fields are set, or else only one, whose parameters name the fields.
      *
      * @param <R> a record, or an interface with getters such as {@code getName()} or {@code name()}
      * @param type its class
@@ -422,7 +425,7 @@ public final class Query<A> {
             throw new InvalidQueryException("Several of " + by + " stand for elements; group by one of them",
                     by.getLast());
         }
-        of.forEach(schema()::single);
+        of.forEach(field -> schema().single(field).requireOrder());
         return source.groups(scope, List.copyOf(by), List.copyOf(of));
     }
 

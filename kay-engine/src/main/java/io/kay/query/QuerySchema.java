@@ -2,6 +2,7 @@ package io.kay.query;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,12 +13,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.KeyAddress;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.KeyDefinition;
+import io.kay.form.Form;
+import io.kay.form.ValueType;
 import io.kay.guard.Spelling;
+import io.kay.message.schema.FieldForms;
+import io.kay.message.schema.Schema;
+import io.kay.message.schema.SchemaParser;
 import io.kay.query.Condition.AllOf;
 import io.kay.query.Condition.AnyOf;
 import io.kay.query.Condition.Comparison;
@@ -37,15 +46,23 @@ public final class QuerySchema {
     /** A name of the id that no field can hide. */
     public static final String INSTANCE_ID = "#id";
 
+    static final String PRESENCE = ".#present";
     private static final int MAX_DEPTH = 100;
     private static final int MAX_SHOWN = 64;
     private static final Set<Operator> OF_TEXTS =
             Set.of(Operator.CONTAINS, Operator.EMPTY, Operator.LIKE, Operator.LIKE_IGNORING_CASE);
 
+    private static final Set<Operator> OF_RANGES =
+            Set.of(Operator.LESS, Operator.AT_MOST, Operator.GREATER, Operator.AT_LEAST, Operator.BETWEEN);
+
     final ActorTypeDefinition<?> definition;
     private final String type;
     private final Map<String, FieldPath> paths = new LinkedHashMap<>();
     private final List<String> stored;
+
+    /** Nullable records and classes, and bytes in elements. A query cannot read these by themselves. */
+    private final Map<String, FieldPath> unlisted = new LinkedHashMap<>();
+    private final Map<String, ValueType> declaredWholes = new ConcurrentHashMap<>();
     /** The stored fields inside each record, also inside a nested one. */
     private final Map<String, List<String>> components = new HashMap<>();
     /** Reflection takes longer than a lookup, so {@link Projection} keeps its work here. */
@@ -59,12 +76,18 @@ public final class QuerySchema {
     public QuerySchema(ActorTypeDefinition<?> definition) {
         this.definition = definition;
         type = definition.name();
-        add(ID);
+        KeyDefinition key = definition.key();
+        if (key == null || !key.name().equals(ID.name())) {
+            add(ID);
+        }
         List<String> names = new ArrayList<>();
         for (StateField field : definition.layout().fields()) {
             if (!field.isHidden()) {
                 names.add(field.name());
                 describe(field);
+            } else if (field.isFlag() && !names.contains(field.subject())) {
+                StateField flag = flag(field.name(), field.offset());
+                unlisted.put(field.subject(), new FieldPath(field.subject(), Part.OPAQUE, flag, flag));
             }
         }
         stored = List.copyOf(names);
@@ -77,6 +100,12 @@ public final class QuerySchema {
 
     private static FieldPath scalar(StateField field) {
         return new FieldPath(field.name(), Part.SCALAR, field, field);
+    }
+
+    /** A flag as a value, which is true or absent. */
+    private static StateField flag(String name, int offset) {
+        return new StateField(name, FieldKind.BOOLEAN, offset, 1, List.of(), 0, List.of(), List.of(), 0, null, offset,
+                null);
     }
 
     private void describe(StateField field) {
@@ -103,19 +132,113 @@ public final class QuerySchema {
         add(new FieldPath(name, Part.COLLECTION, field, field));
         add(new FieldPath(FieldPath.sizeOf(name), Part.SIZE, field, plain(FieldKind.INT)));
         if (key != null) {
-            add(new FieldPath(name + ".key", Part.KEYS, field, plain(key)));
+            add(new FieldPath(name + ".key", Part.KEYS, field,
+                    field.form() instanceof FieldForms.Keys keys ? keyOf(SchemaParser.parse(keys.schema()))
+                            : plain(key)));
         }
         for (StateField value : values) {
-            String rest = value.name().equals(StateField.PLAIN) ? ".value"
-                    : (key == null ? "." : ".value.") + value.name();
-            if (value.kind() != FieldKind.ANSWER) {
-                add(new FieldPath(name + rest, Part.VALUES, field, value));
+            String inside = value.isFlag() ? value.subject() : value.name();
+            String path = name
+                    + (inside.equals(StateField.PLAIN) ? ".value" : (key == null ? "." : ".value.") + inside);
+            if (value.isFlag() && find(path) == null) {
+                unlisted.put(path, new FieldPath(path, Part.VALUES, field, flag(value.name(), value.offset())));
+            } else if (!value.isHidden() && value.kind() != FieldKind.ANSWER) {
+                add(new FieldPath(path, Part.VALUES, field, value));
             }
         }
     }
 
+    /** Describes the keys that a map stores as texts by the values that these stand for. */
+    private static StateField keyOf(Schema keys) {
+        return switch (keys) {
+            case Schema.Fixed fixed -> plain(fixed.kind());
+            case Schema.Decimal _ -> plain(FieldKind.DECIMAL);
+            case Schema.Enumeration names -> StateField.enumeration(StateField.PLAIN, 0, names.constants());
+            case Schema.Named form -> keyOf(form.stored()).as(FieldForms.named(form.name()));
+            case Schema.Composite pair -> keyOf(pair.components().getFirst().schema());
+            default -> plain(FieldKind.STRING);
+        };
+    }
+
     private void add(FieldPath path) {
-        paths.put(path.name(), path);
+        (path.isOfElements() && path.kind() == FieldKind.BYTES ? unlisted : paths).put(path.name(),
+                new FieldPath(path.name(), path.part(), path.stored(), path.value(), null, formOf(path)));
+    }
+
+    private @Nullable Form formOf(FieldPath path) {
+        if (!(path.value().form() instanceof FieldForms.Converted named)) {
+            return null;
+        }
+        return named.ofJdk().isPresent() ? named.ofJdk().get()
+                : DeclaredTypes.at(definition.type(), path.name()) instanceof ValueType.Converted own
+                        ? own.form() : null;
+    }
+
+    private @Nullable FieldPath find(String name) {
+        FieldPath listed = paths.get(name);
+        return listed == null ? unlisted.get(name) : listed;
+    }
+
+    /** {@return the names besides the {@link #paths} that {@code is null} may take} */
+    public List<String> unlisted() {
+        return List.copyOf(unlisted.keySet());
+    }
+
+    /**
+     * {@return the {@linkplain #presenceOf presence} of each nullable record or class around some fields} An inner
+     * one comes before those around it.
+     *
+     * @param fields names of stored fields
+     */
+    public List<String> presencesAround(Collection<String> fields) {
+        return unlisted.keySet()
+                .stream()
+                .filter(name -> fields.stream().anyMatch(field -> field.startsWith(name + ".")))
+                .map(QuerySchema::presenceOf)
+                .toList();
+    }
+
+    /** Null unless the name is that of a nullable record or class. */
+    @Nullable
+    FieldPath whole(String name) {
+        FieldPath path = unlisted.get(name);
+        return path != null && path.isWhole() ? path : null;
+    }
+
+    /** The paths below a name; all for the empty one. */
+    List<FieldPath> inside(String name) {
+        return Stream.concat(paths.values().stream(), unlisted.values().stream())
+                .filter(path -> name.isEmpty() || path.name().startsWith(name + "."))
+                .toList();
+    }
+
+    /** What a comparison tells about. A flag tells about all fields of its value, which may be hidden. */
+    Stream<FieldPath> revealedBy(String name) {
+        FieldPath path = path(name);
+        return path.stored().isFlag() ? selected(path.stored().subject()).stream().map(this::path) : Stream.of(path);
+    }
+
+    /**
+     * {@return the name of a value that is true where a field is present, and absent elsewhere}
+     *
+     * @param field a field or a record that may be absent
+     */
+    public static String presenceOf(String field) {
+        return field + PRESENCE;
+    }
+
+    /**
+     * {@return the declared class of a converted value or a record; else the class in a result}
+     *
+     * @param field a path of this type
+     */
+    public Class<?> classOf(FieldPath field) {
+        Form form = field.form();
+        return form != null ? form.type() : field.isWhole() ? declared(field).type() : field.type();
+    }
+
+    private ValueType declared(FieldPath whole) {
+        return declaredWholes.computeIfAbsent(whole.name(), name -> DeclaredTypes.at(definition.type(), name));
     }
 
     /** {@return the name of the actor type} */
@@ -155,11 +278,16 @@ public final class QuerySchema {
             FieldPath keys = keys(name.substring(0, open));
             FieldPath values = values(keys.stored(), name.substring(close + 1));
             return new FieldPath(name, Part.VALUES, values.stored(), values.value(),
-                    Literals.convert(keys, Literals.unquoted(name.substring(open + 1, close))));
+                    Literals.convertForEquality(keys, Literals.unquoted(name.substring(open + 1, close))),
+                    values.form());
         }
         FieldPath path =
-                name.equals(INSTANCE_ID) ? new FieldPath(name, Part.SCALAR, ID.stored(), ID.value()) : paths.get(name);
+                name.equals(INSTANCE_ID) ? new FieldPath(name, Part.SCALAR, ID.stored(), ID.value()) : find(name);
         if (path == null) {
+            FieldPath subject = name.endsWith(PRESENCE) ? find(name.substring(0, name.lastIndexOf('.'))) : null;
+            if (subject != null && subject.stored().mayBeAbsent()) {
+                return scalar(flag(name, subject.stored().presentAt()));
+            }
             String shown = name.substring(0, Math.min(name.length(), MAX_SHOWN)).replaceAll("\\p{Cntrl}", "?");
             throw new InvalidQueryException(type + " has no field '" + shown + "'" + Spelling.hint(name, paths.keySet())
                     + "; use one of " + String.join(", ", paths.keySet()), shown, 0,
@@ -193,7 +321,7 @@ public final class QuerySchema {
      */
     public FieldPath values(StateField map, String component) {
         String all = map.name() + ".value";
-        FieldPath values = paths.get(all + component);
+        FieldPath values = find(all + component);
         if (values == null) {
             String known = names(path -> path.part() == Part.VALUES && path.stored().equals(map));
             throw new InvalidQueryException("Of an entry of " + map.name() + ", compare "
@@ -225,7 +353,7 @@ public final class QuerySchema {
     */
     public FieldPath grouping(String name) {
         FieldPath path = path(name);
-        return path.isOfElements() && path.key() == null ? path : single(name);
+        return path.isOfElements() && has(name) ? path : single(name);
     }
 
     /**
@@ -236,8 +364,7 @@ public final class QuerySchema {
      */
     public FieldPath members(FieldPath collection) {
         Predicate<FieldPath> inside = path -> path.isOfElements() && path.stored().equals(collection.stored());
-        return paths.values()
-                .stream()
+        return Stream.concat(paths.values().stream(), unlisted.values().stream())
                 .filter(inside.and(path -> path.value().name().equals(StateField.PLAIN)))
                 .findFirst()
                 .orElseThrow(() -> new InvalidQueryException(
@@ -301,7 +428,17 @@ public final class QuerySchema {
             throw new InvalidQueryException(
                     name + " is compared with " + values.size() + " values; " + operator + " takes " + needed, name);
         }
-        if (field.part() == Part.OPAQUE) {
+        if (operator == Operator.NULL && field.mayBeAbsent()) {
+            return Condition.of(name, operator);
+        }
+        if (field.isWhole()) {
+            return ofWhole(field, operator, values);
+        }
+        if (field.value().isPacked()) {
+            throw new InvalidQueryException(name + " is stored in one piece, as arrays and collections inside values"
+                    + " are, so it cannot be compared; keep it in a List, Set or Map of the actor itself", name);
+        }
+        if (field.part() == Part.OPAQUE || field.kind() == FieldKind.BYTES) {
             throw new InvalidQueryException(name + " is of kind " + field.kind() + ", which cannot be compared; use one"
                     + " of " + names(path -> path.part() != Part.OPAQUE), name);
         }
@@ -319,10 +456,15 @@ public final class QuerySchema {
                     name + " is of kind " + field.kind() + ", not a text; use =, !=, <, <=, >, >=, between or in",
                     name);
         }
+        if (OF_RANGES.contains(operator)) {
+            field.requireOrder();
+        }
         List<Object> converted = new ArrayList<>(values.size());
         boolean hasDay = false;
         for (Object value : values) {
-            converted.add(Literals.convert(field, value));
+            converted.add(
+                    operator == Operator.IN ? Literals.convertForEquality(field, value)
+                            : Literals.convert(field, value));
             hasDay |= Literals.isDay(field, value);
         }
         if (hasDay) {
@@ -334,7 +476,7 @@ public final class QuerySchema {
                 Condition.of(name, operator, Literals.pattern(field, converted.getFirst()));
             case CONTAINS ->
                 Condition.of(name, Operator.LIKE, "%" + Operator.escape((String) converted.getFirst()) + "%");
-            case EMPTY -> Condition.of(name, Operator.IN, "");
+            case EMPTY -> Condition.of(name, field.form() == null ? Operator.IN : Operator.LIKE, "");
             default -> new Comparison<>(name, operator, converted);
         };
     }
@@ -345,7 +487,7 @@ public final class QuerySchema {
      * @param field a field of this schema
      */
     public static Optional<String> whyNeverNull(FieldPath field) {
-        return field.kind() == FieldKind.ALARM || field.kind() == FieldKind.ID ? Optional.empty()
+        return field.mayBeAbsent() || field.kind() == FieldKind.ALARM || field.kind() == FieldKind.ID ? Optional.empty()
                 : Optional.of(Literals.neverNull(field));
     }
 
@@ -359,6 +501,36 @@ public final class QuerySchema {
             case BETWEEN -> Condition.of(field.name(), operator, firsts.getFirst(), lasts.getLast());
             case AT_MOST, GREATER -> new Comparison<>(field.name(), operator, lasts);
             default -> new Comparison<>(field.name(), operator, firsts);
+        };
+    }
+
+    /** In a list, each part would look for an element of its own, so only a value of the row can be compared whole. */
+    private <A> Condition<A> ofWhole(FieldPath field, Operator operator, List<Object> values) {
+        if (operator != Operator.IN || field.isOfElements() || !values.stream().allMatch(classOf(field)::isInstance)) {
+            throw new InvalidQueryException(field.name() + " has several parts; use is null, or compare "
+                    + names(path -> field.isOfElements() ? path.isOfElements() && path.stored().equals(field.stored())
+                            : path.name().startsWith(field.name() + ".")), field.name());
+        }
+        return new AnyOf<>(values.stream().map(value -> this.<A>equal(field.name(), declared(field), value)).toList());
+    }
+
+    /** As in JPA, a value is equal to another one if each of its parts is. */
+    private <A> Condition<A> equal(String name, ValueType type, @Nullable Object given) {
+        Object value = type instanceof ValueType.Option option ? option.unwrap(given) : given;
+        if (value == null) {
+            return comparison(path(name), Operator.NULL, List.of());
+        } else if (whole(name) == null && !components.containsKey(name)) {
+            return comparison(path(name), Operator.IN, List.of(value));
+        }
+        Condition<A> present =
+                whole(name) == null ? Condition.always() : Condition.of(presenceOf(name), Operator.IN, true);
+        return switch (type.present()) {
+            case ValueType.Converted converted -> equal(name, converted.stored(), converted.form().toStored(value));
+            case ValueType.Composite record -> record.components()
+                    .stream()
+                    .map(part -> this.<A>equal(name + "." + part.name(), part.type(), record.get(value, part)))
+                    .reduce(present, Condition::and);
+            default -> equal(name, DeclaredTypes.keyOf(((KeyAddress<?>) value).type()), ((KeyAddress<?>) value).key());
         };
     }
 }

@@ -1,8 +1,5 @@
 package io.kay.query;
 
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.form.ValueTypes;
 
 /** The instances that a field refers to, as a result shows them. Immutable. */
 final class Referent<R> {
@@ -35,39 +33,25 @@ final class Referent<R> {
     private final Projection<Object> identity;
     private final Projection<R> shown;
 
-    Referent(QuerySchema target, boolean byKey, Projection<Object> addresses, Projection<R> shown) {
+    /** Null if each address that is present refers to somebody. */
+    private final @Nullable UnsetValue unset;
+
+    /**
+     * Whether the result declares that there may be nobody. A row cannot tell an unset address from one that was set to
+     * the key zero, so this decides which of the two is meant.
+     */
+    private final boolean optional;
+
+    Referent(QuerySchema target, boolean byKey, Projection<Object> addresses, Projection<R> shown,
+            @Nullable UnsetValue unset, boolean optional) {
         this.target = target;
         this.key = byKey ? target.definition.key() : null;
         this.addresses = addresses;
-        this.identity = key == null ? Projection.of(target, QuerySchema.INSTANCE_ID, Id.class)
-                : Projection.of(target, key.name(), key.type());
+        this.identity = key == null ? Projection.of(target, QuerySchema.INSTANCE_ID, ValueTypes.of(Id.class))
+                : Projection.of(target, key.name(), ValueTypes.of(key.type()));
         this.shown = shown;
-    }
-
-    /** The type of a field, or of a component of one, as the actor's class declares it; {@code Object} for other names. */
-    static Type declaredType(Class<?> actor, String path) {
-        Type type = actor;
-        for (String name : path.split("\\.", -1)) {
-            type = members(Projection.raw(type), name).findFirst().orElse(Object.class);
-        }
-        return type;
-    }
-
-    private static Stream<Type> members(@Nullable Class<?> type, String name) {
-        if (type == null) {
-            return Stream.empty();
-        }
-        Stream<Type> fields = Stream.of(type.getDeclaredFields())
-                .filter(field -> field.getName().equals(name))
-                .map(field -> field.getGenericType());
-        Stream<Type> getters = Stream.of(type.getDeclaredMethods())
-                .filter(method -> method.getName().equals(name) && method.getParameterCount() == 0
-                        && Modifier.isAbstract(method.getModifiers()))
-                .map(Method::getGenericReturnType);
-        return Stream
-                .of(fields, getters, members(type.getSuperclass(), name),
-                        Stream.of(type.getInterfaces()).flatMap(trait -> members(trait, name)))
-                .flatMap(each -> each);
+        this.unset = unset;
+        this.optional = optional;
     }
 
     /** For each row what its field refers to: a result or null, or a list of those that exist. */
@@ -89,15 +73,19 @@ final class Referent<R> {
                 List<R> existing = identities(value).filter(found::containsKey)
                         .map(each -> Objects.requireNonNull(found.get(each)))
                         .toList();
+                if (unset != null && !existing.isEmpty() && unset.isIn(rows.get(results.size()))) {
+                    unset.warnOfInstance(target.type(), optional ? "nobody" : "that instance");
+                    existing = optional ? List.of() : existing;
+                }
                 results.add(value instanceof Collection ? existing : existing.isEmpty() ? null : existing.getFirst());
             }
             return results;
         });
     }
 
-    private static Stream<Object> identities(Object value) {
+    private static Stream<Object> identities(@Nullable Object value) {
         return value instanceof Collection<?> many ? many.stream().flatMap(Referent::identities)
-                : Stream.of(value instanceof KeyAddress<?> address ? address.key() : value);
+                : Stream.ofNullable(value instanceof KeyAddress<?> address ? address.key() : value);
     }
 
     private CompletableFuture<Void> fetch(Query<Object> all, List<Object> wanted, int from, Map<Object, R> found,

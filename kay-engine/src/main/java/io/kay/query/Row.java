@@ -22,13 +22,13 @@ import io.kay.Instance;
 public record Row<A>(Id<A> id, List<String> fields, List<@Nullable Object> values) {
 
     /**
-     * {@return the value of a field; null only for an alarm that is not set}
+     * {@return the value of a field; null if it is absent, or an alarm that is not set}
      *
      * @param <V> its class
      * @param field a selected one
      */
     public <V> V get(Field<A, V> field) {
-        return field.typed(get(field.name()));
+        return field.typed(get(field.name(), field.holdsIds()));
     }
 
     /**
@@ -37,19 +37,28 @@ public record Row<A>(Id<A> id, List<String> fields, List<@Nullable Object> value
      * @param field a selected one
      */
     public @Nullable Object get(String field) {
+        return get(field, true);
+    }
+
+    /** A row has its id without selecting it, but not a key or a field that is called {@code id}. */
+    private @Nullable Object get(String field, boolean mayMeanId) {
         int index = fields.indexOf(field);
-        if (index < 0 && !field.equals(QuerySchema.ID.name())) {
+        if (index < 0 && !(mayMeanId && field.equals(QuerySchema.ID.name()))) {
             throw new InvalidQueryException(field + " is not selected; select it, or read one of " + fields, field);
         }
         return index < 0 ? id : values.get(index);
     }
 
-    /** {@return the values by name, records as nested maps} */
+    /** {@return the values by name, records as nested maps} As in SQL, each part of an absent record is null. */
     @SuppressWarnings("unchecked")
     public SequencedMap<String, @Nullable Object> state() {
         SequencedMap<String, @Nullable Object> state = new LinkedHashMap<>();
         for (int i = 0; i < fields.size(); i++) {
-            String[] path = fields.get(i).split("\\.", -1);
+            // The endpoint also selects the presence of each record, after its parts, to show an absent one as null.
+            if (fields.get(i).endsWith(QuerySchema.PRESENCE) && values.get(i) != null) {
+                continue;
+            }
+            String[] path = fields.get(i).replace(QuerySchema.PRESENCE, "").split("\\.", -1);
             Map<String, @Nullable Object> target = state;
             for (int step = 0; step < path.length - 1; step++) {
                 target = (Map<String, @Nullable Object>) Objects

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the class of the values
  * @param <S> the class of their sum and mean
- * @param count the number of values; an alarm that is not set has none
- * @param sum null if such values cannot be added
+ * @param count the number of values; absent ones and alarms that are not set do not count
+ * @param sum null if such values cannot be added, or if all are absent; zero if no instance matches
  * @param mean null also without values; a decimal has up to 34 digits
  * @param min null without values
  * @param max null without values

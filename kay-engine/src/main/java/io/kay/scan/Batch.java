@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.query.FieldPath;
 import io.kay.state.FieldAccess;
+import io.kay.state.FieldForm;
 import io.kay.state.StateField;
 import io.kay.state.Tails;
 
@@ -18,6 +19,9 @@ final class Batch {
 
     private static final int NUMBER_BYTES = 32;
     private static final int COMPONENT_BYTES = 128;
+
+    /** The heap for each byte of a packed value, whose numbers become boxes and whose records become maps. */
+    private static final int UNPACKED_BYTES = 16;
 
     /** For the values of one column, within one step. */
     long[] scratch;
@@ -38,6 +42,25 @@ final class Batch {
     /** The value of a field of a row, as in a result. */
     @Nullable
     Object value(FieldPath field, int row) {
+        Object stored = stored(field, row);
+        FieldForm form = field.stored().form();
+        if (form == null || stored == null) {
+            return stored;
+        }
+        StateField rest = field.stored().rest();
+        return form.show(stored, rest == null ? null : FieldAccess.value(tails, chunk, row, rest));
+    }
+
+    boolean isAbsent(FieldPath field, int row) {
+        return FieldAccess.isAbsent(tails, chunk, row, field.stored());
+    }
+
+    /** The value as filters and indexes compare it, or null if it is absent. */
+    @Nullable
+    Object stored(FieldPath field, int row) {
+        if (isAbsent(field, row)) {
+            return null;
+        }
         if (heap != null && field.stored().hasTail() && field.part() != FieldPath.Part.SIZE) {
             heap.requireRoom(bytesToBuild(field.stored(), row));
         }
@@ -49,7 +72,7 @@ final class Batch {
     private long bytesToBuild(StateField field, int row) {
         long stored = (long) Math.max(0, tails.count(chunk, row, field)) * field.elementBytes();
         return switch (field.kind()) {
-            case BYTES -> stored;
+            case BYTES -> field.isPacked() ? UNPACKED_BYTES * stored : stored;
             case STRING, DECIMAL -> 2 * stored;
             case EXTERNAL -> 0;
             default -> 3 * stored + (long) FieldAccess.count(tails, chunk, row, field)

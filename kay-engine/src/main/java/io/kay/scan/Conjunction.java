@@ -16,11 +16,12 @@ import io.kay.query.Operator;
  *
  * @param comparisons those of single fields
  * @param alternatives those with {@code or}
+ * @param present the fields that must not be null
  */
-record Conjunction(List<Comparison<?>> comparisons, List<AnyOf<?>> alternatives) {
+record Conjunction(List<Comparison<?>> comparisons, List<AnyOf<?>> alternatives, List<String> present) {
 
     static Conjunction of(Condition<?> condition) {
-        Conjunction parts = new Conjunction(new ArrayList<>(), new ArrayList<>());
+        Conjunction parts = new Conjunction(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         parts.add(condition);
         return parts;
     }
@@ -31,7 +32,10 @@ record Conjunction(List<Comparison<?>> comparisons, List<AnyOf<?>> alternatives)
             case AnyOf<?> any when any.parts().size() == 1 -> add(any.parts().getFirst());
             case AnyOf<?> any -> alternatives.add(any);
             case Comparison<?> comparison -> comparisons.add(comparison);
-            case Condition.Not<?> _ -> {
+            case Condition.Not<?> not -> {
+                if (not.part() instanceof Comparison<?> comparison && comparison.operator() == Operator.NULL) {
+                    present.add(comparison.field());
+                }
             }
         }
     }

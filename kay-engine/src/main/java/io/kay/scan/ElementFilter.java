@@ -30,7 +30,8 @@ final class ElementFilter extends Filter {
     ElementFilter(FieldPath field, Filter comparison, @Nullable Filter hasKey) {
         this.field = field;
         this.stored = field.stored();
-        this.wholeText = field.kind() == FieldKind.STRING && !TextView.isComponent(field);
+        this.wholeText =
+                field.part() == FieldPath.Part.KEYS ? stored.kind() == FieldKind.TEXT_MAP : stored.holdsTexts();
         this.comparison = comparison;
         this.hasKey = hasKey;
     }

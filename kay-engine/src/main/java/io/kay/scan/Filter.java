@@ -8,6 +8,10 @@ abstract class Filter {
     /** Moves the offsets of the matching rows to the front, in their order, and returns their number. */
     abstract int select(Batch batch, int[] rows, int count);
 
+    static Filter constant(boolean holds) {
+        return holds ? allOf(List.of()) : anyOf(List.of());
+    }
+
     static Filter allOf(List<Filter> parts) {
         return parts.size() == 1 ? parts.getFirst() : new All(parts);
     }

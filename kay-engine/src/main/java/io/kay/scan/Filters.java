@@ -38,24 +38,44 @@ record Filters(QuerySchema schema, StateLayout layout, List<UniqueRule> rules) {
     }
 
     Filter of(Condition<?> condition) {
+        return of(condition, false);
+    }
+
+    /**
+     * As in SQL, a comparison of an absent value is neither true nor false, and only a true condition matches. So such
+     * a comparison fails, except under an odd number of negations: there it holds, so that its negation fails.
+     */
+    private Filter of(Condition<?> condition, boolean negated) {
         return switch (condition) {
-            case AllOf<?> all -> Filter.allOf(all.parts().stream().map(this::of).toList());
-            case AnyOf<?> any -> Filter.anyOf(any.parts().stream().map(this::of).toList());
-            case Not<?> not -> of(not.part()).not();
+            case AllOf<?> all -> Filter.allOf(all.parts().stream().map(part -> of(part, negated)).toList());
+            case AnyOf<?> any -> Filter.anyOf(any.parts().stream().map(part -> of(part, negated)).toList());
+            case Not<?> not -> of(not.part(), !negated).not();
             case Comparison<?> comparison -> {
                 FieldPath field = schema.path(comparison.field());
-                UniqueRule rule = ruleOf(field);
-                if (rule != null && comparison.operator() == Operator.IN) {
-                    yield new UniqueValueFilter(new TextView(field, layout), rule.spelling(), comparison.values());
-                }
+                // Not even an unknown value is in an empty list.
                 Filter filter = comparison.operator() == Operator.NULL ? isNull(field)
-                        : compare(field, comparison.operator(), comparison.values());
-                if (field.kind() == FieldKind.ALARM && comparison.operator() != Operator.NULL) {
-                    yield Filter.allOf(List.of(filter, isNull(field).not()));
-                }
+                        : orIfAbsent(field, ofPresent(field, comparison), negated && !comparison.values().isEmpty());
                 yield field.isOfElements() ? new ElementFilter(field, filter, hasKey(field)) : filter;
             }
         };
+    }
+
+    private Filter ofPresent(FieldPath field, Comparison<?> comparison) {
+        UniqueRule rule = ruleOf(field);
+        if (rule != null && comparison.operator() == Operator.IN) {
+            return new UniqueValueFilter(new TextView(field, layout), rule.spelling(), comparison.values());
+        }
+        Filter filter = compare(field, comparison.operator(), comparison.values());
+        return field.kind() == FieldKind.ALARM ? Filter.allOf(List.of(filter, isNull(field).not())) : filter;
+    }
+
+    /** Leaves present values to a filter, and gives all absent ones the same result. */
+    private Filter orIfAbsent(FieldPath field, Filter ofPresent, boolean holds) {
+        if (!field.mayBeAbsent()) {
+            return ofPresent;
+        }
+        Filter present = new PresenceFilter(layoutOf(field).distance(field.value().presentAt()), true);
+        return holds ? Filter.anyOf(List.of(present.not(), ofPresent)) : Filter.allOf(List.of(present, ofPresent));
     }
 
     /** Null unless the field is one entry of a map. */
@@ -67,8 +87,9 @@ record Filters(QuerySchema schema, StateLayout layout, List<UniqueRule> rules) {
     private Filter isNull(FieldPath field) {
         return switch (field.kind()) {
             case ALARM -> compare(field, Operator.IN, Collections.singletonList(null));
-            case ID -> compare(field, Operator.IN, List.of(Id.none()));
-            default -> compare(field, Operator.IN, List.of());
+            case ID -> orIfAbsent(field, compare(field, Operator.IN, List.of(Id.none())), true);
+            default -> field.mayBeAbsent() ? orIfAbsent(field, Filter.constant(false), true)
+                    : compare(field, Operator.IN, List.of());
         };
     }
 
@@ -79,12 +100,20 @@ record Filters(QuerySchema schema, StateLayout layout, List<UniqueRule> rules) {
             FieldPath field = order.fields().get(i);
             List<@Nullable Object> value = values.subList(i, i + 1);
             boolean above = after != order.descending().get(i);
-            Filter strictly = compare(field, above ? Operator.GREATER : Operator.LESS, value);
+            Filter strictly = inOrder(field, above ? Operator.GREATER : Operator.LESS, value);
             rest = rest == null ? strictly
-                    : Filter.allOf(List.of(compare(field, above ? Operator.AT_LEAST : Operator.AT_MOST, value),
+                    : Filter.allOf(List.of(inOrder(field, above ? Operator.AT_LEAST : Operator.AT_MOST, value),
                             Filter.anyOf(List.of(strictly, rest))));
         }
         return Objects.requireNonNull(rest);
+    }
+
+    /** Compares with one value as an order does, in which absent values are equal, and above all others. */
+    private Filter inOrder(FieldPath field, Operator operator, List<@Nullable Object> value) {
+        boolean above = operator == Operator.GREATER || operator == Operator.AT_LEAST;
+        boolean orEqual = operator == Operator.AT_LEAST || operator == Operator.AT_MOST;
+        return field.mayBeAbsent() && value.getFirst() == null ? orIfAbsent(field, Filter.constant(!above), orEqual)
+                : orIfAbsent(field, compare(field, operator, value), above);
     }
 
     Ranks ranks(FieldPath field) {
@@ -96,7 +125,7 @@ record Filters(QuerySchema schema, StateLayout layout, List<UniqueRule> rules) {
     }
 
     private Filter compare(FieldPath field, Operator operator, List<? extends @Nullable Object> values) {
-        if (operator == Operator.BETWEEN && !Ranks.existFor(field)) {
+        if (operator == Operator.BETWEEN && (!Ranks.existFor(field) || field.isStoredAsText())) {
             return Filter.allOf(List.of(compare(field, Operator.AT_LEAST, values.subList(0, 1)),
                     compare(field, Operator.AT_MOST, values.subList(1, 2))));
         }
@@ -104,6 +133,9 @@ record Filters(QuerySchema schema, StateLayout layout, List<UniqueRule> rules) {
             return new SameTextFilter(field.stored(), layout, String.valueOf(values.getFirst()));
         }
         StateLayout place = layoutOf(field);
+        if (field.isStoredAsText()) {
+            return ParsingFilter.of(field, new TextView(field, place), operator, values);
+        }
         int offset = field.value().offset();
         return switch (field.kind()) {
             case DECIMAL -> new DecimalFilter(offset, operator, values);

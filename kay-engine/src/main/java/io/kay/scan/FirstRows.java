@@ -132,8 +132,8 @@ record FirstRows(RangeLookup range, Plan plan) {
             }
         }
 
-        private Object lastOfPage(int key) {
-            return Objects.requireNonNull(plan.after().get(key));
+        private @Nullable Object lastOfPage(int key) {
+            return plan.after().get(key);
         }
 
         private Interval afterLastPage() {
@@ -141,10 +141,11 @@ record FirstRows(RangeLookup range, Plan plan) {
             return descending ? new Interval(null, last) : new Interval(last, null);
         }
 
-        private void followTies(int hash, Object value, int start, int end) {
+        private void followTies(int hash, @Nullable Object value, int start, int end) {
             boolean resumes =
                     tiesById && !plan.after().isEmpty() && ValueOrder.compare(field, value, lastOfPage(0)) == 0;
-            int middle = resumes ? index.after(hash, value, ((Id<?>) lastOfPage(1)).bits()) : idsDescend ? end : start;
+            int middle = resumes ? index.after(hash, value, ((Id<?>) Objects.requireNonNull(lastOfPage(1))).bits())
+                    : idsDescend ? end : start;
             for (int place = middle;
                     (idsDescend ? place > start : place < end) && (wanted > 0 || !tiesById) && tested <= budget;) {
                 int next = idsDescend ? tree.previous(place) : tree.next(place);

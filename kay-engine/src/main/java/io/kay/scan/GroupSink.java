@@ -41,6 +41,9 @@ final class GroupSink extends Sink {
     private final @Nullable Ranks keyRanks;
     private final @Nullable Totals[] cache;
 
+    /** An absent key has the rank of zero, so its group is cached apart. */
+    private @Nullable Totals ofAbsent;
+
     private final class Totals {
 
         final Measure[] measures = measured.stream().map(Measure::new).toArray(Measure[]::new);
@@ -128,8 +131,13 @@ final class GroupSink extends Sink {
 
     private void measure(Batch batch, int[] rows, int count) {
         for (int m = 0; m < measured.size(); m++) {
-            long[] ranks = Ranks.existFor(measured.get(m)) ? measuredRanks.get(m).load(batch, rows, count) : null;
+            FieldPath field = measured.get(m);
+            boolean mayBeAbsent = field.mayBeAbsent();
+            long[] ranks = Ranks.existFor(field) ? measuredRanks.get(m).load(batch, rows, count) : null;
             for (int i = 0; i < count; i++) {
+                if (mayBeAbsent && batch.isAbsent(field, rows[i])) {
+                    continue;
+                }
                 if (ranks == null) {
                     Object built = ofRow[i].measures[m].add(batch, rows[i]);
                     if (built != null) {
@@ -164,10 +172,25 @@ final class GroupSink extends Sink {
 
     private void assign(Batch batch, int[] rows, int count) {
         long[] ranks = keyRanks == null ? null : keyRanks.load(batch, rows, count);
+        FieldPath first = keys.fields().getFirst();
+        if (ranks != null && first.mayBeAbsent()) {
+            for (int i = 0; i < count; i++) {
+                ofRow[i] = batch.isAbsent(first, rows[i]) ? ofAbsent(batch, rows[i]) : cached(batch, rows[i], ranks[i]);
+                ofRow[i].count++;
+            }
+            return;
+        }
         for (int i = 0; i < count; i++) {
             ofRow[i] = ranks == null ? group(batch, rows[i]) : cached(batch, rows[i], ranks[i]);
             ofRow[i].count++;
         }
+    }
+
+    private Totals ofAbsent(Batch batch, int row) {
+        if (ofAbsent == null) {
+            ofAbsent = group(batch, row);
+        }
+        return ofAbsent;
     }
 
     private Totals cached(Batch batch, int row, long rank) {
@@ -262,8 +285,9 @@ final class GroupSink extends Sink {
         List<Group> result = new ArrayList<>(sorted.size());
         while (!sorted.isEmpty()) {
             Map.Entry<Key, Totals> group = sorted.removeLast();
-            result.add(new Group(group.getKey().values, group.getValue().count,
-                    Stream.of(group.getValue().measures).map(Measure::summary).toList()));
+            long rows = group.getValue().count;
+            result.add(new Group(group.getKey().values, rows,
+                    Stream.of(group.getValue().measures).map(measure -> measure.summary(rows)).toList()));
         }
         return Collections.unmodifiableList(result);
     }

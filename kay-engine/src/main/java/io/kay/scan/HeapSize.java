@@ -1,6 +1,9 @@
 package io.kay.scan;
 
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.TemporalAccessor;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -8,6 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Excerpt;
+import io.kay.Id;
 
 /** Estimates the heap that the values of fields take, for a JVM with compressed references. */
 public final class HeapSize {
@@ -33,7 +37,7 @@ public final class HeapSize {
             case String text -> SMALL + array((long) text.length() * (isLatin1(text) ? 1 : Character.BYTES));
             case BigDecimal number -> 2 * SMALL + (number.precision() <= LONG_DIGITS ? 0
                     : 2 * SMALL + array(number.precision() / 2));
-            case Number _ -> SMALL;
+            case Number _,Id<?> _,Instant _,LocalDate _ -> SMALL;
             case UUID _ -> SMALL + Long.BYTES;
             case byte[] bytes -> array(bytes.length);
             case Excerpt excerpt -> SMALL + of(excerpt.first());
@@ -51,6 +55,7 @@ public final class HeapSize {
                 }
                 yield bytes;
             }
+            case TemporalAccessor _ -> 4 * SMALL; // it may consist of a date, a time and a zone
             default -> SMALL;
         };
     }

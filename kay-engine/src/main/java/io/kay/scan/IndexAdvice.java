@@ -86,6 +86,7 @@ final class IndexAdvice {
         FieldPath field = filters.schema().path(name);
         boolean possible = field.part() == FieldPath.Part.SCALAR
                 ? field.kind() != FieldKind.ALARM && !field.stored().equals(QuerySchema.ID.stored())
+                        && !field.stored().isFlag()
                 : field.part() == FieldPath.Part.VALUES && field.value().name().equals(StateField.PLAIN)
                         && !field.stored().isBoundedList()
                         && filters.schema().path(field.stored().name()).type() == List.class;

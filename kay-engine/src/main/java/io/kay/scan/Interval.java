@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.query.Condition.Comparison;
 import io.kay.query.Operator;
+import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.store.RowsInOrder;
 import io.kay.store.ValueOrder;
@@ -15,21 +16,31 @@ record Interval(@Nullable Bound lower, @Nullable Bound upper) {
 
     static final Interval ALL = new Interval(null, null);
 
-    record Bound(Object value, boolean included) {}
+    private static final Interval PRESENT = new Interval(null, new Bound(null, false));
 
-    static Interval only(Object value) {
+    /** The value null stands for the absent values, which lie above all others. */
+    record Bound(@Nullable Object value, boolean included) {}
+
+    static Interval only(@Nullable Object value) {
         return new Interval(new Bound(value, true), new Bound(value, true));
     }
 
     /** What the ranges and patterns of a condition leave of a field. */
     static Interval of(StateField field, Conjunction parts) {
-        Interval left = ALL;
+        Interval left = field.mayBeAbsent() && parts.present().contains(field.name()) ? PRESENT : ALL;
         for (Comparison<?> comparison : parts.comparisons()) {
             if (comparison.field().equals(field.name())) {
-                left = left.within(field, of(comparison));
+                left = left.within(field, field.mayBeAbsent() ? ofNullable(field, comparison) : of(comparison));
             }
         }
         return left;
+    }
+
+    private static Interval ofNullable(StateField field, Comparison<?> comparison) {
+        if (comparison.operator() != Operator.NULL) {
+            return of(comparison).within(field, PRESENT);
+        }
+        return field.kind() == FieldKind.ID ? ALL : only(null); // the id of nobody counts as null too
     }
 
     static Interval of(Comparison<?> comparison) {

@@ -123,9 +123,8 @@ final class Lookups {
         private void addEqual(Comparison<?> comparison, Conjunction parts, List<Lookup> found) {
             FieldPath field = filters.schema().path(comparison.field());
             IndexDefinition index = indexOf(field);
-            List<Object> values = comparison.operator() == Operator.IN ? comparison.values()
-                    : comparison.operator() == Operator.NULL && field.kind() == FieldKind.ID ? List.of(Id.none())
-                            : null;
+            List<? extends @Nullable Object> values = comparison.operator() == Operator.IN ? comparison.values()
+                    : comparison.operator() == Operator.NULL ? nullsOf(field) : null;
             if (index == null || values == null || !take(values.size())) {
                 return;
             }
@@ -138,6 +137,18 @@ final class Lookups {
             StateField order = index.order();
             found.add(order == null ? new Lookup.ByIndex(index.number(), hashes)
                     : new RangeLookup(index, hashes, List.of(Interval.of(order, parts))));
+        }
+
+        /** The values that {@code is null} finds, or null if the field has none. */
+        private static @Nullable List<@Nullable Object> nullsOf(FieldPath field) {
+            List<@Nullable Object> values = new ArrayList<>();
+            if (field.kind() == FieldKind.ID) {
+                values.add(Id.none());
+            }
+            if (field.mayBeAbsent()) {
+                values.add(null);
+            }
+            return values.isEmpty() ? null : values;
         }
 
         private boolean take(int values) {

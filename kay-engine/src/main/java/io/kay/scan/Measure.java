@@ -136,7 +136,11 @@ final class Measure {
         include(state.get(4));
     }
 
-    Summary<Object, Object> summary() {
+    /** As in SQL, rows whose values are all absent have no sum. Nor has a time that is stored as a number. */
+    Summary<Object, Object> summary(long rows) {
+        if ((count == 0 && rows > 0) || field.isShownAsItself()) {
+            return summary(null, null);
+        }
         settle();
         BigDecimal mean = exact.divide(BigDecimal.valueOf(Math.max(1, count)), MathContext.DECIMAL128);
         return switch (field.kind()) {

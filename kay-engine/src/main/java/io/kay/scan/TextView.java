@@ -29,9 +29,9 @@ final class TextView {
         this.component = isComponent(field);
     }
 
-    /** Whether the field is part of a record in a list or map. */
-    static boolean isComponent(FieldPath field) {
-        return field.part() == FieldPath.Part.VALUES && !field.stored().holdsPlainValues();
+    /** Whether the text lies among the {@link ElementTexts} of an element, as opposed to being all of it. */
+    private static boolean isComponent(FieldPath field) {
+        return field.part() == FieldPath.Part.VALUES && !field.stored().holdsTexts();
     }
 
     /** Moves to a row, an element, or the entry of a slotted page, and returns the length of the text. */

@@ -61,7 +61,7 @@ final class TopSink extends Sink {
     }
 
     /** Whether it is full of rows whose first sort key comes before a value. */
-    boolean refusesAllWith(Object firstKey) {
+    boolean refusesAllWith(@Nullable Object firstKey) {
         int sign = best.size() < limit ? 0
                 : Values.compare(order.fields().getFirst(), firstKey, best.element().getFirst());
         return order.descending().getFirst() ? sign < 0 : sign > 0;
@@ -69,7 +69,7 @@ final class TopSink extends Sink {
 
     private void offer(Batch batch, int row) {
         List<@Nullable Object> tuple = new ArrayList<>(order.size() + selected.size());
-        order.fields().forEach(key -> tuple.add(batch.value(key, row)));
+        order.fields().forEach(key -> tuple.add(batch.stored(key, row)));
         if (best.size() == limit) {
             if (order.compare(tuple, best.element()) > 0) {
                 return;

@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.form.Form;
+import io.kay.form.ValueTexts;
 import io.kay.link.DomainCalls;
+import io.kay.message.schema.FieldForms;
 import io.kay.state.ValueCodec;
 
 /** The bytes of values in plans and results: a letter for the class, then the content. */
@@ -100,7 +103,14 @@ final class ValueBytes {
                     write(entry);
                 });
             }
-            default -> throw new IllegalArgumentException("No field holds a " + value.getClass().getName());
+            default -> {
+                Form form = Form.ofJdk(value.getClass())
+                        .orElseThrow(
+                                () -> new IllegalArgumentException("No field holds a " + value.getClass().getName()));
+                begin('v');
+                write(form.name());
+                write(ValueTexts.of(value));
+            }
         }
     }
 
@@ -147,6 +157,7 @@ final class ValueBytes {
             case 'b' -> bytes(in);
             case 's' -> ValueCodec.TEXT.decode(bytes(in));
             case 'n' -> new BigDecimal(new BigInteger(bytes(in)), in.getInt());
+            case 'v' -> ValueTexts.parse(new FieldForms.Converted(text(in)).ofJdk().orElseThrow().type(), text(in));
             case '[' -> IntStream.range(0, size(in)).mapToObj(_ -> read(in)).toList();
             case '<', '{' -> {
                 Map<@Nullable Object, @Nullable Object> map = tag == '<' ? new TreeMap<>() : new LinkedHashMap<>();
@@ -157,6 +168,10 @@ final class ValueBytes {
             }
             default -> throw new IllegalArgumentException("No value begins with the byte " + tag);
         };
+    }
+
+    private static String text(ByteBuffer in) {
+        return (String) Objects.requireNonNull(read(in));
     }
 
     private static byte[] bytes(ByteBuffer in) {

@@ -14,9 +14,11 @@ final class Values {
 
     private Values() {}
 
+    /** Takes two stored values, as sort keys are, or two as results show them. */
+    @SuppressWarnings("unchecked") // the points in time of java.time are comparable
     static int compare(FieldPath field, @Nullable Object one, @Nullable Object other) {
-        if (one == null || other == null) {
-            return Boolean.compare(one == null, other == null);
+        if (field.isShownAsItself() && one != null && other != null && field.type().isInstance(one)) {
+            return ((Comparable<Object>) one).compareTo(other);
         }
         return ValueOrder.compare(field.value(), one, other);
     }

@@ -59,7 +59,14 @@ public final class FieldAccess {
         return TextBytes.charBytes(first) > 1;
     }
 
-    /** A field of a row as {@link StateReader#read} gives it, but null for an alarm that is not set. */
+    public static boolean isAbsent(Tails tails, MemorySegment chunk, long row, StateField field) {
+        return field.mayBeAbsent() && !RowAccess.getBoolean(chunk, row + tails.layout().distance(field.presentAt()));
+    }
+
+    /**
+     * The stored value of a field, whatever its flag and its form say; null for an alarm that is not set. The elements
+     * of a list or map are as {@link StateReader#read} gives them.
+     */
     public static @Nullable Object value(Tails tails, MemorySegment chunk, long row, StateField field) {
         StateLayout layout = tails.layout();
         int offset = field.offset();

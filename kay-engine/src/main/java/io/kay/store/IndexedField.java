@@ -1,6 +1,8 @@
 package io.kay.store;
 
-import java.util.Objects;
+import java.lang.foreign.MemorySegment;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
@@ -15,8 +17,12 @@ record IndexedField(StateField field, Rows rows, Tails tails) {
     /** So many bytes of a text take about as long as a row. */
     private static final int ROW_BYTES = 256;
 
+    /** The stored value, or null if it is absent. */
+    @Nullable
     Object value(int row) {
-        return Objects.requireNonNull(FieldAccess.value(tails, rows.chunk(row), rows.offset(row), field));
+        MemorySegment chunk = rows.chunk(row);
+        long at = rows.offset(row);
+        return FieldAccess.isAbsent(tails, chunk, at, field) ? null : FieldAccess.value(tails, chunk, at, field);
     }
 
     int hash(int row) {

@@ -1,6 +1,7 @@
 package io.kay.store;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntConsumer;
 
 /**
@@ -57,7 +58,7 @@ final class RowsByElement implements IndexedRows, HashedRows {
 
     @Override
     public int update(int row) {
-        List<?> elements = (List<?>) list.value(row);
+        List<?> elements = (List<?>) Objects.requireNonNull(list.value(row));
         int previous = NONE;
         for (Object element : elements) {
             int hash = ValueHash.of(list.field(), element);

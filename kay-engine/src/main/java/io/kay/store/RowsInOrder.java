@@ -40,25 +40,25 @@ public final class RowsInOrder implements IndexedRows {
     }
 
     /** The first place after a value with an id. */
-    public int after(int hash, Object value, long id) {
+    public int after(int hash, @Nullable Object value, long id) {
         return tree.seek(key(hash, value), ties(value, id));
     }
 
-    public Object value(int place) {
+    public @Nullable Object value(int place) {
         return order.value(tree.row(place));
     }
 
     /** Whether a neighbour of a place has the same value, which is given. */
-    public boolean isTie(int place, Object value, int neighbour) {
+    public boolean isTie(int place, @Nullable Object value, int neighbour) {
         return tree.key(place) == tree.key(neighbour)
                 && ValueOrder.compare(order.field(), value, value(neighbour)) == 0;
     }
 
-    private long key(int hash, Object value) {
+    private long key(int hash, @Nullable Object value) {
         return group == null ? ValueOrder.abbreviation(order.field(), value) : hash;
     }
 
-    private RowTree.Ties ties(Object value, long id) {
+    private RowTree.Ties ties(@Nullable Object value, long id) {
         return row -> {
             int sign = ValueOrder.compare(order.field(), value, order.value(row));
             return sign == 0 ? id >= order.id(row) : sign > 0;

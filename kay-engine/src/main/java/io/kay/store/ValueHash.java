@@ -11,7 +11,11 @@ import java.time.LocalDate;
 import java.util.Objects;
 import java.util.UUID;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
+import io.kay.form.Form;
+import io.kay.form.Pair;
 import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -32,10 +36,16 @@ public final class ValueHash {
     /** No query has a number with such an exponent, and rounding one could overflow it. */
     private static final int HUGE_SCALE = 1 << 30;
 
+    /** An absent value is stored as zero. Its own hash keeps it out of the candidates for zero. */
+    private static final int ABSENT = of(-1, -1);
+
     private ValueHash() {}
 
     /** The hash of a field of a row. */
     static int ofRow(StateField field, Tails tails, MemorySegment chunk, long row) {
+        if (FieldAccess.isAbsent(tails, chunk, row, field)) {
+            return ABSENT;
+        }
         if (field.kind() != FieldKind.STRING) {
             return of(field, Objects.requireNonNull(FieldAccess.value(tails, chunk, row, field)));
         }
@@ -46,14 +56,15 @@ public final class ValueHash {
     }
 
     /** The hash of a value of a field, as a result or a checked condition has it. */
-    public static int of(StateField field, Object value) {
+    public static int of(StateField field, @Nullable Object value) {
         return switch (value) {
+            case null -> ABSENT;
             case String text when field.kind() == FieldKind.STRING -> {
                 byte[] bytes = ValueCodec.TEXT.encode(text);
                 yield ofText(MemorySegment.ofArray(bytes), 0, bytes.length);
             }
             case String text -> ofChars(text);
-            case BigDecimal decimal when field.kind() == FieldKind.DECIMAL -> ofDecimal(decimal);
+            case BigDecimal decimal when hasDecimals(field) -> ofDecimal(decimal);
             // Both zeros become one, and so do all NaNs.
             case Float _,Double _ -> of(Double.doubleToLongBits(((Number) value).doubleValue() + 0.0));
             case Number whole -> of(whole.longValue());
@@ -64,8 +75,16 @@ public final class ValueHash {
             case Instant instant -> of(instant.getEpochSecond(), instant.getNano());
             case Duration duration -> of(duration.toSeconds(), duration.toNanosPart());
             case UUID uuid -> of(uuid.getMostSignificantBits(), uuid.getLeastSignificantBits());
-            default -> throw new IllegalArgumentException(field.name() + " is of a kind without an index");
+            case Pair<?, ?> withZone -> of(field, withZone.first());
+            // An element of a list is read as results show it, but a condition has the stored value.
+            default -> of(field, Form.ofJdk(value.getClass())
+                    .orElseThrow(() -> new IllegalArgumentException(field.name() + " is of a kind without an index"))
+                    .toStored(value));
         };
+    }
+
+    private static boolean hasDecimals(StateField field) {
+        return (field.holdsPlainValues() ? field.element().getFirst() : field).kind() == FieldKind.DECIMAL;
     }
 
     private static SipHash begin(long word) {

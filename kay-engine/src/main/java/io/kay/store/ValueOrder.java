@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.state.StateField;
 
@@ -19,8 +21,12 @@ public final class ValueOrder {
 
     private ValueOrder() {}
 
+    /** As in PostgreSQL, an absent value is above all others. */
     @SuppressWarnings("unchecked") // both are of one field
-    public static int compare(StateField field, Object one, Object other) {
+    public static int compare(StateField field, @Nullable Object one, @Nullable Object other) {
+        if (one == null || other == null) {
+            return Boolean.compare(one == null, other == null);
+        }
         return switch (field.kind()) {
             case BYTE, SHORT, INT, LONG -> one instanceof BigDecimal || other instanceof BigDecimal
                     ? exact(one).compareTo(exact(other))
@@ -38,7 +44,10 @@ public final class ValueOrder {
     }
 
     /** A long that never falls as the value grows. Different values may share one. */
-    public static long abbreviation(StateField field, Object value) {
+    public static long abbreviation(StateField field, @Nullable Object value) {
+        if (value == null) {
+            return Long.MAX_VALUE;
+        }
         return switch (field.kind()) {
             case BYTE, SHORT, INT, LONG ->
                 value instanceof BigDecimal any ? any.max(MIN).min(MAX).longValue() : ((Number) value).longValue();

@@ -2,11 +2,16 @@ package io.kay.processor;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+
 import javax.lang.model.element.Modifier;
 
 import com.palantir.javapoet.ClassName;
@@ -25,6 +30,7 @@ import com.palantir.javapoet.TypeSpec;
 final class FieldsWriter {
 
     private static final String PACKAGE = "io.kay.query";
+    private static final ClassName FIELD = ClassName.get(PACKAGE, "Field");
     private static final ClassName ID = ClassName.get("io.kay", "Id");
     private static final ClassName STRING = ClassName.get(String.class);
     private static final ClassName DECIMAL = ClassName.get(BigDecimal.class);
@@ -33,6 +39,10 @@ final class FieldsWriter {
     private final ActorModel actor;
     private final Map<String, FieldSpec> constants = new LinkedHashMap<>();
 
+    /** The paths of the nullable values. */
+    private final List<String> nullable = new ArrayList<>();
+    private final Set<String> named = new HashSet<>();
+
     FieldsWriter(Mirrors mirrors, ActorModel actor) {
         this.mirrors = mirrors;
         this.actor = actor;
@@ -40,19 +50,16 @@ final class FieldsWriter {
 
     // public final class …__Fields {
     JavaFile write() {
-        if (!actor.rows().fields().containsKey("id")) {
+        if (!actor.rows().fields().containsKey("id")
+                && actor.rows().properties().stream().noneMatch(each -> each.isKey() && each.name().equals("id"))) {
             scalar("id", ParameterizedTypeName.get(ID, actor.name()));
         }
         for (RowLayout.Field field : actor.rows().fields().values()) {
-            if (field.isHidden()) {
-                continue;
-            }
-            if (field.shape() instanceof Shape.Growing growing) {
-                growing(field.path(), growing);
-            } else {
-                scalar(field.path(), field.isAlarm() ? ClassName.get(Instant.class) : field.declaredType());
-            }
+            field(field.path(), field);
         }
+        // These come last, so that marking a record as nullable renames no other constant.
+        nullable.removeAll(named);
+        nullable.forEach(path -> add(path, FIELD.nestedClass("Whole"), List.of()));
         ClassName name = Names.fields(actor.name());
         TypeSpec.Builder fields = TypeSpec.classBuilder(name)
                 .addJavadoc("The fields of {@link $T}, for queries.\n", actor.name())
@@ -65,6 +72,21 @@ final class FieldsWriter {
             fields.addModifiers(Modifier.PUBLIC);
         }
         return JavaFile.builder(name.packageName(), fields.build()).indent("    ").build();
+    }
+
+    private void field(String path, RowLayout.Field field) {
+        if (field.isHidden()) {
+            if (path.endsWith(RowLayout.flagOf(""))) {
+                nullable.add(path.substring(0, path.lastIndexOf('.')));
+            }
+        } else if (field.shape() instanceof Shape.Growing growing) {
+            growing(path, growing);
+        } else if (field.form().map(Shape.Composite::origin).orElse(null) instanceof Shape.Origin.Converted converted
+                && converted.form().startsWith("$")) {
+            add(path, FIELD, List.of(CompositeCode.raw(field.declaredType()), actor.name()), field.declaredType());
+        } else {
+            scalar(path, field.isAlarm() ? ClassName.get(Instant.class) : field.declaredType());
+        }
     }
 
     private void growing(String path, Shape.Growing growing) {
@@ -109,10 +131,10 @@ final class FieldsWriter {
     private void elements(String path, Shape.Growing growing) {
         RowLayout.of(growing.element().orElseThrow())
                 .fields()
-                .values()
-                .stream()
-                .filter(field -> !field.isHidden() && !(field.shape() instanceof Shape.Growing))
-                .forEach(field -> scalar(field.path().isEmpty() ? path : path + "." + field.path(), field.declaredType()));
+                .forEach((inside, field) -> {
+                    boolean isFlagOfRecord = inside.equals(RowLayout.flagOf("")) && !path.endsWith(".value");
+                    field(inside.isEmpty() ? path : path + (isFlagOfRecord ? ".value." : ".") + inside, field);
+                });
     }
 
     private void collection(String path, TypeName element) {
@@ -124,7 +146,8 @@ final class FieldsWriter {
         TypeName raw = type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
         switch (raw.toString()) {
             case "java.lang.String" -> add(path, "TextField", Optional.empty());
-            case "java.lang.Byte", "java.lang.Short", "java.lang.Integer", "java.lang.Long", "java.math.BigDecimal" ->
+            case "java.lang.Byte", "java.lang.Short", "java.lang.Integer", "java.lang.Long", "java.math.BigDecimal",
+                    "java.math.BigInteger" ->
                 add(path, "NumberField", Optional.of(raw), type, DECIMAL);
             case "java.lang.Float", "java.lang.Double" ->
                 add(path, "NumberField", Optional.of(raw), type, TypeName.DOUBLE.box());
@@ -136,19 +159,23 @@ final class FieldsWriter {
         }
     }
 
-    // public static final Field<…> ID = new Field<>("id", Id.class);
     private void add(String path, String kind, Optional<TypeName> valueClass, TypeName... arguments) {
+        add(path, ClassName.get(PACKAGE, kind), valueClass.stream().toList(), arguments);
+    }
+
+    // public static final Field<…> ID = new Field<>("id", Id.class);
+    private void add(String path, ClassName field, List<TypeName> classes, TypeName... arguments) {
+        named.add(path);
         String name = path.replaceAll("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|[.$]", "_").toUpperCase(Locale.ROOT);
         while (constants.containsKey(name) || name.equals("_")) { // as for position.x beside positionX
             name += "_";
         }
-        ClassName field = ClassName.get(PACKAGE, kind);
         TypeName type = ParameterizedTypeName.get(field,
                 Stream.concat(Stream.of(actor.name()), Stream.of(arguments)).toArray(TypeName[]::new));
         constants.put(name, FieldSpec.builder(type, name, Modifier.PUBLIC, Modifier.STATIC, Modifier.FINAL)
                 .addJavadoc("The field {@code $L}.\n", path)
-                .initializer(valueClass.map(values -> CodeBlock.of("new $T<>($S, $T.class)", field, path, values))
-                        .orElseGet(() -> CodeBlock.of("new $T<>($S)", field, path)))
+                .initializer("new $T<>($S$L)", field, path,
+                        CodeBlock.join(classes.stream().map(each -> CodeBlock.of(", $T.class", each)).toList(), ""))
                 .build());
     }
 }

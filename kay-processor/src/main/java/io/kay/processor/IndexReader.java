@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
+
+import com.palantir.javapoet.ClassName;
 
 /** Finds the state that has {@code @Index}, and reports where an index cannot work. */
 final class IndexReader {
@@ -83,7 +86,24 @@ final class IndexReader {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .flatMap(property -> whyNot(property, index))
-                .or(() -> whyNoOrder(state, index));
+                .or(() -> whyNoOrder(state, index))
+                .or(() -> whyUnordered(state, index));
+    }
+
+    /** No query could use the order of stored values that is not that of the declared ones. */
+    private Optional<String> whyUnordered(List<Property> state, IndexModel index) {
+        return !index.hasOrder() ? Optional.empty()
+                : Optional.ofNullable(
+                        RowLayout.of(state, List.of(), false).fields().get(index.orderOf(index.property())))
+                        .flatMap(RowLayout.Field::form)
+                        .filter(value -> value.origin() instanceof Shape.Origin.Converted form && !keepsOrder(form))
+                        .map(value -> "a " + value.simpleName() + " has no order in queries; use a plain index, or a"
+                                + " converter with @KeepsOrder, whose stored values have the same order");
+    }
+
+    private boolean keepsOrder(Shape.Origin.Converted form) {
+        TypeElement converter = mirrors.elements().getTypeElement(form.converter().canonicalName());
+        return converter == null || mirrors.has(converter, ClassName.get("io.kay.value", "KeepsOrder"));
     }
 
     private static Optional<String> whyNoOrder(List<Property> state, IndexModel index) {

@@ -96,4 +96,20 @@ class IndexReaderTest extends RefusalTest {
                 "Car.tags: the index of a list has no order; leave a plain @Index here, and put @OrderedIndex on the field to order by",
                 "Car.tyres: a list with @MaxLength cannot have an index; remove one of the two annotations");
     }
+
+    @Test
+    void anOrderedIndexNeedsAConverterThatKeepsTheOrder() {
+        assertRefused("""
+                import io.kay.index.*;
+                @ActorType abstract class Car implements Actor<Car> {
+                    @OrderedIndex abstract java.time.Period warranty(); // here
+                    abstract void warranty(java.time.Period value);
+                    @OrderedIndex(by = "warranty") abstract java.time.Year built(); // here
+                    abstract void built(java.time.Year value);
+                }
+                """, "Car.warranty: a Period has no order in queries; use a plain index, or a converter with"
+                + " @KeepsOrder, whose stored values have the same order",
+                "Car.built: a Period has no order in queries; use a plain index, or a converter with @KeepsOrder,"
+                        + " whose stored values have the same order");
+    }
 }

@@ -46,6 +46,9 @@ final class Criterion {
         }
         schema.checked(part.getNumberOfArguments() == 0 ? bind(Collections.emptyIterator())
                 : Condition.of(field.name(), Operator.IN));
+        if (part.getNumberOfArguments() > 0 && operator != Operator.IN && operator != Operator.LIKE) {
+            field.requireOrder();
+        }
         if (operator == Operator.NULL) { // not refused, as an application may be running with it
             QuerySchema.whyNeverNull(field)
                     .ifPresent(why -> LoggerFactory.getLogger(KayRepository.class)
@@ -53,7 +56,7 @@ final class Criterion {
                                     schema.type(), why));
         }
         for (int i = 0; i < part.getNumberOfArguments(); i++) {
-            check(parameters.next());
+            check(parameters.next(), operator == Operator.LIKE || ignoresCase ? String.class : schema.classOf(field));
         }
     }
 
@@ -74,25 +77,26 @@ final class Criterion {
         };
     }
 
-    private void check(ResolvableType parameter) {
+    private void check(ResolvableType parameter, Class<?> declared) {
         ResolvableType value = parameter;
         if (keyword == Part.Type.IN || keyword == Part.Type.NOT_IN) {
             value = elementOf(parameter);
         }
         Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(value.toClass());
-        boolean fits = type == field.type() || (type == KeyAddress.class && operator == Operator.IN && !ignoresCase)
+        boolean fits = declared.isAssignableFrom(type) || (type == field.type() && !field.isWhole())
+                || (type == KeyAddress.class && operator == Operator.IN && !ignoresCase)
                 || (Number.class.isAssignableFrom(type) && Number.class.isAssignableFrom(field.type()))
                 || (type.isEnum() && Stream.of(type.getEnumConstants())
                         .allMatch(constant -> field.value().constants().contains(((Enum<?>) constant).name())));
         if (!fits) {
             throw new IllegalArgumentException("The parameter for " + field.name() + " is " + parameter
                     + "; declare it as " + (value.equals(parameter) ? "" : "a collection of ")
-                    + (field.kind() == FieldKind.ENUM ? "its enum" : field.type().getSimpleName()));
+                    + (field.kind() == FieldKind.ENUM ? "its enum" : declared.getSimpleName()));
         }
     }
 
-    /** Whether an instance can lack a value of a field. Its own id it always has. */
-    static boolean isNullable(FieldPath field) {
+    /** Whether a field can be null without being absent: an alarm, or an id other than that of the instance. */
+    static boolean hasOwnNull(FieldPath field) {
         return field.isSingle() && !field.stored().equals(QuerySchema.ID.stored())
                 && (field.kind() == FieldKind.ALARM || field.kind() == FieldKind.ID);
     }
@@ -103,7 +107,7 @@ final class Criterion {
 
     /** Whether its argument may be null, which Spring Data reads as {@code IsNull}. */
     boolean takesNull() {
-        return isNullable(field)
+        return (field.mayBeAbsent() || hasOwnNull(field))
                 && (keyword == Part.Type.SIMPLE_PROPERTY || keyword == Part.Type.NEGATING_SIMPLE_PROPERTY);
     }
 
@@ -125,7 +129,7 @@ final class Criterion {
         return switch (keyword) {
             // As in SQL, null is not unequal to a value either.
             case NEGATING_SIMPLE_PROPERTY, NOT_IN ->
-                (isNullable(field) && values.length > 0 ? condition.or(isNull()) : condition).not();
+                (hasOwnNull(field) && values.length > 0 ? condition.or(isNull()) : condition).not();
             case NOT_LIKE, NOT_CONTAINING, IS_NOT_EMPTY, IS_NOT_NULL -> condition.not();
             default -> condition;
         };

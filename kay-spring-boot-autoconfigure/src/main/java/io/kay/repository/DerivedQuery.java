@@ -122,7 +122,8 @@ final class DerivedQuery<A> {
         if (byId && !fits && parameter != Id.class) {
             throw wrongKey(key, parameter);
         }
-        return fits && (byId || field(part).equals(key.name()));
+        boolean namesKey = field(part).equals(key.name());
+        return fits ? byId || namesKey : byId && namesKey; // a key called id leaves no field to compare an Id with
     }
 
     private static boolean isFindAllById(Method method) {
@@ -186,8 +187,9 @@ final class DerivedQuery<A> {
     }
 
     private IllegalArgumentException nullArgument() {
-        return new IllegalArgumentException("An argument of " + name + " is null, which only Is and Not of an alarm or"
-                + " an id accept; give a value, Pageable.unpaged(), Sort.unsorted() or ScrollPosition.keyset()");
+        return new IllegalArgumentException("An argument of " + name + " is null, which only Is and Not of a"
+                + " nullable field, an alarm or an id accept; give a value,"
+                + " Pageable.unpaged(), Sort.unsorted() or ScrollPosition.keyset()");
     }
 
     /** The query for a call. It is there at once, unless a key must be looked up. */
@@ -250,12 +252,17 @@ final class DerivedQuery<A> {
         Query<A> sorted = query;
         for (Sort.Order order : sort) {
             FieldPath field = query.schema().single(names.field(order.getProperty()));
-            boolean nullsLast = (field.kind() == FieldKind.ALARM) == order.isAscending(); // no id is below Id.none()
+            // No id is below Id.none().
+            boolean nullsLast = (field.mayBeAbsent() || field.kind() == FieldKind.ALARM) == order.isAscending();
             Sort.NullHandling reversed = nullsLast ? Sort.NullHandling.NULLS_FIRST : Sort.NullHandling.NULLS_LAST;
+            boolean movesNulls = order.getNullHandling() == reversed;
             if ((order.isIgnoreCase() && field.isText())
-                    || (order.getNullHandling() == reversed && Criterion.isNullable(field))) {
+                    || (movesNulls && !field.mayBeAbsent() && Criterion.hasOwnNull(field))) {
                 throw new InvalidQueryException("The order by " + field.name() + " can neither ignore case nor move"
                         + " nulls; use a plain one", field.name());
+            }
+            if (movesNulls && field.mayBeAbsent()) {
+                sorted = sorted.orderBy(new Ordering<>(QuerySchema.presenceOf(field.name()), order.isAscending()));
             }
             sorted = sorted.orderBy(new Ordering<>(field.name(), order.isDescending()));
         }

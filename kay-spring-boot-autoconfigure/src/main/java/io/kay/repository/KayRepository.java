@@ -44,10 +44,11 @@ import io.kay.query.Query;
  *     {@code List<Offer> findAllById(Iterable<String> skus)}.
  * <li>{@code Like} takes a pattern with {@code %} and {@code _}. {@code Containing}, {@code StartingWith} and
  *     {@code EndingWith} take their argument literally.
- * <li>Only an alarm or an id can be null. For these, a null argument of {@code Is} or {@code Not} means {@code IsNull}
+ * <li>For a nullable field, an alarm or an id, a null argument of {@code Is} or {@code Not} means {@code IsNull}
  *     or {@code IsNotNull}, and {@code Not} and {@code NotIn} leave out instances without a value, as in JPA.
  *     {@code IsNull} of any other field gets a warning.
- * <li>An element is a record, an interface of getters, an {@code Id} or a {@code Row}, but never the actor class.
+ * <li>An element is a record, a class, an interface of getters, an {@code Id} or a {@code Row}, but never the
+ *     actor class.
  * <li>A result is one element, or an {@code Optional}, {@code List}, {@code Set}, {@code Page}, {@code Slice},
  *     {@code Window}, {@code Stream} or {@code CompletableFuture}. For {@code Mono} and {@code Flux}, extend
  *     {@link ReactiveKayRepository}.

@@ -37,7 +37,8 @@ final class Keyset {
     Keyset(QuerySchema schema, MethodNames names, List<Ordering<?>> sorted) {
         this.schema = schema;
         this.names = names;
-        this.id = schema.path(QuerySchema.ID.name()).equals(QuerySchema.ID) ? QuerySchema.ID.name()
+        this.id = schema.has(QuerySchema.ID.name()) && schema.path(QuerySchema.ID.name()).equals(QuerySchema.ID)
+                ? QuerySchema.ID.name()
                 : QuerySchema.INSTANCE_ID;
         this.order = new ArrayList<>(sorted);
         if (!fields().contains(id)) {
@@ -61,7 +62,7 @@ final class Keyset {
     }
 
     /** The position of a row in which all {@link #fields} are selected. */
-    @SuppressWarnings("NullAway") // an alarm that is not set is null, which Spring Data takes but does not declare
+    @SuppressWarnings("NullAway") // an absent value is null, which Spring Data takes but does not declare
     KeysetScrollPosition positionOf(Row<?> row, ScrollPosition.Direction direction) {
         Map<String, @Nullable Object> keys = new LinkedHashMap<>();
         fields().forEach(field -> keys.put(field, row.get(field)));
@@ -93,14 +94,14 @@ final class Keyset {
 
     private @Nullable Object converted(FieldPath field, @Nullable Object value) {
         if (value == null) {
-            if (field.kind() != FieldKind.ALARM) {
+            if (field.kind() != FieldKind.ALARM && !field.mayBeAbsent()) {
                 throw unfit("no", field.name());
             }
             return null;
         }
         try {
             if (field.kind() == FieldKind.DECIMAL) { // a field holds larger exponents than a condition may have
-                return new BigDecimal(value.toString());
+                return new BigDecimal(field.toStored(value).toString());
             }
             Condition<?> checked = schema.checked(Condition.of(field.name(), Operator.AT_LEAST, value));
             return ((Comparison<?>) checked).values().getFirst();

@@ -50,6 +50,7 @@ final class MethodNames {
                 .stream()
                 .filter(path -> path.part() == FieldPath.Part.SIZE)
                 .forEach(path -> add(path.stored().name() + ".size", path.name()));
+        schema.unlisted().forEach(name -> add(name, name));
         standIn = new Loader().define(ClassFile.of()
                 .build(ClassDesc.of("Fields"), type -> fieldByProperty.keySet()
                         .stream()

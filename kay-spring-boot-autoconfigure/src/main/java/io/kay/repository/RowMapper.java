@@ -15,6 +15,7 @@ import org.springframework.data.projection.ProjectionInformation;
 import org.springframework.data.projection.SpelAwareProxyProjectionFactory;
 
 import io.kay.Id;
+import io.kay.form.ValueTypes;
 import io.kay.query.Projection;
 import io.kay.query.Query;
 import io.kay.query.QueryCursor;
@@ -36,7 +37,7 @@ record RowMapper(List<String> fields, Reader reader) {
                     (_, rows) -> CompletableFuture.completedFuture(rows.stream().map(Row::id).toList()));
         } else if (type == Row.class) {
             return new RowMapper(schema.stored(), (_, rows) -> CompletableFuture.completedFuture(rows));
-        } else if (type.isRecord()) {
+        } else if (type.isRecord() || (!type.isInterface() && Projection.canMake(type))) {
             Projection<?> projection = Projection.of(schema, type);
             return new RowMapper(projection.fields(), projection::readAll);
         } else if (type.isInterface()) {
@@ -58,7 +59,7 @@ record RowMapper(List<String> fields, Reader reader) {
         }
         Map<String, Projection<Object>> parts = new LinkedHashMap<>();
         getters.forEach(getter -> parts.put(getter.getName(),
-                Projection.of(schema, getter.getName(), getter.getReadMethod().getGenericReturnType())));
+                Projection.of(schema, getter.getName(), ValueTypes.ofResult(getter.getReadMethod(), type))));
         return new RowMapper(parts.values().stream().flatMap(part -> part.fields().stream()).toList(),
                 (query, rows) -> {
                     Map<String, CompletableFuture<List<Object>>> columns = new HashMap<>();

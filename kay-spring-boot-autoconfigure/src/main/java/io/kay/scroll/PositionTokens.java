@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.KeysetScrollPosition;
 import org.springframework.data.domain.ScrollPosition;
 
+import io.kay.form.ValueTexts;
+
 /**
  * Writes the keyset positions of kay's repositories as texts that are safe in URLs, and reads them. Any thread.
  *
@@ -49,7 +51,7 @@ public final class PositionTokens {
                 out.writeUTF(key.getKey());
                 out.writeBoolean(value != null);
                 if (value != null) {
-                    out.writeUTF(value instanceof Enum<?> constant ? constant.name() : value.toString());
+                    out.writeUTF(ValueTexts.of(value));
                 }
             }
             out.writeInt(checksum(bytes.toByteArray(), bytes.size()));
@@ -82,7 +84,7 @@ public final class PositionTokens {
         throw damaged();
     }
 
-    @SuppressWarnings("NullAway") // an alarm that is not set is null, which Spring Data takes but does not declare
+    @SuppressWarnings("NullAway") // an absent value is null, which Spring Data takes but does not declare
     private static KeysetScrollPosition read(DataInputStream in) throws IOException {
         boolean backward = in.readBoolean();
         Map<String, @Nullable Object> keys = new LinkedHashMap<>();

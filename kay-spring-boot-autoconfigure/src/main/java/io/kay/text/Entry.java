@@ -13,7 +13,6 @@ import io.kay.query.Condition.Not;
 import io.kay.query.FieldPath;
 import io.kay.query.Operator;
 import io.kay.query.QuerySchema;
-import io.kay.state.FieldKind;
 import io.kay.text.Tokens.Token;
 
 /**
@@ -26,13 +25,13 @@ import io.kay.text.Tokens.Token;
 record Entry(QuerySchema schema, FieldPath keys, String key, String component, Token place) {
 
     /** Null if the name has no brackets. */
-    static @Nullable Entry of(QuerySchema schema, Token name) {
+    static @Nullable Entry of(QuerySchema schema, Spellings spellings, Token name) {
         Matcher parts = Tokens.ENTRY.matcher(name.text());
         if (!parts.matches()) {
             return null;
         }
         FieldPath keys = name.placed(() -> schema.keys(parts.group(1)));
-        Token key = new Token(parts.group(2), name.position() + parts.start(2));
+        Token key = spellings.of(keys, new Token(parts.group(2), name.position() + parts.start(2)));
         if (keys.isText() && !key.isQuoted()) {
             String map = keys.stored().name();
             throw key.wrong("The keys of " + map + " are texts; put this one in quotes, as in " + map + "['pear']",
@@ -62,11 +61,12 @@ record Entry(QuerySchema schema, FieldPath keys, String key, String component, T
         return component.isEmpty() && !keys.stored().holdsPlainValues();
     }
 
-    /** The map has no such entry, or its value is the id of nobody. */
+    /** The map has no such entry, or its value is absent or the id of nobody. */
     <A> Condition<A> absent() {
         Condition<A> absent = Condition.<A>of(keys.name(), Operator.IN, key).not();
-        return isWholeRecord() || values().kind() != FieldKind.ID ? absent
-                : absent.or(Condition.of(name(), Operator.NULL));
+        boolean mayBeNull = isWholeRecord() ? schema.unlisted().contains(keys.stored().name() + ".value")
+                : QuerySchema.whyNeverNull(values()).isEmpty();
+        return mayBeNull ? absent.or(Condition.of(name(), Operator.NULL)) : absent;
     }
 
     /** Narrows a condition on any of the values to this entry. */

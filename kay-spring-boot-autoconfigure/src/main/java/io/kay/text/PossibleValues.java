@@ -19,7 +19,7 @@ final class PossibleValues {
 
     /** Refuses a value of the right kind that the field can never be equal to. */
     static void requireStorable(FieldPath field, Token value) {
-        String limit = limit(field, value.value());
+        String limit = field.isShownAsItself() ? null : limit(field, value.value());
         if (limit != null) {
             throw value.wrong(field.name() + " can never have this value; use " + limit, field.name());
         }

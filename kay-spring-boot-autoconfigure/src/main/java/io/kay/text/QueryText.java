@@ -33,7 +33,7 @@ import io.kay.text.Tokens.Token;
  *
  * <p>That parser gets placeholders, and sees no character of the text. Enum constants may be written in any case; if
  * two differ only by case, one must be spelt exactly. Without the entry of a map, only {@code is null} and negations
- * such as {@code !=} hold for it. For a date, {@code now} is that day in UTC.
+ * such as {@code !=} hold for it. For a date or a time without a zone, {@code now} is in UTC.
  *
  * <p>A text is refused where it would silently match something else, or nothing:
  * <ul>
@@ -41,7 +41,7 @@ import io.kay.text.Tokens.Token;
  * <li>{@code price between 5 and 1}: the lower bound comes first.
  * <li>{@code =}, {@code in} or an element with a value that the field cannot hold, such as 1.5 for an {@code int}, or a
  *     text beyond the field's length.
- * <li>{@code is null} of a field that is neither an alarm nor an id: compare with its initial value, as in
+ * <li>{@code is null} of a field that is not nullable, an alarm or an id: compare with its initial value, as in
  *     {@code note = ''}.
  * </ul>
  */
@@ -173,9 +173,9 @@ public final class QueryText {
             case OperatorNot _ -> this.<A>condition(node.getChild(0)).not();
             case OpEQ _ -> comparison(node.getChild(0), token(node), node.getChild(1));
             default -> {
-                Entry entry = Entry.of(schema, name(node));
+                Entry entry = Entry.of(schema, spellings, name(node));
                 FieldPath field = entry == null ? field(node) : entry.values();
-                if (field.kind() != FieldKind.BOOLEAN) {
+                if (field.kind() != FieldKind.BOOLEAN || field.isWhole()) {
                     throw token(node).wrong(field.name() + " is not a boolean; compare it by " + Tokens.OPERATORS,
                             field.name());
                 }
@@ -189,7 +189,7 @@ public final class QueryText {
             return this.<A>comparison(left.getChild(0), operator, right).not();
         }
         String word = operator.keyword();
-        Entry entry = Entry.of(schema, name(left));
+        Entry entry = Entry.of(schema, spellings, name(left));
         Condition<A> condition;
         if (entry == null) {
             condition = comparison(field(left), word, right);

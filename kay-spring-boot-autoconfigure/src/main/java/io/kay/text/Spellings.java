@@ -1,8 +1,6 @@
 package io.kay.text;
 
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +10,6 @@ import java.util.function.Supplier;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.query.FieldPath;
-import io.kay.state.FieldKind;
 import io.kay.text.Tokens.Token;
 
 /** Spells the values of one text as the schema reads them: an instant for {@code now}, a constant in its own case. */
@@ -31,7 +28,7 @@ final class Spellings {
         String spelling = switch (field.kind()) {
             case ENUM -> constant(field, value);
             case INSTANT, ALARM, LOCAL_DATE -> time(field, value);
-            default -> value.text();
+            default -> field.isShownAsItself() ? time(field, value) : value.text();
         };
         if (!spelling.equals(value.text())) {
             changed.put(value, spelling);
@@ -61,7 +58,7 @@ final class Spellings {
             return value.text();
         }
         Instant time = now.get().plus(RelativeTime.offset(value, field.name()));
-        return (field.kind() == FieldKind.LOCAL_DATE ? LocalDate.ofInstant(time, ZoneOffset.UTC) : time).toString();
+        return field.at(time).toString();
     }
 
     /** The text with the values that {@link #of} has changed. */

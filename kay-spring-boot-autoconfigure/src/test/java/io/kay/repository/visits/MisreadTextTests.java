@@ -64,7 +64,7 @@ class MisreadTextTests {
                     name like 'a!%' escape '!'             | 17 | no escape clause
                     name like 'a\\'                        | 11 | ends with a backslash
                     seen = 2200-01-31 12:00:00             | 19 | with T
-                    seen is null                           |  9 | never null, as only alarms and ids can be; compare it with 1970
+                    seen is null                           |  9 | never null, as it is not @Nullable; compare it with 1970
                     name is not null                       | 13 | never null
                     token = 123e4567-e89b-12d3-a456-4266   |  9 | whole UUID
                     guests = 1.5                           | 10 | a whole number from

@@ -1,5 +1,7 @@
 package io.kay;
 
+import io.kay.api.Internal;
+
 /**
  * A value does not fit: a text exceeds its {@link io.kay.annotation.MaxLength}, a key is too long, or a decimal has too
  * many digits. The call that throws it has not sent the value. The message names the limit, never the value, and may be
@@ -12,11 +14,15 @@ package io.kay;
  * <p>A warning is logged then. In the continuation of a reply, and for a message of fixed size, it is a failure like
  * any other exception.
  *
+ * <p>A call also throws it if an argument breaks a constraint of Bean Validation. A handler that does not catch that
+ * refuses its message, whatever its size.
+ *
  * <p>If a handler always stores a text of its message unchanged, the call of an external sender already checks that
  * text against the field's limit. The processor finds such texts if javac compiles the handler: in statements such as
  * {@code name(rename.name())} or {@code items().add(put.item())}, outside any condition and before any {@code return}.
  */
-public sealed class LimitExceededException extends IllegalArgumentException permits ListFullException {
+public sealed class LimitExceededException extends IllegalArgumentException
+        permits ListFullException, LimitExceededException.Violation {
 
     private static final long serialVersionUID = 1L;
 
@@ -27,5 +33,17 @@ public sealed class LimitExceededException extends IllegalArgumentException perm
      */
     public LimitExceededException(String message) {
         super(message);
+    }
+
+    /** An argument breaks a constraint of Bean Validation. A message of any size may have brought it. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public static final class Violation extends LimitExceededException {
+
+        private static final long serialVersionUID = 1L;
+
+        public Violation(String message) {
+            super(message);
+        }
     }
 }

@@ -39,6 +39,7 @@ import io.kay.guard.Durations;
 import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
+import io.kay.plain.CallChecks;
 import io.kay.plain.PlainType;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
@@ -123,6 +124,7 @@ public final class ActorSystemBuilder {
     private final List<Consumer<? super DeadLetter>> deadLetters = new ArrayList<>();
     private final List<PanicListener> panicListeners = new ArrayList<>();
     private @Nullable Tracing tracing;
+    private CallChecks callChecks = new CallChecks(Map::of);
     private PublishingSetup publishing = PublishingSetup.NONE;
 
     /** A builder with the default of each setting. */
@@ -689,6 +691,14 @@ public final class ActorSystemBuilder {
         return this;
     }
 
+    /** Has the arguments of calls checked. */
+    @Internal
+    @SuppressWarnings("doclint:missing")
+    public ActorSystemBuilder callChecks(CallChecks value) {
+        callChecks = value;
+        return this;
+    }
+
     /**
      * Lets the context of a sender, such as its trace, travel with its messages. By default none does.
      *
@@ -861,7 +871,7 @@ public final class ActorSystemBuilder {
                 new Settings.Scheduling(workers, spread, turnMessages, slowHandler, threads),
                 new Settings.Memory(memoryLimit, chunk, blockBytes, allocations),
                 new Settings.Sending(inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
-                        maxMessageBytes),
+                        maxMessageBytes, callChecks),
                 new Settings.Failures(policies, park, stuck),
                 new Settings.Observers(List.copyOf(deadLetters), List.copyOf(panicListeners), tracing),
                 commits && !dryRun, commit,

@@ -201,7 +201,7 @@ final class Assembly {
         deadLetters = new DeadLetters(execution.deadLetters(settings.observers().deadLetters()),
                 new DeadLetterSamples(sampling, execution));
         routing = new Routing(registry, blocks, operations, new MisdirectedMessages(registry, deadLetters, logLimit),
-                sampling, settings.observers().tracing(), new KeptRefusals(), logLimit);
+                sampling, settings.observers().tracing(), new KeptRefusals(), logLimit, sending.checks());
         panics = new Panics(registry, execution, settings.observers().panics());
 
         // The door, and what an acknowledgement means
@@ -211,6 +211,10 @@ final class Assembly {
         Optional<Journaled> journaled = Optional.ofNullable(persistence)
                 .map(Persistence::journalSettings)
                 .map(journal -> new Journaled(journal, peers, workers, sending.inboxWait()));
+        if (journaled.isPresent()) {
+            sending.checks()
+                    .exemptHandlersWhile(() -> !settings.commits() || lifeCycle.phase() == LifeCycle.Phase.STARTING);
+        }
         durability = settings.readOnly() ? new ReadOnly()
                 : front ? new Relayed(peers, gate) : durability(persistence, journaled);
         parking.need().ifPresent(need -> need.require(durability::obstacleTo)); // stored state may need it, too

@@ -107,7 +107,7 @@ final class DeferredEngine extends Engine {
 
     private <A> Actors<A> deferred(RegisteredType<A> type) {
         DeferredQueries queries = new DeferredQueries(type, this::claimed);
-        return new TypedActors<>(this, this::shown, type, () -> queries);
+        return new TypedActors<>(this, this::shown, type, () -> queries, preview.parts().routing.checks());
     }
 
     // The claim

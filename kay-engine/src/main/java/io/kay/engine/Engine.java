@@ -113,7 +113,7 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
     }
 
     private <A> Actors<A> actorsOf(RegisteredType<A> type) {
-        return new TypedActors<>(this, this::shown, type, parts.queries);
+        return new TypedActors<>(this, this::shown, type, () -> parts.queries.of(type), parts.routing.checks());
     }
 
     /**

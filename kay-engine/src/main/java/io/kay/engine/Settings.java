@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.DeadLetter;
 import io.kay.PanicListener;
 import io.kay.door.InboxRoom;
+import io.kay.plain.CallChecks;
 import io.kay.route.Registry;
 import io.kay.route.Tracing;
 import io.kay.storage.start.UpgradeSettings;
@@ -37,7 +38,8 @@ record Settings(String name, Place place, Scheduling scheduling, Memory memory, 
     }
 
     /** What bounds those who send and ask. */
-    record Sending(long inboxLimit, long inboxTotal, Duration inboxWait, Duration askTimeout, int maxMessageBytes) {
+    record Sending(long inboxLimit, long inboxTotal, Duration inboxWait, Duration askTimeout, int maxMessageBytes,
+            CallChecks checks) {
 
         InboxRoom room(Registry registry) {
             return new InboxRoom(registry, inboxLimit, inboxTotal,

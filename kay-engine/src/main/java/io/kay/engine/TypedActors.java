@@ -13,10 +13,10 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KeyedSpawning;
 import io.kay.Spawning;
+import io.kay.plain.CallChecks;
 import io.kay.plain.CallingActors;
 import io.kay.query.QuerySource;
 import io.kay.route.RegisteredType;
-import io.kay.scan.Queries;
 
 /** The actors of one type, for users. Any thread. */
 final class TypedActors<A> extends CallingActors<A> implements QuerySource.Provider {
@@ -26,13 +26,9 @@ final class TypedActors<A> extends CallingActors<A> implements QuerySource.Provi
     private final RegisteredType<A> registered;
     private final Supplier<QuerySource> queries;
 
-    TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered, Queries queries) {
-        this(system, shown, registered, () -> queries.of(registered));
-    }
-
     TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered,
-            Supplier<QuerySource> queries) {
-        this(system, shown, registered, queries, system, _ -> {});
+            Supplier<QuerySource> queries, CallChecks checks) {
+        this(system, shown, registered, queries, system, checks::checked);
     }
 
     private TypedActors(ActorSystem system, Supplier<List<Assembly>> shown, RegisteredType<A> registered,

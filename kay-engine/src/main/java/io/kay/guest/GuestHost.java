@@ -29,6 +29,7 @@ import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.Callbacks;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.plain.CallChecks;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.PendingAsks;
 import io.kay.route.EncodedMessage;
@@ -83,6 +84,11 @@ public final class GuestHost implements AutoCloseable {
     /** The actor types and traits whose instances live at guests. */
     public List<GuestType> types() {
         return types;
+    }
+
+    /** The constraints that calls of guests must meet. */
+    public CallChecks checks() {
+        return ingress.routing().checks();
     }
 
     /** Memory for messages. */

@@ -101,7 +101,7 @@ public abstract class CallingActors<A> implements Actors<A> {
 
     @Override
     public final Message<A> message(Consumer<? super A> call) {
-        return checked(Calls.message(type(), call));
+        return checked(plain().message(plain().record(null, call)));
     }
 
     @Override

@@ -13,12 +13,20 @@ import io.kay.World;
 /** Gives a world the calls of plain classes, by its methods that take records. */
 public abstract class CallingWorld extends Caller implements World {
 
-    protected CallingWorld() {}
+    private final CallChecks checks;
+
+    protected CallingWorld(CallChecks checks) {
+        this.checks = checks;
+    }
+
+    public final CallChecks checks() {
+        return checks;
+    }
 
     @Override
     public final <A> void send(Class<A> type, Object to, Consumer<? super A> call) {
         PlainType<A> plain = PlainType.of(type);
-        Object recorded = plain.record(to, call);
+        Object recorded = checks.checkedInHandler(plain.record(to, call));
         if (recorded instanceof KeyedSpawning<?> only) {
             sendBirth(only);
             return;
@@ -37,7 +45,7 @@ public abstract class CallingWorld extends Caller implements World {
     @Override
     public final <A, R> Reply<R> ask(Class<A> type, Object to, Function<? super A, R> call) {
         PlainType<A> plain = PlainType.of(type);
-        Question<A, R> question = plain.question(call);
+        Question<A, R> question = checks.checkedInHandler(plain.question(call));
         KeyedSpawning<A> birth = plain.firstUse(to);
         return birth != null ? ask(birth, question)
                 : to instanceof Id<?> id ? ask(new Id<A>(id.bits()), question) : ask(plain.address(to), question);
@@ -45,12 +53,13 @@ public abstract class CallingWorld extends Caller implements World {
 
     @Override
     public final <A> Id<A> create(Class<A> type, Consumer<? super A> call) {
-        return spawn(PlainType.of(type).spawning(call));
+        return spawn(checks.checkedInHandler(PlainType.of(type).spawning(call)));
     }
 
     @Override
     public final <A> Message<A> message(Class<A> type, Consumer<? super A> call) {
-        return Calls.message(type, call);
+        PlainType<A> plain = PlainType.of(type);
+        return checks.checkedInHandler(plain.message(plain.record(null, call)));
     }
 
     /** Sends a birth whose outcome nobody waits for. */
@@ -62,7 +71,7 @@ public abstract class CallingWorld extends Caller implements World {
     public final <A> A of(Class<A> type, Object to) {
         PlainType<A> plain = PlainType.of(type);
         return plain.reference(plain.present(to),
-                (message, _) -> invokePlain(plain, to, message));
+                (message, _) -> invokePlain(plain, to, checks.checkedInHandler(message)));
     }
 
     @Override

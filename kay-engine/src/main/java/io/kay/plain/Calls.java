@@ -15,6 +15,9 @@ import io.kay.Question;
  * }</pre>
  *
  * <p>The lambda runs at once, on an object that only notes the call. Calls with equal arguments are equal. Any thread.
+ *
+ * <p>While a Spring application runs, arguments that break a constraint of Bean Validation cause a
+ * {@link io.kay.LimitExceededException}. If several with that actor type share the JVM, the newest one validates.
  */
 public final class Calls {
 
@@ -29,7 +32,7 @@ public final class Calls {
      */
     public static <A> Message<A> message(Class<A> type, Consumer<? super A> call) {
         PlainType<A> plain = PlainType.of(type);
-        return plain.message(plain.record(null, call));
+        return CallChecks.checkedByNewest(plain.message(plain.record(null, call)));
     }
 
     /**
@@ -41,7 +44,7 @@ public final class Calls {
      * @param call makes one call on its parameter, and returns its result
      */
     public static <A, R> Question<A, R> question(Class<A> type, Function<? super A, R> call) {
-        return PlainType.of(type).question(call);
+        return CallChecks.checkedByNewest(PlainType.of(type).question(call));
     }
 
     /**
@@ -68,6 +71,6 @@ public final class Calls {
     @SuppressWarnings("unchecked") // as above
     public static <A> KeyedSpawning<A> birth(Class<A> type, Object key, Consumer<? super A> call) {
         PlainType<A> plain = PlainType.of(type);
-        return plain.birth(plain.record(key, call), KeyedSpawning.class);
+        return CallChecks.checkedByNewest(plain.birth(plain.record(key, call), KeyedSpawning.class));
     }
 }

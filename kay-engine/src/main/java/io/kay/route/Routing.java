@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.LogLimit;
+import io.kay.plain.CallChecks;
 import io.kay.sample.Sampling;
 
 /**
@@ -17,6 +18,8 @@ import io.kay.sample.Sampling;
  * @param tracing null unless contexts travel with messages
  * @param refusals converts the records of remembered refusals
  * @param logLimit bounds the log lines of the whole system about failures
+ * @param checks refuse calls with invalid arguments
  */
 public record Routing(Registry registry, BlockPool blocks, Operations operations, MisdirectedMessages unrouted,
-        Sampling sampling, @Nullable Tracing tracing, PayloadConverter refusals, LogLimit logLimit) {}
+        Sampling sampling, @Nullable Tracing tracing, PayloadConverter refusals, LogLimit logLimit,
+        CallChecks checks) {}

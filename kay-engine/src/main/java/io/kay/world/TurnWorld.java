@@ -72,6 +72,7 @@ public final class TurnWorld extends CallingWorld {
             Ingress sender, TimeSource time, @Nullable EventSink events) {}
 
     public TurnWorld(Runner worker, Outbox outbox, Services services) {
+        super(services.sender.routing().checks());
         this.worker = worker;
         this.outbox = outbox;
         this.call = worker.call();

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.LimitExceededException;
 import io.kay.guest.Guest;
 import io.kay.guest.Guest.Outcome;
 import io.kay.inbox.BlockPool;
@@ -16,6 +17,8 @@ import io.kay.message.Envelope;
 import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageCodec.Kind;
 import io.kay.message.MessageType;
+import io.kay.plain.CallChecks;
+import io.kay.route.EncodedMessage;
 
 /**
  * Checks what one page sends, record by record, and passes it on. Nothing is trusted: the engine writes envelopes of its
@@ -41,6 +44,7 @@ final class PageInput {
     private final PageTraffic traffic;
     private final RateLimit rate;
     private final BlockPool memory;
+    private final CallChecks checks;
     private final int messageBytes;
     private long panicked;
 
@@ -66,6 +70,7 @@ final class PageInput {
         this.traffic = traffic;
         this.rate = rate;
         this.memory = gateway.host().blocks();
+        this.checks = gateway.host().checks();
         this.messageBytes = gateway.messageBytes();
     }
 
@@ -159,6 +164,7 @@ final class PageInput {
             if (!rights.maySend(call.type().codec().type(), to)) {
                 throw new RefusedException(Refusal.FORBIDDEN);
             }
+            requireValid(call.type(), payload);
             Outcome outcome = call.isQuestion() ? page.ask(to, call.type(), call.number(), payload)
                     : page.send(to, call.type(), payload);
             requireSent(outcome);
@@ -168,6 +174,20 @@ final class PageInput {
             }
         } catch (RefusedException e) {
             refuse(call, e);
+        }
+    }
+
+    private void requireValid(MessageType type, byte[] payload) {
+        if (!checks.covers(type.codec().type())) {
+            return;
+        }
+        try {
+            var _ = checks.checked(EncodedMessage.checked(type, payload).decode(memory));
+        } catch (LimitExceededException e) {
+            throw new RefusedException(Refusal.INVALID, String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) { // a record's constructor or a validator has thrown; its text is not for pages
+            LOG.debug("{} of page {} cannot be validated: {}", type.codec().name(), page.domain(), e.getClass());
+            throw new RefusedException(Refusal.INVALID, "its arguments cannot be validated");
         }
     }
 

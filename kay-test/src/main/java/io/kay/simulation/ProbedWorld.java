@@ -33,6 +33,7 @@ final class ProbedWorld extends CallingWorld {
     private final Consumer<Object> published;
 
     ProbedWorld(World world, Id<?> self, SimulationProbe probe, Consumer<Object> published) {
+        super(((CallingWorld) world).checks());
         this.published = published;
         this.world = world;
         this.self = self;

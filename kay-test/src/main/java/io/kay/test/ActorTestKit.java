@@ -428,7 +428,8 @@ public final class ActorTestKit implements AutoCloseable {
                         throw Objects.requireNonNull(e.getCause());
                     }
                 });
-        return ((CallingActors<A>) system().actors(type)).callingThrough(current, _ -> {});
+        CallingActors<A> actors = (CallingActors<A>) system().actors(type);
+        return actors.callingThrough(current, actors::checked);
     }
 
     /** {@return what makes a transaction of the calls in a lambda} It stays valid after a crash. */

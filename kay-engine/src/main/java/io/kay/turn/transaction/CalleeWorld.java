@@ -50,6 +50,7 @@ final class CalleeWorld extends CallingWorld {
     private @Nullable Object answer;
 
     CalleeWorld(Site site, Frame frame, TurnParts parts) {
+        super(site.routing.checks());
         this.site = site;
         this.registry = site.routing.registry();
         this.frame = frame;

@@ -65,7 +65,7 @@ final class ActorSystemFactory {
      * @param directory where it keeps its state, null if nowhere
      */
     ActorSystemBuilder builder(@Nullable Path directory) {
-        ActorSystemBuilder builder = new ActorSystemBuilder();
+        ActorSystemBuilder builder = new ActorSystemBuilder().callChecks(ApplicationChecks.of(beanFactory));
         apply(builder, directory);
         types.forEach(builder::actorType);
         if (pages || !inBrowser.isEmpty()) { // handlers may send to pages even where none can join

@@ -1,7 +1,6 @@
 package io.kay.spring.boot.autoconfigure;
 
 import java.util.List;
-import java.util.function.Consumer;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -16,8 +15,6 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.core.type.AnnotationMetadata;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -27,6 +24,7 @@ import io.kay.guard.ActorClasses;
 import io.kay.jackson.InvalidMessageException;
 import io.kay.jackson.MessageCheck;
 import io.kay.lifecycle.EngineModule;
+import io.kay.plain.CallChecks;
 import io.kay.plain.CallingActors;
 
 /**
@@ -92,13 +90,9 @@ final class ActorsRegistrar implements ImportBeanDefinitionRegistrar {
         if (!(actors instanceof CallingActors<A> calling) || ActorClasses.withAccessors(type) == type) {
             return actors;
         }
-        // The validator is looked up late, as it may need beans that need these actors.
-        SingletonSupplier<Consumer<Object>> validation = SingletonSupplier
-                .of(() -> ClassUtils.isPresent("jakarta.validation.Validator", ActorsRegistrar.class.getClassLoader())
-                        ? CallValidation.of(actors, beans)
-                        : _ -> {});
+        CallChecks checks = ApplicationChecks.of(beans); // a system that the application has built lacks them
         return calling.callingThrough(system, message -> {
-            validation.obtain().accept(message);
+            var _ = checks.checked(message);
             try {
                 MessageCheck.requireValues(message);
             } catch (InvalidMessageException e) {

@@ -50,6 +50,11 @@ public final class KayAutoConfiguration {
     }
 
     @Bean
+    ApplicationChecks kayApplicationChecks(KayProperties properties, ConfigurableListableBeanFactory beanFactory) {
+        return new ApplicationChecks(beanFactory, properties.journal().enabled());
+    }
+
+    @Bean
     @Lazy
     ActorSystemFactory kayActorSystemFactory(KayProperties properties, ActorTypeClasses types,
             ConfigurableListableBeanFactory beanFactory, ObjectProvider<ActorSystemBuilderCustomizer> customizers,

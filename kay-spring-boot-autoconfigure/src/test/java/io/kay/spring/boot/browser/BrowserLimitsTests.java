@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 import io.kay.Id;
+import io.kay.ballots.Ballot;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -41,6 +43,20 @@ class BrowserLimitsTests {
             }
 
             awaitClosed(page, 4009);
+        }
+    }
+
+    @Test
+    void aCallThatBreaksAConstraintIsRefused() {
+        try (BoardApplication application = new BoardApplication(Server.MVC, List.of(LocalValidatorFactoryBean.class),
+                "kay.packages=io.kay.ballots," + getClass().getPackageName()); TestPage page = application.page()) {
+            long ballot = application.system().actors(Ballot.class).create().bits();
+            int vote = page.tags.get(Ballot.class.getName() + "$Vote");
+
+            page.raw(Wire.record(vote, 2, ballot, Wire.empty().large(1).number(6).bytes()));
+            page.raw(Wire.record(vote, 2, ballot, Wire.empty().large(2).number(5).bytes()));
+
+            await().untilAsserted(() -> assertThat(page.received).containsExactly("1: no answer", "2: 5"));
         }
     }
 

@@ -1,0 +1,59 @@
+package io.kay.plain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.ActorSystem;
+import io.kay.JournalSettings;
+import io.kay.JournalSync;
+import io.kay.LimitExceededException;
+import io.kay.SnapshotSettings;
+import io.kay.World;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.engine.ActorSystemBuilder;
+
+class CallChecksTest {
+
+    @ActorType
+    public static class Relay {
+
+        private World world;
+        @Key private int number;
+        private int heard;
+
+        public void pass() { world.send(Relay.class, number, Relay::hear); }
+
+        public void hear() { heard++; }
+
+        public int heard() { return heard; }
+    }
+
+    @Test
+    void aNewConstraintDoesNotChangeWhatAJournalReplays(@TempDir Path folder) {
+        ActorSystemBuilder builder = new ActorSystemBuilder().actorType(Relay.class)
+                .workers(1)
+                .askTimeout(Duration.ofMinutes(1))
+                .snapshots(SnapshotSettings.in(folder).onShutdown(false))
+                .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 20));
+        try (ActorSystem system = builder.start()) {
+            system.actors(Relay.class).of(1).pass();
+        }
+        builder.callChecks(new CallChecks(() -> Map.of(Calls.message(Relay.class, Relay::hear).getClass(), _ -> {
+            throw new LimitExceededException.Violation("too loud");
+        })));
+
+        try (ActorSystem system = builder.journal(null).commits(true).start()) {
+            Relay relay = system.actors(Relay.class).of(1);
+            assertThatThrownBy(relay::pass).hasMessageContaining("too loud");
+            assertThat(relay.heard()).isOne();
+        }
+    }
+}

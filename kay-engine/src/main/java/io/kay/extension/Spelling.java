@@ -4,12 +4,14 @@ import java.text.Normalizer;
 import java.text.Normalizer.Form;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The rules by which two texts are one value. They are close to the profiles OpaqueString and UsernameCaseMapped of RFC
- * 8265. Stored keys are digests of their results, so they must never change.
+ * 8265. Stored keys are digests of their results, so these must never change for a text that is accepted.
  */
 public enum Spelling {
 
@@ -22,8 +24,18 @@ public enum Spelling {
     private static final char FINAL_SIGMA = 'ς';
     private static final char SIGMA = 'σ';
 
+    /** The flag of a region, such as Scotland: a black flag, the region's code in tags, and the tag that ends it. */
+    private static final Pattern REGIONAL_FLAG =
+            Pattern.compile("\\x{1F3F4}[\\x{E0030}-\\x{E0039}\\x{E0061}-\\x{E007A}]{3,7}\\x{E007F}");
+    private static final int KEYCAP = 0x20E3;
+
     /** The one form of all spellings of a text. Applying it again changes nothing. */
     public String canonical(String text) {
+        return normalized(withoutHints(text));
+    }
+
+    /** As {@link #canonical}, but with all invisible characters. */
+    public String normalized(String text) {
         if (this == EXACT) {
             return trim(Normalizer.normalize(text, Form.NFC));
         }
@@ -42,10 +54,55 @@ public enum Spelling {
         if (length > MAX_LENGTH) {
             return Optional.of("has " + length + " characters; use at most " + MAX_LENGTH);
         }
-        return value.codePoints()
+        return REGIONAL_FLAG.matcher(withoutHints(value))
+                .replaceAll("")
+                .codePoints()
                 .filter(Spelling::isRefused)
                 .mapToObj("has the invisible or unknown character U+%04X; remove it"::formatted)
                 .findFirst();
+    }
+
+    /**
+     * Leaves out the invisible characters that tell how to draw a text, so that they cannot make a twin of another's
+     * name. Latin text needs none, so there they stay, and are refused.
+     */
+    private static String withoutHints(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (isHint(text.codePointAt(i))) {
+                int[] rest = text.codePoints().filter(point -> !isHint(point)).toArray();
+                return IntStream.of(rest).anyMatch(Spelling::takesHints) ? new String(rest, 0, rest.length) : text;
+            }
+        }
+        return text;
+    }
+
+    private static boolean isHint(int point) {
+        return switch (point) {
+            case 0x200C, 0x200D, 0x034F -> true; // joiners of Persian, Hebrew, the Indic scripts and emoji
+            case 0x200B, 0x2060 -> true; // word boundaries of Thai, Khmer and Burmese
+            case 0x200E, 0x200F, 0x061C -> true; // marks of direction; unlike overrides, they reverse no word
+            case 0x180B, 0x180C, 0x180D, 0x180E, 0x180F -> true; // forms of Mongolian letters
+            default -> isVariationSelector(point);
+        };
+    }
+
+    private static boolean takesHints(int point) {
+        return switch (Character.UnicodeScript.of(point)) {
+            case LATIN, COMMON, INHERITED, UNKNOWN -> point == KEYCAP || Character.isExtendedPictographic(point);
+            default -> true;
+        };
+    }
+
+    private static boolean isVariationSelector(int point) {
+        return (point >= 0xFE00 && point <= 0xFE0F) || (point >= 0xE0100 && point <= 0xE01EF);
+    }
+
+    /** Signs of Arabic, Syriac and Kaithi that span the next characters, and those that arrange hieroglyphs. */
+    private static boolean isVisibleFormat(int point) {
+        return switch (point) {
+            case 0x06DD, 0x070F, 0x0890, 0x0891, 0x08E2, 0x110BD, 0x110CD -> true;
+            default -> (point >= 0x0600 && point <= 0x0605) || (point >= 0x13430 && point <= 0x1343F);
+        };
     }
 
     /** Unlike {@link String#strip}, this also removes the no-break spaces that come with pasted text. */
@@ -68,8 +125,10 @@ public enum Spelling {
     /** An unassigned code point is refused because a later Unicode may give it a lower case or a decomposition. */
     private static boolean isRefused(int point) {
         return switch (Character.getType(point)) {
-            case Character.CONTROL, Character.FORMAT, Character.SURROGATE, Character.PRIVATE_USE, Character.UNASSIGNED,
-                    Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
+            case Character.FORMAT -> !isVisibleFormat(point);
+            case Character.UNASSIGNED -> !Character.isExtendedPictographic(point); // phones have new emoji first
+            case Character.CONTROL, Character.SURROGATE, Character.PRIVATE_USE, Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR ->
                 true;
             default -> isInvisibleLetterOrMark(point);
         };
@@ -79,7 +138,7 @@ public enum Spelling {
     private static boolean isInvisibleLetterOrMark(int point) {
         return switch (point) {
             case 0x034F, 0x115F, 0x1160, 0x17B4, 0x17B5, 0x180B, 0x180C, 0x180D, 0x180F, 0x3164, 0xFFA0 -> true;
-            default -> (point >= 0xFE00 && point <= 0xFE0F) || (point >= 0xE0100 && point <= 0xE01EF);
+            default -> isVariationSelector(point);
         };
     }
 }

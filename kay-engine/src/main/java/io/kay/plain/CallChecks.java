@@ -20,7 +20,7 @@ public final class CallChecks {
     private static final Deque<CallChecks> OPEN = new ConcurrentLinkedDeque<>();
 
     private final Supplier<Map<Class<?>, Consumer<Object>>> source;
-    /** Volatile: set at the first use. Threads that race compute equal maps, and a lock could deadlock with Spring's. */
+    /** Volatile: set at the first use. Racing threads compute equal maps; a lock could deadlock with Spring's. */
     private volatile @Nullable Map<Class<?>, Consumer<Object>> byMessage;
     /** Volatile: set while a system is built, read by its workers. */
     private volatile BooleanSupplier journaled = () -> false;

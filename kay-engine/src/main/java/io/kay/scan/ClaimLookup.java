@@ -1,20 +1,25 @@
 package io.kay.scan;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.door.outside.Asks;
+import io.kay.extension.Spelling;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource.Scope;
+import io.kay.state.StateField;
 import io.kay.turn.transaction.Claim;
+import io.kay.turn.transaction.UniquePart;
 import io.kay.turn.transaction.UniqueRule;
 import io.kay.turn.transaction.UniqueRules;
 
@@ -31,12 +36,12 @@ public final class ClaimLookup {
 
     /** Returns the same plan if no claim can serve it. */
     CompletableFuture<Plan> narrow(Plan plan, Filters filters) {
-        if (!plan.scope().inspecting()
-                && plan.scope().where() instanceof Condition.AllOf<?> all) {
-            for (Condition<?> part : all.parts()) {
-                List<UUID> digests =
-                        part instanceof Condition.Comparison<?> comparison ? digests(comparison, filters) : List.of();
-                if (!digests.isEmpty()) {
+        if (!plan.scope().inspecting() && plan.scope().where() instanceof Condition.AllOf<?> all) {
+            Map<String, List<Object>> wanted = new HashMap<>();
+            addEqualities(all, wanted);
+            for (UniqueRule rule : filters.rules()) {
+                List<UUID> digests = digests(rule, combinations(rule, wanted, filters));
+                if (!digests.isEmpty() && rules.isInForce(rule)) {
                     return owners(digests, plan.scope()).thenApply(owners -> among(owners, plan));
                 }
             }
@@ -44,16 +49,43 @@ public final class ClaimLookup {
         return CompletableFuture.completedFuture(plan);
     }
 
-    /** Empty unless each row that matches has one of the claims. */
-    private List<UUID> digests(Condition.Comparison<?> comparison, Filters filters) {
-        UniqueRule rule = filters.ruleOf(filters.schema().path(comparison.field()));
-        if (rule == null || comparison.operator() != Operator.IN || comparison.values().size() > ShortPass.MOST_ROWS
-                || !rules.isInForce(rule)) {
-            return List.of();
+    /** Collects, by field, the values of which each matching row has one. */
+    private static void addEqualities(Condition<?> condition, Map<String, List<Object>> wanted) {
+        if (condition instanceof Condition.AllOf<?> all) {
+            all.parts().forEach(part -> addEqualities(part, wanted));
+        } else if (condition instanceof Condition.Comparison<?> comparison && comparison.operator() == Operator.IN) {
+            wanted.putIfAbsent(comparison.field(), comparison.values());
         }
-        List<UUID> digests =
-                comparison.values().stream().flatMap(value -> Stream.ofNullable(rule.digest((String) value))).toList();
-        return digests.size() == comparison.values().size() ? digests : List.of();
+    }
+
+    /** The values that the parts of a rule can have in a matching row; none if they are unknown or too many. */
+    private static List<Map<StateField, Object>> combinations(UniqueRule rule, Map<String, List<Object>> wanted,
+            Filters filters) {
+        List<Map<StateField, Object>> found = List.of(Map.of());
+        for (UniquePart part : rule.parts()) {
+            List<Object> values = wanted.getOrDefault(part.field().name(), List.of());
+            // By another rule, the condition may match spellings that this one tells apart.
+            UniqueRule own = filters.ruleOf(filters.schema().path(part.field().name()));
+            boolean matchesMore =
+                    own != null && own.spelling() != part.spelling() && part.spelling() != Spelling.IGNORING_CASE;
+            if (matchesMore || (long) found.size() * values.size() > ShortPass.MOST_ROWS) {
+                return List.of();
+            }
+            found = found.stream().flatMap(others -> values.stream().map(value -> {
+                Map<StateField, Object> longer = new HashMap<>(others);
+                longer.put(part.field(), value);
+                return longer;
+            })).toList();
+        }
+        return found;
+    }
+
+    /** Empty unless each row that matches has one of the claims. */
+    private static List<UUID> digests(UniqueRule rule, List<Map<StateField, Object>> combinations) {
+        List<List<UUID>> digests = combinations.stream()
+                .map(values -> rule.digests(field -> Objects.requireNonNull(values.get(field))))
+                .toList();
+        return digests.contains(List.of()) ? List.of() : digests.stream().flatMap(List::stream).toList();
     }
 
     private CompletableFuture<LongStream> owners(List<UUID> digests, Scope scope) {

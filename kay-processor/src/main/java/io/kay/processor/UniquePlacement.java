@@ -1,20 +1,33 @@
 package io.kay.processor;
 
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import com.palantir.javapoet.ClassName;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
-import com.palantir.javapoet.ClassName;
-
 /** Refuses a {@code @Unique} that would have no effect. The engine reads the annotation itself, so no code is written for it. */
 final class UniquePlacement {
 
     private static final ClassName UNIQUE = ClassName.get("io.kay.transaction", "Unique");
+    private static final List<ClassName> NO_VALUES = Stream.concat(
+            Stream.of(ClassName.get(Collection.class), ClassName.get(Map.class)),
+            Stream.of("Alarm", "Answer", "External", "World", "IntList", "LongList", "DoubleList", "IdList", "TextList",
+                    "RecordList", "LongMap", "IdMap", "TextMap").map(name -> ClassName.get("io.kay", name)))
+            .toList();
 
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
@@ -25,31 +38,87 @@ final class UniquePlacement {
     }
 
     void check(TypeElement type) {
-        for (Element member : type.getEnclosedElements()) {
-            if (!mirrors.has(member, UNIQUE)) {
-                continue;
-            }
-            String path = Names.display(type) + "." + member.getSimpleName();
-            if (mirrors.isRecord(type) || mirrors.has(type, Names.IN_BROWSER)) {
-                diagnostics.error(type, path
-                        + ": @Unique works neither in a record nor in a page; annotate a String field of an actor type on the server");
-                return;
-            }
-            if (!isTextState(member)) {
-                diagnostics.error(member, path
-                        + ": @Unique marks state of type String, by its field or its abstract getter; keep the value in such a field, and annotate that");
+        for (Element marked : Stream.<Element>concat(Stream.of(type), members(type)).toList()) {
+            String path = Names.display(type) + (marked.equals(type) ? "" : "." + marked.getSimpleName());
+            for (AnnotationMirror rule : rules(marked)) {
+                if (mirrors.isRecord(type) || mirrors.has(type, Names.IN_BROWSER)) {
+                    diagnostics.error(type, path + ": @Unique works neither in a record nor in a page; annotate a field"
+                            + " of an actor type on the server");
+                    return;
+                }
+                List<String> fields = values(rule, "fields").map(String::valueOf).toList();
+                if (fields.isEmpty() == marked.equals(type)) {
+                    diagnostics.error(marked, path + ": put @Unique on one field, or"
+                            + " @Unique(fields = {\"row\", \"number\"}) on the class");
+                } else if (fields.isEmpty()) {
+                    checkState(marked, marked, path);
+                    warnOfFirstValue(marked, path);
+                } else if (mirrors.has(type, Names.ACTOR_TYPE)) {
+                    fields.forEach(field -> checkNamed(type, field));
+                }
             }
         }
     }
 
-    private static boolean isTextState(Element member) {
-        return member instanceof ExecutableElement method ? Members.isGetter(method) && isText(method.getReturnType())
-                : Collections.disjoint(member.getModifiers(), Set.of(Modifier.STATIC, Modifier.FINAL))
-                        && isText(member.asType());
+    private static Stream<? extends Element> members(TypeElement type) {
+        return type.getEnclosedElements().stream().filter(member -> !(member instanceof TypeElement));
     }
 
-    private static boolean isText(TypeMirror type) {
-        return type instanceof DeclaredType declared
-                && ((TypeElement) declared.asElement()).getQualifiedName().contentEquals(String.class.getName());
+    private List<AnnotationMirror> rules(Element marked) {
+        return Stream.concat(mirrors.annotation(marked, UNIQUE).stream(),
+                mirrors.annotation(marked, UNIQUE.nestedClass("List"))
+                        .stream()
+                        .flatMap(list -> values(list, "value"))
+                        .map(AnnotationMirror.class::cast))
+                .toList();
+    }
+
+    private Stream<Object> values(AnnotationMirror annotation, String member) {
+        return mirrors.value(annotation, member).getValue() instanceof List<?> values
+                ? values.stream().map(value -> ((AnnotationValue) value).getValue())
+                : Stream.empty();
+    }
+
+    /** The start checks the rest of a path such as {@code address.city}. */
+    private void checkNamed(TypeElement type, String field) {
+        Map<String, Element> state = new TreeMap<>();
+        mirrors.hierarchy(type)
+                .stream()
+                .flatMap(UniquePlacement::members)
+                .filter(UniquePlacement::isState)
+                .forEach(member -> state.put(member.getSimpleName().toString(), member));
+        Element member = state.get(field.split("\\.", -1)[0]);
+        String path = Names.display(type) + "." + field;
+        if (member == null) {
+            diagnostics.error(type, path + ": @Unique names no field; use one of " + state.keySet());
+        } else {
+            checkState(member, type, path);
+        }
+    }
+
+    private void checkState(Element member, Element where, String path) {
+        if (!isState(member) || (typeOf(member) instanceof DeclaredType declared
+                && NO_VALUES.stream().anyMatch(name -> mirrors.as(declared, name).isPresent()))) {
+            diagnostics.error(where, path + ": @Unique marks state that is one value, by its field or its abstract"
+                    + " getter; keep the value in such a field, and annotate that");
+        }
+    }
+
+    /** Zero is seldom a meant value, but the first constant of an enum is one like any other. */
+    private void warnOfFirstValue(Element member, String path) {
+        if (typeOf(member) instanceof DeclaredType type && type.asElement().getKind() == ElementKind.ENUM
+                && !Nullness.isMarked(member, type) && !SharedFieldCheck.isSilenced(member)) {
+            diagnostics.warning(member, path + ": each instance begins with the first constant, so @Unique exempts"
+                    + " it; mark the field @Nullable. @SuppressWarnings(\"kay\") silences this");
+        }
+    }
+
+    private static boolean isState(Element member) {
+        return member instanceof ExecutableElement method ? Members.isGetter(method)
+                : Collections.disjoint(member.getModifiers(), Set.of(Modifier.STATIC, Modifier.FINAL));
+    }
+
+    private static TypeMirror typeOf(Element member) {
+        return member instanceof ExecutableElement method ? method.getReturnType() : member.asType();
     }
 }

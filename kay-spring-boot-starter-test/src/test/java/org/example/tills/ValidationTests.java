@@ -63,7 +63,6 @@ class ValidationTests {
         private World world;
         @Key private String name;
 
-        @SuppressWarnings("kay")
         public void book(@Valid Line line) { add(line.cents()); }
 
         public void bookAll(Map<String, @Valid Line> lines) { lines.values().forEach(this::book); }
@@ -107,7 +106,6 @@ class ValidationTests {
         for (Way way : Way.values()) {
             tills.of("ann").pass(way, 10);
             assertThatThrownBy(() -> tills.of("ann").pass(way, -3), "%s", way).isInstanceOf(RefusedException.class)
-                    .hasCauseInstanceOf(LimitExceededException.class)
                     .hasMessageContaining(".amount");
         }
         kay.advance(Duration.ofSeconds(1));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.annotation.processing.SupportedAnnotationTypes;
@@ -19,7 +20,6 @@ import javax.annotation.processing.SupportedSourceVersion;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +50,9 @@ class MistakesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             private final List<String> lines = new ArrayList<>();              | Cart.lines  | remove final
-            @io.kay.transaction.Unique private long total; | Cart.total | state of type String
+            @io.kay.transaction.Unique private List<Long> all; | Cart.all | state that is one value
+            @io.kay.transaction.Unique(fields = "a") private long a; | Cart.a | on the class
+            @ActorType @io.kay.transaction.Unique(fields = "b") public static class In { private long a; } | In.b | [a]
             public record Mail(@io.kay.transaction.Unique String text) {} | Mail.text | neither in a record
             long total;                                                        | Cart.total  | add private
             @interface Autowired {} @Autowired private Runnable mail;          | Cart.mail   | in the constructor

@@ -49,19 +49,19 @@ public final class Duplicates {
             }
         });
         if (sorted.length > 0) {
-            lines.add(rule.name() + " becomes unique: " + sorted.length
+            lines.add(rule.label() + " becomes unique: " + sorted.length
                     + " values are claimed after the start, of which " + duplicates + " repeat another of this domain");
         }
         owners.values()
-                .forEach(sharing -> lines.add(rule.name() + ": " + sharing + " have the same value, and keep it"));
+                .forEach(sharing -> lines.add(rule.label() + ": " + sharing + " have the same value, and keep it"));
     }
 
     private static void forEachValue(UniqueRule rule, List<InstanceStore> stores, BiConsumer<Long, Id<?>> action) {
         for (InstanceStore store : stores) {
             for (int row = 0; row < store.count(); row++) {
-                UUID digest = rule.digest(rule.value(store, row));
-                if (digest != null) {
-                    action.accept(digest.getMostSignificantBits(), new Id<>(store.id(row)));
+                List<UUID> digests = rule.digests(store, row);
+                if (!digests.isEmpty()) {
+                    action.accept(digests.getFirst().getMostSignificantBits(), new Id<>(store.id(row)));
                 }
             }
         }

@@ -1,101 +1,108 @@
 package io.kay.turn.transaction;
 
-import java.lang.IllegalArgumentException;
-import java.lang.foreign.MemorySegment;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.kay.RefusedException;
 import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.KeyDefinition;
 import io.kay.extension.Spelling;
-import io.kay.state.FieldKind;
-import io.kay.state.RowAccess;
 import io.kay.state.StateField;
+import io.kay.state.StateReader;
 import io.kay.store.InstanceStore;
 import io.kay.transaction.Unique;
-import io.kay.turn.TurnState;
 import io.kay.turn.request.RequestHash;
 
 /**
- * One field with {@link Unique}.
+ * One {@link Unique}. Its methods get the values of an instance as a function, which gives null for an absent one.
  *
  * @param name is stored, and is part of each digest. So a changed rule has no claims in common with the one before
+ * @param label names it for operators
+ * @param members the fields as the annotation lists them
+ * @param parts sorted by name, so that neither the order of the members nor that of a row counts
  */
-public record UniqueRule(String name, StateField field, Spelling spelling) {
-
-    private static final ClassValue<Map<String, Unique>> DECLARED = new ClassValue<>() {
-        @Override
-        protected Map<String, Unique> computeValue(Class<?> type) {
-            Map<String, Unique> found = new TreeMap<>();
-            if (type.getClassLoader() != null) {
-                Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
-                        .forEach(above -> found.putAll(get(above)));
-                for (Field field : type.getDeclaredFields()) {
-                    Optional.ofNullable(field.getAnnotation(Unique.class))
-                            .ifPresent(unique -> found.put(field.getName(), unique));
-                }
-                for (Method getter : type.getDeclaredMethods()) {
-                    Optional.ofNullable(getter.getAnnotation(Unique.class))
-                            .ifPresent(unique -> found.put(getter.getName(), unique));
-                }
-            }
-            return found;
-        }
-    };
+public record UniqueRule(String name, String label, List<String> members, List<UniquePart> parts) {
 
     /** The rules of an actor type; mostly none. */
     public static List<UniqueRule> of(ActorTypeDefinition<?> type) {
-        return DECLARED.get(type.type())
-                .entrySet()
-                .stream()
-                .map(each -> of(type, each.getKey(), each.getValue()))
+        return UniqueDeclarations.read(type);
+    }
+
+    /** Whether it has only this text. Queries then compare that by its {@link #spelling}. */
+    public boolean spells(String field) {
+        UniquePart first = parts.getFirst();
+        return parts.size() == 1 && first.spelling() != null && first.field().name().equals(field);
+    }
+
+    /** The spelling of a rule that has only one text. */
+    public Spelling spelling() {
+        return Objects.requireNonNull(parts.getFirst().spelling());
+    }
+
+    /** Whether the parts are one field of type {@code String}, whose rule has the name and the digests of Elm. */
+    static boolean isOneText(List<UniquePart> parts) {
+        UniquePart first = parts.getFirst();
+        return parts.size() == 1 && first.spelling() != null && !first.field().name().contains(".");
+    }
+
+    /** The keys of the claims that an instance needs; none if it is exempt. Equal values share the first. */
+    public List<UUID> digests(Function<StateField, ?> values) {
+        if (isOneText(parts)) {
+            return values.apply(parts.getFirst().field()) instanceof String text ? digestsOfText(text) : List.of();
+        }
+        StringBuilder all = new StringBuilder();
+        Set<String> present = new HashSet<>();
+        boolean set = false;
+        for (UniquePart part : parts) {
+            String text = part.text(values.apply(part.field()));
+            all.append(text.length()).append(':').append(text);
+            set |= part.isSet(text);
+            if (!text.isEmpty()) {
+                present.add(part.member());
+            }
+        }
+        return set && present.containsAll(members) ? List.of(digest(all.toString())) : List.of();
+    }
+
+    /**
+     * A text with joiners or selectors has a second claim, which keeps them. Elm has made only that one, for the values
+     * that were stored before their rule.
+     */
+    private List<UUID> digestsOfText(String text) {
+        return Stream.of(spelling().canonical(text), spelling().normalized(text))
+                .filter(form -> !form.isEmpty())
+                .distinct()
+                .map(this::digest)
                 .toList();
     }
 
-    private static UniqueRule of(ActorTypeDefinition<?> type, String name, Unique declared) {
-        String path = type.name() + "." + name;
-        KeyDefinition key = type.key();
-        if (key != null && key.name().equals(name)) {
-            throw new IllegalArgumentException(path + " is the key, which is unique already; remove @Unique");
+    private UUID digest(String value) {
+        return RequestHash.digest((name + "\0" + value).getBytes(StandardCharsets.UTF_8));
+    }
+
+    List<UUID> digests(InstanceStore store, int row) {
+        return digests(StateReader.fields(store.layout(), store.chunk(row), store.offset(row), store.tails()));
+    }
+
+    boolean areIdentical(Function<StateField, ?> one, Function<StateField, ?> other) {
+        return parts.stream().allMatch(part -> Objects.deepEquals(one.apply(part.field()), other.apply(part.field())));
+    }
+
+    /** Refuses a new text that is too long, or has a character that is not allowed. */
+    void requireFlawless(Function<StateField, ?> before, Function<StateField, ?> after) {
+        for (UniquePart part : parts) {
+            Spelling spelling = part.spelling();
+            if (spelling != null && after.apply(part.field()) instanceof String text && !part.text(text).isEmpty()
+                    && !text.equals(before.apply(part.field()))) {
+                spelling.flaw(text).ifPresent(flaw -> {
+                    throw new RefusedException("The " + part.field().name() + " " + flaw);
+                });
+            }
         }
-        StateField field = type.layout()
-                .fields()
-                .stream()
-                .filter(each -> each.name().equals(name)
-                        && (each.kind() == FieldKind.STRING || each.kind() == FieldKind.TEXT))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(path
-                        + " has @Unique, but is not state of type String; keep the value in such a field, and annotate that"));
-        return declared.ignoreCase() ? new UniqueRule(path + " ignoring case", field, Spelling.IGNORING_CASE)
-                : new UniqueRule(path, field, Spelling.EXACT);
-    }
-
-    /** The key of the claim of a value; null for a blank one. */
-    public @Nullable UUID digest(String value) {
-        String canonical = spelling.canonical(value);
-        return canonical.isEmpty() ? null
-                : RequestHash.digest((name + "\0" + canonical).getBytes(StandardCharsets.UTF_8));
-    }
-
-    String value(InstanceStore store, int row) {
-        return field.hasTail() ? store.tails().getString(store.chunk(row), store.offset(row), field.offset())
-                : RowAccess.getText(MemorySegment.ofArray(store.layout().copy(store.chunk(row), store.offset(row))),
-                        field.offset());
-    }
-
-    /** The value before the last handler call, which was on this row. */
-    String valueBefore(TurnState turn, int row) {
-        InstanceStore store = turn.store();
-        return field.hasTail() ? store.tails().stringBefore(store.chunk(row), store.offset(row), field)
-                : RowAccess.getText(MemorySegment.ofArray(turn.rowBefore(row)), field.offset());
     }
 }

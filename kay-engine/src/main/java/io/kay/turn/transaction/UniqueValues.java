@@ -1,11 +1,13 @@
 package io.kay.turn.transaction;
 
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -16,8 +18,12 @@ import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.lifecycle.LogLimit;
+import io.kay.state.StateField;
+import io.kay.state.StateReader;
+import io.kay.store.InstanceStore;
 import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
+import io.kay.turn.Bytes;
 import io.kay.turn.Suspended;
 
 /**
@@ -31,48 +37,78 @@ final class UniqueValues {
 
     private final Site site;
     private final List<UniqueRule> rules;
+    private final boolean changesInRow;
 
     UniqueValues(Site site) {
         this.site = site;
         this.rules = UniqueRule.of(site.turn.type().definition());
+        this.changesInRow = rules.stream().flatMap(rule -> rule.parts().stream()).anyMatch(UniquePart::changesInRow);
     }
 
     /** A handler has returned. */
     void update(int row, boolean dies, Supplier<Frame> frame) {
+        if (rules.isEmpty()) {
+            return;
+        }
+        MemorySegment chunk = site.store.chunk(row);
+        long offset = site.store.offset(row);
+        byte[] before = changesInRow ? site.turn.rowBefore(row) : Bytes.NONE;
+        byte[] after = changesInRow ? site.store.layout().copy(chunk, offset) : Bytes.NONE;
         for (int i = 0; i < rules.size(); i++) {
-            UniqueRule rule = rules.get(i);
-            if (dies || !rule.field().hasTail()
-                    || site.store.tails().isChanged(site.store.chunk(row), site.store.offset(row), rule.field())) {
-                update(rule, site.store.id(row), rule.valueBefore(site.turn, row),
-                        dies ? "" : rule.value(site.store, row), frame);
+            if (dies || isWritten(rules.get(i), row, before, after)) {
+                update(rules.get(i), row, dies, frame);
             }
         }
     }
 
-    private void update(UniqueRule rule, long owner, String before, String after, Supplier<Frame> frame) {
-        if (before.equals(after)) {
-            return;
-        }
-        UUID had = rule.digest(before);
-        UUID has = rule.digest(after);
-        if (has != null && !has.equals(had)) {
-            rule.spelling().flaw(after).ifPresent(flaw -> {
-                throw new RefusedException("The " + rule.field().name() + " " + flaw);
-            });
-            requireInForce(rule, frame.get());
-            if (!claim(rule, has, owner, frame.get()).isNone()) {
-                throw new RefusedException(new Taken(rule.field().name()));
+    /** Spares most handlers the reading of values. */
+    private boolean isWritten(UniqueRule rule, int row, byte[] before, byte[] after) {
+        for (int i = 0; i < rule.parts().size(); i++) {
+            UniquePart part = rule.parts().get(i);
+            if ((part.changesInRow() && part.differs(before, after)) || (part.field().hasTail()
+                    && site.store.tails().isChanged(site.store.chunk(row), site.store.offset(row), part.field()))) {
+                return true;
             }
         }
-        if (had != null && !had.equals(has)) {
-            free(had, owner, frame.get());
+        return false;
+    }
+
+    private void update(UniqueRule rule, int row, boolean dies, Supplier<Frame> frame) {
+        InstanceStore store = site.store;
+        long owner = store.id(row);
+        Function<StateField, ?> before =
+                StateReader.fieldsBefore(site.turn.rowBefore(row), store.chunk(row), store.offset(row), store.tails());
+        Function<StateField, ?> after =
+                StateReader.fields(store.layout(), store.chunk(row), store.offset(row), store.tails());
+        if (!dies && rule.areIdentical(before, after)) {
+            return;
+        }
+        List<UUID> had = rule.digests(before);
+        List<UUID> has = dies ? List.of() : rule.digests(after);
+        // A text of an exempt instance is checked too, as another field may end the exemption.
+        if (!dies && (has.isEmpty() || !has.equals(had))) {
+            rule.requireFlawless(before, after);
+        }
+        if (has.equals(had)) {
+            return;
+        }
+        for (UUID digest : has) {
+            requireInForce(rule, frame.get());
+            if (!claim(rule, digest, owner, frame.get()).isNone()) {
+                throw new RefusedException(new Taken(String.join(", ", rule.members())));
+            }
+        }
+        for (UUID digest : had) {
+            if (!has.contains(digest)) {
+                free(digest, owner, frame.get());
+            }
         }
     }
 
     private void requireInForce(UniqueRule rule, Frame frame) {
         if (!site.domain.rules.isInForce(rule)) {
             frame.giveUp(Setback
-                    .busy("all domains to claim their stored values of " + rule.name() + ", whose @Unique is new"));
+                    .busy("all domains to claim their stored values of " + rule.label() + ", whose @Unique is new"));
             throw Suspended.SIGNAL;
         }
     }
@@ -115,17 +151,20 @@ final class UniqueValues {
         }
         return rules.stream()
                 .filter(rule -> rule.name().equals(audit.rule()))
-                .allMatch(rule -> audit.digest().equals(rule.digest(rule.value(site.store, row))));
+                .allMatch(rule -> rule.digests(site.store, row).contains(audit.digest()));
     }
 
     private void claimAll(int row, Frame frame) {
         Id<?> owner = new Id<>(site.store.id(row));
         Map<String, Id<?>> duplicates = new TreeMap<>();
         for (UniqueRule rule : rules) {
-            UUID digest = rule.digest(rule.value(site.store, row));
-            duplicates.put(rule.name(), digest == null ? Id.none() : claim(rule, digest, owner.bits(), frame));
+            for (UUID digest : rule.digests(site.store, row)) {
+                Id<?> other = claim(rule, digest, owner.bits(), frame);
+                if (!other.isNone()) {
+                    duplicates.put(rule.label(), other);
+                }
+            }
         }
-        duplicates.values().removeIf(Id::isNone);
         duplicates.forEach((rule, other) -> site.routing.logLimit()
                 .write(DUPLICATES, "{} more instances share a value of " + rule,
                         () -> LOG.warn(

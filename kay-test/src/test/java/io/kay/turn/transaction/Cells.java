@@ -107,6 +107,7 @@ public final class Cells {
         world.send(new Sink.Open(text.length() % Sink.COUNT), new Sink.Add(text));
     }
 
+    @Unique(fields = {"mail", "value"})
     public abstract static class Cell implements Playing {
 
         private final Witness witness;

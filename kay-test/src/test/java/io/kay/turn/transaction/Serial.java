@@ -156,6 +156,8 @@ final class Serial {
             Row after = state.rows.getOrDefault(key, new Row(0, "", "", List.of()));
             claim("mail", before.mail, after.mail, key);
             claim("name", before.name.toLowerCase(Locale.ROOT), after.name.toLowerCase(Locale.ROOT), key);
+            claim("mail, value", before.mail + " " + before.value,
+                    after.mail.isEmpty() ? "" : after.mail + " " + after.value, key);
             return seen;
         } finally {
             waiting.remove(key);

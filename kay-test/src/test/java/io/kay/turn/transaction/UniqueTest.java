@@ -103,6 +103,35 @@ class UniqueTest {
     }
 
     @Test
+    void namesOfAnyScriptAreTakenAndInvisibleCharactersMakeNoTwin() {
+        ActorTestKit.of(Purse.class, Person.class).seeds(1, kay -> {
+            for (String name : List.of("نامه\u200Cای", "ශ්\u200Dරී", "അവന്\u200D", "ជា\u200Bតិ", "שלום!\u200F",
+                    "ᠨᠡᠷ\u180Eᠡ", "葛\uDB40\uDD00城", "I ☕\uFE0F", "👩\u200D🔬", "1\uFE0F\u20E3", "Tea™\uFE0F")) {
+                String bare = name.replaceAll("[\\p{Cf}\\x{FE0F}\\x{E0100}]", "");
+                Person owner = join(kay, name, name);
+
+                assertThat(owner.mail()).isEqualTo(name);
+                assertTaken("mail", () -> join(kay, bare, ""));
+                assertTaken("nick", () -> join(kay, "", name + "\u200D"));
+                assertThat(Query.from(kay.actors(Person.class)).where(Person__Fields.MAIL.is(bare)).count().join())
+                        .isOne();
+                owner.change(bare, "");
+                assertTaken("mail", () -> join(kay, name, ""));
+                owner.leave();
+            }
+            kay.run();
+            assertThat(kay.actors(Claim.class).count()).isZero();
+            for (String region : List.of("gbsct\177", "gbwls\177")) {
+                String tags = region.chars().mapToObj(c -> Character.toString(0xE0000 + c)).reduce("", String::concat);
+                join(kay, "🏴" + tags, "");
+                assertThatThrownBy(() -> join(kay, "علی" + tags, "")).hasMessageContaining("U+E0067");
+            }
+            assertThatThrownBy(() -> join(kay, "علی\u202E", "")).hasMessageContaining("U+202E");
+            assertThatThrownBy(() -> join(kay, "\u200C", "")).hasMessageContaining("U+200C");
+        });
+    }
+
+    @Test
     void twoInstancesSwapTheirValuesAndADeathFreesThem() {
         everywhere(kay -> {
             Person ann = join(kay, "a", "");

@@ -1,0 +1,165 @@
+package io.kay.turn.transaction;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.KeyAddress;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.KeyDefinition;
+import io.kay.extension.Spelling;
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
+import io.kay.transaction.Unique;
+
+/** Reads the rules of an actor type from its annotations, and refuses those that could not hold. */
+final class UniqueDeclarations {
+
+    private record Declared(List<String> members, boolean ignoreCase) {}
+
+    /** The key of a getter's rule is the getter's name, so that an override replaces the rule. */
+    private static final ClassValue<Map<String, Declared>> DECLARED = new ClassValue<>() {
+        @Override
+        protected Map<String, Declared> computeValue(Class<?> type) {
+            Map<String, Declared> found = new TreeMap<>();
+            if (type.getClassLoader() != null) {
+                above(type).forEach(above -> found.putAll(get(above)));
+                Stream.of(type.getDeclaredFields()).forEach(field -> add(field, field.getName(), found));
+                Stream.of(type.getDeclaredMethods()).forEach(getter -> add(getter, getter.getName(), found));
+                for (Unique unique : type.getDeclaredAnnotationsByType(Unique.class)) {
+                    Declared rule = new Declared(Stream.of(unique.fields()).distinct().toList(), unique.ignoreCase());
+                    found.put(rule.toString(), rule);
+                }
+            }
+            return found;
+        }
+    };
+
+    private UniqueDeclarations() {}
+
+    private static Stream<Class<?>> above(Class<?> type) {
+        return Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()));
+    }
+
+    private static void add(AnnotatedElement member, String name, Map<String, Declared> found) {
+        Unique unique = member.getAnnotation(Unique.class);
+        if (unique != null) {
+            found.put(name, new Declared(List.of(name), unique.ignoreCase()));
+        }
+    }
+
+    /** Rules with fewer fields come first, so that a refusal names as few as possible. */
+    static List<UniqueRule> read(ActorTypeDefinition<?> type) {
+        Map<String, UniqueRule> byName = new TreeMap<>();
+        for (Declared declared : DECLARED.get(type.type()).values()) {
+            UniqueRule rule = rule(type, declared);
+            byName.putIfAbsent(rule.name(), rule);
+        }
+        return byName.values().stream().sorted(Comparator.comparingInt(rule -> rule.members().size())).toList();
+    }
+
+    private static UniqueRule rule(ActorTypeDefinition<?> type, Declared declared) {
+        List<String> sorted = declared.members.stream().sorted().toList();
+        String path = type.name() + (sorted.size() == 1 ? "." + sorted.getFirst() : sorted);
+        List<UniquePart> parts = sorted.stream()
+                .flatMap(member -> parts(type, member, declared.ignoreCase).stream())
+                .sorted(Comparator.comparing(part -> part.field().name()))
+                .toList();
+        if (parts.stream().allMatch(UniquePart::ofKey)) {
+            throw new IllegalArgumentException(
+                    path + " has @Unique, but no field outside the key; add one, or remove @Unique");
+        }
+        if (declared.ignoreCase && parts.stream().allMatch(part -> part.spelling() == null)) {
+            throw new IllegalArgumentException(path + " has no text whose case could be ignored; remove ignoreCase");
+        }
+        String label = declared.ignoreCase ? path + " ignoring case" : path;
+        return new UniqueRule(
+                UniqueRule.isOneText(parts) ? label : label + " " + parts.stream().map(UniquePart::signature).toList(),
+                label, declared.members, parts);
+    }
+
+    private static List<UniquePart> parts(ActorTypeDefinition<?> type, String member, boolean ignoreCase) {
+        KeyDefinition key = type.key();
+        if (key != null && key.name().equals(member)) {
+            throw new IllegalArgumentException(
+                    type.name() + "." + member + " is the key, which is unique already; remove @Unique");
+        }
+        List<StateField> state = type.layout().fields().stream().filter(field -> !field.isHidden()).toList();
+        List<UniquePart> parts = new ArrayList<>();
+        for (StateField field : state) {
+            if ((field.name() + ".").startsWith(member + ".")) {
+                requireValue(type, field);
+                boolean ofKey = key != null && member.startsWith(key.name() + ".");
+                parts.add(new UniquePart(member, field, ofKey ? null : spelling(type, field, ignoreCase), ofKey));
+            }
+        }
+        if (parts.isEmpty()) {
+            throw new IllegalArgumentException(type.name() + "." + member + " has @Unique, but is no state; use one of "
+                    + state.stream().map(StateField::name).toList());
+        }
+        return parts;
+    }
+
+    private static void requireValue(ActorTypeDefinition<?> type, StateField field) {
+        boolean isValue = switch (field.kind()) {
+            case ALARM, ANSWER, EXTERNAL -> false;
+            case STRING, DECIMAL, BYTES -> !field.isPacked();
+            default -> !field.kind().hasTail();
+        };
+        if (!isValue) {
+            throw new IllegalArgumentException(type.name() + "." + field.name() + " has @Unique, but is a collection or"
+                    + " a handle; name single values in @Unique(fields = ...) on the class");
+        }
+    }
+
+    private static @Nullable Spelling spelling(ActorTypeDefinition<?> type, StateField field, boolean ignoreCase) {
+        if ((field.kind() != FieldKind.STRING && field.kind() != FieldKind.TEXT) || isInAddress(type.type(), field)) {
+            return null;
+        }
+        // A converter has chosen the spelling of its texts already.
+        return ignoreCase ? Spelling.IGNORING_CASE : field.form() == null ? Spelling.EXACT : null;
+    }
+
+    /** A layout does not tell an address from its key, so this follows the field's path through the classes. */
+    private static boolean isInAddress(Class<?> actor, StateField field) {
+        Class<?> holder = actor;
+        for (String step : field.name().split("\\.", -1)) {
+            holder = content(typesOf(holder, step).findFirst().orElse(Object.class));
+            if (holder == KeyAddress.class) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Stream<Type> typesOf(Class<?> holder, String member) {
+        Stream<Type> fields = Stream.of(holder.getDeclaredFields())
+                .filter(field -> field.getName().equals(member))
+                .map(Field::getGenericType);
+        Stream<Type> getters = Stream.of(holder.getDeclaredMethods())
+                .filter(method -> method.getName().equals(member) && method.getParameterCount() == 0
+                        && Modifier.isAbstract(method.getModifiers()))
+                .map(Method::getGenericReturnType);
+        return Stream.concat(Stream.concat(fields, getters), above(holder).flatMap(above -> typesOf(above, member)));
+    }
+
+    private static Class<?> content(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            Type raw = generic.getRawType();
+            return content(raw.equals(Optional.class) ? generic.getActualTypeArguments()[0] : raw);
+        }
+        return type instanceof Class<?> plain ? plain : Object.class;
+    }
+}

@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ import jakarta.validation.metadata.BeanDescriptor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.BridgeMethodResolver;
 import org.springframework.util.ReflectionUtils;
 
@@ -54,13 +55,18 @@ record CallValidation(ExecutableValidator validator, Object reference, Method me
                 continue;
             }
             try {
-                beans.getBeanProvider(Validator.class)
-                        .ifAvailable(validator -> add(withTimeOfTest(validator, actors, beans), actors, checks));
-            } catch (ValidationException | NoUniqueBeanDefinitionException e) {
+                validator(beans).ifPresent(validator -> add(withTimeOfTest(validator, actors, beans), actors, checks));
+            } catch (ValidationException e) {
                 logger.warn("Constraints on the parameters of " + actors.name() + " have no effect. " + e.getMessage());
             }
         }
         return checks;
+    }
+
+    /** Without Boot's starter no validator is primary. The application's own comes before that of Spring MVC. */
+    private static Optional<Validator> validator(BeanFactory beans) {
+        ObjectProvider<Validator> all = beans.getBeanProvider(Validator.class);
+        return Optional.ofNullable(all.getIfUnique()).or(() -> all.orderedStream().findFirst());
     }
 
     /** In a simulation, {@code @Future} must agree with {@code world.now()}. */

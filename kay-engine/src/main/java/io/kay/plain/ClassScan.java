@@ -11,6 +11,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -218,13 +219,14 @@ public final class ClassScan {
     }
 
     /**
-     * The value that the initializer of a field gives it; null if it has none, or is a collection or an array.
+     * The value that the initializer of a field gives it; null if it has none, or is a view or a {@code byte[]}.
      *
      * @throws IllegalStateException if that cannot be found out
      */
     public @Nullable Object initial(String name) {
         Field field = fields.get(name);
-        if (field == null || field.getType().isInterface() || field.getType().isArray()) {
+        if (field == null || List.of(List.class, Set.class, Collection.class, Map.class, byte[].class)
+                .contains(field.getType())) {
             return null;
         }
         UserCode.Outcome<Object> value = reach("<init>").stream()

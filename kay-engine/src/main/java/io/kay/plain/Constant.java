@@ -4,16 +4,18 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Array;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,24 +27,38 @@ import io.kay.guard.UserCode;
  */
 final class Constant {
 
-    /** The classes whose methods make constants of constants, except the methods below. */
-    private static final Pattern VALUES = Pattern
-            .compile("java/lang/(Boolean|Byte|Short|Character|Integer|Long|Float|Double|String)|java/math/BigDecimal"
-                    + "|java/time/(Instant|Duration|LocalDate)|java/util/(UUID|Arrays|Collections|\\w*(List|Set|Map))"
-                    + "|io/kay/(Id|KeyAddress)");
-    private static final Set<String> VARYING = Set.of("now", "randomUUID", "getBoolean", "getInteger", "getLong");
-
     private final UserCode.Call<Object> value;
+    /** What the initializer of an array stores in it, by index. */
+    private final Map<Constant, Constant> elements = new LinkedHashMap<>();
 
     private Constant(UserCode.Call<Object> value) {
         this.value = value;
     }
 
-    static Constant literal(ConstantDesc literal) {
-        return new Constant(() -> literal instanceof Number || literal instanceof String ? literal : null);
+    static Constant literal(Class<?> user, ConstantDesc literal) {
+        return new Constant(() -> literal instanceof ClassDesc type ? load(user, type)
+                : literal instanceof Number || literal instanceof String ? literal : null);
     }
 
-    /** An array, or an object that is not constructed yet. Its value is null. */
+    /** A new array of a type; null unless its lengths are constants. */
+    static @Nullable Constant array(Class<?> user, ClassDesc type, List<Object> lengths) {
+        return !lengths.stream().allMatch(Constant.class::isInstance) ? null : new Constant(() -> {
+            Class<?> element = load(user, type);
+            int[] sizes = new int[lengths.size()];
+            for (int i = 0; i < sizes.length; i++) {
+                sizes[i] = (int) Objects.requireNonNull(
+                        apply(MethodHandles.identity(int.class), List.of(lengths.get(i))));
+                element = Objects.requireNonNull(element.componentType());
+            }
+            return Array.newInstance(element, sizes);
+        });
+    }
+
+    void store(Constant index, Constant element) {
+        elements.put(index, element);
+    }
+
+    /** An object that is not constructed yet. Its value is null. */
     static Constant opaque() {
         return new Constant(() -> null);
     }
@@ -51,22 +67,17 @@ final class Constant {
     static @Nullable Constant of(Class<?> user, FieldInstruction field) {
         VarHandle handle = UserCode
                 .call(() -> lookup(user).findStaticVarHandle(load(user, field.owner()), field.name().stringValue(),
-                        MethodType.fromMethodDescriptorString("()" + field.type().stringValue(), user.getClassLoader())
-                                .returnType()))
+                        load(user, field.typeSymbol())))
                 .value();
         return handle == null || handle.isAccessModeSupported(VarHandle.AccessMode.SET) ? null
                 : new Constant(() -> handle.get());
     }
 
-    /** The result of a call; null unless it makes a value or a record of constants. */
+    /** The result of a call; null unless it makes a value of constants. */
     static @Nullable Constant of(Class<?> user, InvokeInstruction call, List<Object> arguments) {
         String name = call.name().stringValue();
         boolean constructs = name.equals("<init>");
-        if (!arguments.stream().allMatch(Constant.class::isInstance) || VARYING.contains(name) || !(VALUES
-                .matcher(call.owner().asInternalName())
-                .matches()
-                || (constructs
-                        && Objects.equals(true, UserCode.call(() -> load(user, call.owner()).isRecord()).value())))) {
+        if (!arguments.stream().allMatch(Constant.class::isInstance) || !new ConstantCalls().allows(user, call)) {
             return null;
         }
         return new Constant(() -> {
@@ -84,11 +95,20 @@ final class Constant {
         return UserCode.call(() -> apply(MethodHandles.identity(type), List.of(this)));
     }
 
+    private @Nullable Object evaluate() throws Throwable {
+        Object made = value.call();
+        for (Map.Entry<Constant, Constant> element : elements.entrySet()) {
+            var _ = apply(MethodHandles.arrayElementSetter(Objects.requireNonNull(made).getClass()).bindTo(made),
+                    List.of(element.getKey(), element.getValue()));
+        }
+        return made;
+    }
+
     /** Bytecode has ints for booleans and chars, so the arguments are cast. */
     private static @Nullable Object apply(MethodHandle target, List<Object> arguments) throws Throwable {
         List<@Nullable Object> values = new ArrayList<>();
         for (Object argument : arguments) {
-            values.add(((Constant) argument).value.call());
+            values.add(((Constant) argument).evaluate());
         }
         return MethodHandles.explicitCastArguments(target.asFixedArity(), target.type().generic())
                 .invokeWithArguments(values);
@@ -99,7 +119,12 @@ final class Constant {
         return MethodHandles.privateLookupIn(user, MethodHandles.lookup());
     }
 
-    private static Class<?> load(Class<?> user, ClassEntry named) throws ClassNotFoundException {
+    private static Class<?> load(Class<?> user, ClassDesc type) {
+        return MethodType.fromMethodDescriptorString("()" + type.descriptorString(), user.getClassLoader())
+                .returnType();
+    }
+
+    static Class<?> load(Class<?> user, ClassEntry named) throws ClassNotFoundException {
         return Class.forName(named.asInternalName().replace('/', '.'), false, user.getClassLoader());
     }
 }

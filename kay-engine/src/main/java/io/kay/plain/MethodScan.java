@@ -34,6 +34,7 @@ import java.lang.classfile.instruction.SwitchCase;
 import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
@@ -152,7 +153,8 @@ final class MethodScan {
                     load.slot() == 0 && !method.flags().has(AccessFlag.STATIC) ? Slot.THIS : Slot.OTHER);
             case StoreInstruction store ->
                 aliased |= consume(store.typeKind()) instanceof Slot slot && slot != Slot.OTHER;
-            case ConstantInstruction constant -> push(constant.typeKind(), Constant.literal(constant.constantValue()));
+            case ConstantInstruction constant ->
+                push(constant.typeKind(), Constant.literal(declaring, constant.constantValue()));
             case FieldInstruction field -> access(at, field);
             case InvokeInstruction invoke -> invoke(invoke);
             case InvokeDynamicInstruction dynamic -> link(dynamic);
@@ -162,9 +164,9 @@ final class MethodScan {
             case TypeCheckInstruction _ when instruction.opcode() == Opcode.CHECKCAST -> {}
             case TypeCheckInstruction _ -> replace(1, TypeKind.INT);
             case NewObjectInstruction _ -> stack.add(Constant.opaque());
-            case NewPrimitiveArrayInstruction _,NewReferenceArrayInstruction _ ->
-                stack.add(consume(TypeKind.INT) instanceof Constant ? Constant.opaque() : Slot.OTHER);
-            case NewMultiArrayInstruction arrays -> replace(arrays.dimensions(), TypeKind.REFERENCE);
+            case NewPrimitiveArrayInstruction array -> newArray(array.typeKind().upperBound().arrayType(), 1);
+            case NewReferenceArrayInstruction array -> newArray(array.componentType().asSymbol().arrayType(), 1);
+            case NewMultiArrayInstruction arrays -> newArray(arrays.arrayType().asSymbol(), arrays.dimensions());
             case ArrayLoadInstruction load -> replace(2, load.typeKind());
             case ArrayStoreInstruction store -> storeElement(store);
             case MonitorInstruction _ -> replace(1, TypeKind.VOID);
@@ -249,11 +251,21 @@ final class MethodScan {
         push(TypeKind.from(type.returnType()), Slot.OTHER);
     }
 
+    private void newArray(ClassDesc type, int dimensions) {
+        List<Object> lengths = new ArrayList<>();
+        for (int i = 0; i < dimensions; i++) {
+            lengths.addFirst(consume(TypeKind.INT));
+        }
+        push(TypeKind.REFERENCE, Constant.array(declaring, type, lengths));
+    }
+
     private void storeElement(ArrayStoreInstruction store) {
         Object element = consume(store.typeKind());
-        replace(1, TypeKind.VOID);
+        Object index = consume(TypeKind.INT);
         Object array = stack.removeLast();
-        if (!(element instanceof Constant)) {
+        if (array instanceof Constant filled && index instanceof Constant at && element instanceof Constant value) {
+            filled.store(at, value);
+        } else {
             Collections.replaceAll(stack, array, Slot.OTHER);
         }
     }

@@ -82,6 +82,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>org.projectlombok</groupId>
+                    <artifactId>lombok</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>io.projectreactor</groupId>
                     <artifactId>reactor-core</artifactId>
                     <scope>test</scope>

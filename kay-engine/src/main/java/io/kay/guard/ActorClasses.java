@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.lang.IllegalArgumentException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URL;
@@ -44,6 +45,18 @@ public final class ActorClasses {
                 .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.FINAL)) == 0
                         && !field.isSynthetic())
                 .toList();
+    }
+
+    /** The constructor that Spring would choose: the only one, else one for injection, else that without parameters. */
+    public static Constructor<?> constructor(Class<?> type) {
+        List<Constructor<?>> all = List.of(type.getDeclaredConstructors());
+        return all.stream()
+                .filter(each -> all.size() == 1 || Arrays.stream(each.getAnnotations())
+                        .anyMatch(mark -> mark.annotationType().getSimpleName().matches("Autowired|Inject")))
+                .findFirst()
+                .or(() -> all.stream().filter(each -> each.getParameterCount() == 0).findFirst())
+                .orElseThrow(() -> new IllegalStateException(type.getName() + " has " + all.size()
+                        + " constructors; annotate one with @Autowired, or add one without parameters"));
     }
 
     /** The file of a class; empty if there is none, or if it may not be the one from which the class was loaded. */

@@ -4,7 +4,9 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.FieldRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
@@ -22,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +58,10 @@ public final class ClassScan {
     /** The methods of the class and of its supertypes, by name and descriptor. */
     private final Map<Class<?>, Map<String, MethodScan>> methods = new LinkedHashMap<>();
     private final Set<String> owners = new HashSet<>();
+    /** The constructor that kay calls, and all that it calls on its object. Other constructors may do what they like. */
+    private final Set<MethodScan> construction = new LinkedHashSet<>();
+    /** By the name of its setter, the path of each field that only kay sets. */
+    private final Map<String, String> refusedSetters = new HashMap<>();
     private boolean complete = !OF_OBJECT.isEmpty();
 
     private ClassScan(Class<?> type) {
@@ -62,6 +69,8 @@ public final class ClassScan {
         ActorClasses.fields(type).forEach(field -> fields.put(field.getName(), field));
         methods.put(Object.class, OF_OBJECT);
         add(type);
+        followConstructor(type,
+                MethodType.methodType(void.class, ActorClasses.constructor(type).getParameterTypes()).descriptorString());
         requireConstantInitializers();
         requireOwnFields();
     }
@@ -141,6 +150,20 @@ public final class ClassScan {
         }
     }
 
+    private void followConstructor(Class<?> declaring, String descriptor) {
+        MethodScan constructor = methods.getOrDefault(declaring, Map.of()).get("<init>" + descriptor);
+        if (constructor == null || !construction.add(constructor)) {
+            return;
+        }
+        constructor.calls.forEach(call -> follow(call, construction));
+        InvokeInstruction next = constructor.delegate;
+        if (next != null) {
+            boolean isOwn = next.owner().name().equalsString(declaring.getName().replace('.', '/'));
+            followConstructor(isOwn ? declaring : Objects.requireNonNull(declaring.getSuperclass()),
+                    next.type().stringValue());
+        }
+    }
+
     private List<MethodScan.Access> ofState(MethodScan method) {
         List<MethodScan.Access> found = new ArrayList<>(method.accesses.values());
         found.removeIf(access -> !owners.contains(access.owner()) || !fields.containsKey(access.name()));
@@ -152,7 +175,6 @@ public final class ClassScan {
     }
 
     private void requireConstantInitializers() {
-        Set<MethodScan> construction = reach("<init>");
         if (escapes(construction) || captures(construction)) {
             throw new IllegalStateException(type.getSimpleName()
                     + ": its constructor or an initializer hands out this, perhaps to a lambda. That"
@@ -164,17 +186,21 @@ public final class ClassScan {
                 if (access.constant() == null || !method.isConstructor() || !assigned.add(access.name())) {
                     throw new IllegalStateException(path(access)
                             + ": its initial value is not a constant, but the constructor runs once for many"
-                            + " instances; set it in a @Spawn method, or make the field final if it is no state");
+                            + " instances; set it in a @Spawn method, or make the field final if it is no state"
+                            + (ActorClasses.constructor(type).getParameterCount() == 0 ? ""
+                                    : ". If that constructor is for tests or a builder, add one without parameters"));
                 }
             }
         }
     }
 
-    /** Private fields can be used by all classes that lie in the same outermost class. */
+    /** Private fields can be used by all classes that lie in the same outermost class, protected ones also by subclasses. */
     private void requireOwnFields() {
         fields.values()
                 .stream()
-                .map(field -> field.getDeclaringClass().getNestHost())
+                .<Class<?>>flatMap(field -> Modifier.isPrivate(field.getModifiers()) ? Stream.of(field.getDeclaringClass())
+                        : methods.keySet().stream().filter(field.getDeclaringClass()::isAssignableFrom))
+                .map(Class::getNestHost)
                 .distinct()
                 .flatMap(host -> Arrays.stream(host.getNestMembers()))
                 .forEach(member -> {
@@ -200,7 +226,9 @@ public final class ClassScan {
     private void requireOwn(Class<?> member, String signature, MethodScan method, MethodScan.Access access) {
         String where = member.getSimpleName() + "." + signature.replaceAll("^lambda\\$(?=\\D)|[$(].*", "");
         // The constructor of an inner class has the object around it as a parameter.
-        boolean unsure = method.aliased || (method.isConstructor() && !Modifier.isStatic(member.getModifiers()));
+        // So has the method by which it reaches a protected field of another package.
+        boolean unsure = method.aliased || signature.startsWith("access$")
+                || (method.isConstructor() && !Modifier.isStatic(member.getModifiers()));
         if (access.foreign() && !unsure && !signature.startsWith("equals(")) {
             throw new IllegalStateException(path(access) + ": " + where
                     + " uses this field of another object, but a reference has no state; call a method of it");
@@ -209,9 +237,24 @@ public final class ClassScan {
         if (access.writes() && !(method.isConstructor() && methods.containsKey(member))
                 && (field.isAnnotationPresent(Key.class) || field.getName().equals("id")
                         || List.of(World.class, Alarm.class, External.class).contains(field.getType()))) {
-            throw new IllegalStateException(
-                    path(access) + ": " + where + " assigns this field, but only kay sets it; use another field");
+            if (!method.isSetterOf(field)) {
+                throw assignment(path(access), where);
+            }
+            refusedSetters.put(method.name(), path(access));
         }
+    }
+
+    /** Throws if a setter assigns the key or the like. The start lets that pass, as tools write one for each field. */
+    public void refuseSetter(String name) {
+        String path = refusedSetters.get(name);
+        if (path != null) {
+            throw assignment(path, name);
+        }
+    }
+
+    private static IllegalStateException assignment(String path, String where) {
+        return new IllegalStateException(
+                path + ": " + where + " assigns this field, but only kay sets it; use another field");
     }
 
     private String path(MethodScan.Access access) {
@@ -229,7 +272,7 @@ public final class ClassScan {
                 .contains(field.getType())) {
             return null;
         }
-        UserCode.Outcome<Object> value = reach("<init>").stream()
+        UserCode.Outcome<Object> value = construction.stream()
                 .flatMap(method -> ofState(method).stream())
                 .filter(access -> access.name().equals(name))
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.kay.plain;
 
 import java.lang.IllegalArgumentException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
@@ -38,6 +39,7 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
+import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -86,6 +88,8 @@ final class MethodScan {
     final Map<Integer, Access> accesses = new TreeMap<>();
     /** The methods that are called on {@code this} or bound to it, each as its name and descriptor. */
     final Set<String> calls = new HashSet<>();
+    /** The call {@code this(…)} or {@code super(…)} of a constructor. */
+    @Nullable InvokeInstruction delegate;
     /** Whether a lambda keeps {@code this}. */
     boolean captures;
     /** Whether {@code this} goes where the scan cannot follow. */
@@ -221,7 +225,9 @@ final class MethodScan {
         List<Object> arguments = consumeArguments(invoke.typeSymbol(), 0);
         Object receiver = invoke.opcode() == Opcode.INVOKESTATIC ? null : stack.removeLast();
         boolean constructs = invoke.name().equalsString("<init>");
-        if (receiver == Slot.THIS) {
+        if (receiver == Slot.THIS && constructs) {
+            delegate = invoke;
+        } else if (receiver == Slot.THIS) {
             calls.add(invoke.name().stringValue() + invoke.type().stringValue());
         }
         if (receiver != null && !constructs) {
@@ -328,6 +334,19 @@ final class MethodScan {
         for (int i = 0; i < kind.slotSize(); i++) {
             stack.add(value == null ? Slot.OTHER : value);
         }
+    }
+
+    String name() {
+        return method.methodName().stringValue();
+    }
+
+    /** Whether this has the name and the parameter of a field's setter, which generated code can override. */
+    boolean isSetterOf(Field field) {
+        return declaring == field.getDeclaringClass()
+                && (method.flags().has(AccessFlag.PUBLIC) || method.flags().has(AccessFlag.PROTECTED))
+                && (name().equals(field.getName()) || name().equalsIgnoreCase("set" + field.getName()))
+                && method.methodType().stringValue().startsWith("(" + field.getType().descriptorString() + ")")
+                && method.findAttribute(Attributes.exceptions()).isEmpty();
     }
 
     boolean isConstructor() {

@@ -72,8 +72,8 @@ public final class PlainType<A> {
         }
         if (!unseen.isEmpty()) {
             throw new IllegalStateException(actors.type().getSimpleName() + " differs in " + String.join(", ", unseen)
-                    + " from what kay-processor has seen. Compile it again. If Lombok writes that,"
-                    + " put Lombok before kay-processor");
+                    + " from what kay-processor has seen. Compile it again. If another processor writes that,"
+                    + " put it before kay-processor");
         }
     }
 

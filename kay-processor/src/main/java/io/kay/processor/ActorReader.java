@@ -179,10 +179,14 @@ final class ActorReader {
     }
 
     private List<ExecutableElement> constructors(TypeElement type) {
-        List<ExecutableElement> constructors = new ArrayList<>(
-                ElementFilter.constructorsIn(type.getEnclosedElements()));
+        List<ExecutableElement> constructors = mirrors.isPlain(type) ? Members.eligibleConstructors(type)
+                : ElementFilter.constructorsIn(type.getEnclosedElements());
         String name = Names.display(type);
-        if (constructors.size() > 1) {
+        if (mirrors.isPlain(type) && constructors.size() != 1) {
+            diagnostics.error(type, name + ": kay cannot tell which constructor to call; annotate exactly one with"
+                    + " @Autowired, or add one without parameters");
+            return constructors;
+        } else if (constructors.size() > 1) {
             diagnostics.error(constructors.get(1), name + ": an actor type has one constructor, not "
                     + constructors.size() + "; keep one");
             return constructors;

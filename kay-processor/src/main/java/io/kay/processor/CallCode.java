@@ -89,7 +89,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
             TypeMirror type = actor.members().signature(call).getParameterTypes().get(i);
             components.add(
                     MARK + annotations(parameter, "Backfill", "Caller", "Formerly", "Hidden", "MaxLength", "RequestId")
-                            + Nullness.mark(parameter, type) + Nullness.withInnerMarks(type) + " "
+                            + nullMark(call, parameter, type) + Nullness.withInnerMarks(type) + " "
                             + parameter.getSimpleName());
         }
         String name = PlainModel.record(call);
@@ -97,9 +97,14 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
         TypeName answer = answer(call).isPrimitive() ? answer(call).box() : Nullness.withInnerMarks(result);
         return "%s%spublic record %s(%s) implements %s {}\n".formatted(
                 annotations(call, "Essential", "FromBrowser", "MayBeStale")
- + (answer.equals(Names.FATE) ? "" : Nullness.mark(call, result)),
+ + (answer.equals(Names.FATE) ? "" : nullMark(call, call, result)),
                 formerly(name, mirrors.formerNames(call)), name, String.join(", ", components),
                 isBirth(call) ? birthType() : "io.kay.Question<" + actor.name() + ", " + answer + ">");
+    }
+
+    private String nullMark(ExecutableElement call, Element declaration, TypeMirror type) {
+        return type.getKind() != TypeKind.VOID && new PlainAccessors(mirrors, actor.type()).isOfNullable(call)
+                ? "@io.kay.form.MayBeNull " : Nullness.mark(declaration, type);
     }
 
     /** Each name that a method has had may have been stored under each name of its class. */
@@ -150,7 +155,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                         .indent(4));
     }
 
-    private boolean isOverridden(ExecutableElement method) {
+    boolean isOverridden(ExecutableElement method) {
         Set<Modifier> modifiers = method.getModifiers();
         return !modifiers.contains(Modifier.STATIC) && !modifiers.contains(Modifier.PRIVATE)
                 && !Set.of("toString0", "hashCode0", "equals1")
@@ -183,7 +188,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
     }
 
     private String send(ExecutableElement call) {
-        StringBuilder code = new StringBuilder();
+        StringBuilder code = new StringBuilder(new PlainAccessors(mirrors, actor.type()).guard(call));
         List<String> arguments = new ArrayList<>();
         keyType().filter(_ -> isBirth(call)).ifPresent(key -> arguments.add("(" + key.box() + ") route$.key()"));
         for (int i = 0; i < call.getParameters().size(); i++) {

@@ -158,6 +158,26 @@ final class Members {
                 .anyMatch(method -> mirrors.is(declaring(method), Names.ACTOR));
     }
 
+    /** Whether the objects of a plain class must implement {@code Actor}, by which the code of traits finds the id. */
+    boolean becomesActor() {
+        return !mirrors.isActorOfItself(type) && (!abstractMethods().isEmpty() || methods.stream()
+                .anyMatch(method -> method.isDefault() && mirrors.has(declaring(method), Names.ACTOR_TRAIT)));
+    }
+
+    /**
+     * The constructors that Spring would consider: the only one, else those marked for injection, else the one without
+     * parameters. The engine's {@code ActorClasses.constructor} makes the same choice.
+     */
+    static List<ExecutableElement> eligibleConstructors(TypeElement type) {
+        List<ExecutableElement> all = ElementFilter.constructorsIn(type.getEnclosedElements());
+        List<ExecutableElement> marked = all.stream()
+                .filter(each -> all.size() == 1 || each.getAnnotationMirrors()
+                        .stream()
+                        .anyMatch(mark -> mark.getAnnotationType().toString().matches(".*\\.(Autowired|Inject)")))
+                .toList();
+        return marked.isEmpty() ? all.stream().filter(each -> each.getParameters().isEmpty()).toList() : marked;
+    }
+
     /** The signature of a possibly inherited method in this type, with type arguments filled in. */
     ExecutableType signature(ExecutableElement method) {
         return (ExecutableType) mirrors.types().asMemberOf((DeclaredType) base.asType(), method);

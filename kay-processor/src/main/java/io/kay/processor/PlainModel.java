@@ -9,7 +9,6 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.util.ElementFilter;
 
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
@@ -63,7 +62,7 @@ record PlainModel(Members members, List<PlainField> fields, List<ExecutableEleme
     }
 
     ExecutableElement constructor() {
-        return ElementFilter.constructorsIn(type().getEnclosedElements()).getFirst();
+        return Members.eligibleConstructors(type()).getFirst();
     }
 
     /** Repeats those annotations of an element that are kay's, and have one of some simple names. */

@@ -74,6 +74,11 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
             if (method.getSimpleName().contentEquals("clone") && method.getParameters().isEmpty()) {
                 report(method, type, "kay copies the objects of a plain class itself; rename this method");
             }
+            if (method.getSimpleName().contentEquals("id") && method.getParameters().isEmpty()
+                    && !method.getModifiers().contains(Modifier.PRIVATE) && members.becomesActor()
+                    && !mirrors.is(method.getReturnType(), Names.ID) && names.contains("id")) {
+                report(method, type, "in a class with traits, id() returns kay's Id; rename this method to getId");
+            }
             if (method.getModifiers().contains(Modifier.FINAL)
                     && Collections.disjoint(method.getModifiers(), Set.of(Modifier.PRIVATE, Modifier.STATIC))) {
                 report(method, type,
@@ -115,16 +120,20 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
         if (injection.isPresent()) {
             return "a field that is not final is state, so @" + injection.get()
                     + " does not apply; make it final, and set it in the constructor";
-        } else if (!element.getModifiers().contains(Modifier.PRIVATE)) {
-            return "state must be private, as a reference has none that a caller could read; add private";
+        } else if (!element.getModifiers().contains(Modifier.PRIVATE)
+                && !(element.getModifiers().contains(Modifier.PROTECTED)
+                        && !Members.declaring(element).equals(members.type()))) {
+            return "state must be private, as a reference has none that a caller could read; add private"
+                    + (Members.declaring(element).equals(members.type()) ? "" : " or protected");
         } else if (element.getModifiers().contains(Modifier.TRANSIENT)) {
             return "each field that is not final is stored; remove transient, or keep the object in an External";
         } else if (RESERVED.contains(field.name())) {
             return "state cannot have the name of a method of Object; rename it";
-        } else if (field.name().equals("id") && !(field.kind() == PlainField.Kind.OWN_ID
+        } else if (field.name().equals("id") && !mirrors.has(element, Names.KEY)
+                && !(field.kind() == PlainField.Kind.OWN_ID
                 && field.arguments().equals(List.of(ClassName.get(members.type()))))) {
-            return "this name stands for the instance's own Id<" + Names.display(members.type())
-                    + ">, also in queries; give the field that type or another name";
+            return "a field of this name identifies the instance; add @Key, and @GeneratedKey if kay is to choose it."
+                    + " For the id that kay gives each instance, declare it as Id<" + Names.display(members.type()) + ">";
         } else if (type.getKind() == TypeKind.DECLARED && GrowingKind.of(ClassName.get(mirrors.element(type)))
                 .filter(kind -> kind != GrowingKind.EXTERNAL)
                 .isPresent()) {
@@ -168,7 +177,8 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
     }
 
     private boolean isCall(ExecutableElement method, Members members) {
-        if (members.isHandler(method) || mirrors.has(method, Names.ON_ALARM)) {
+        if (members.isHandler(method) || mirrors.has(method, Names.ON_ALARM)
+                || new PlainAccessors(mirrors, members.type()).isOfNoValue(method)) {
             return false;
         }
         Set<Modifier> modifiers = method.getModifiers();

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.AnnotationSpec;
@@ -84,7 +85,7 @@ final class PlainWriter {
                     it.row$ = this;
                 %6$s%7$s}
 
-                io.kay.Id<%1$s> id() { throw new java.lang.AssertionError("The flyweight overrides this"); }
+                io.kay.Id<%1$s> %10$s() { throw new java.lang.AssertionError("The flyweight overrides this"); }
 
                 final void leave$() {
                 %8$s}
@@ -93,7 +94,13 @@ final class PlainWriter {
                         actor.parameters(actor.constructor()), PlainModel.arguments(actor.constructor()),
                         join(fields, "", FieldCode::clear).indent(4),
                         join(numbers, "", "    own$%s = it.copy$();\n"::formatted),
-                        join(numbers, "", "    if (USE$%1$s.uses(OBJECTS$)) own$%1$s = null;\n"::formatted), bits(PlainField::isMutable));
+                        join(numbers, "", "    if (USE$%1$s.uses(OBJECTS$)) own$%1$s = null;\n"::formatted),
+                        bits(PlainField::isMutable), ownId());
+    }
+
+    /** The name of the method that returns the instance's {@code Id}. It gives way to the accessor of a key. */
+    private String ownId() {
+        return actor.members().key().filter(key -> key.getSimpleName().contentEquals("id")).isPresent() ? "id$" : "id";
     }
 
     /** The accessors of traits, each once, with the annotations of all its declarations. */
@@ -242,12 +249,7 @@ final class PlainWriter {
 
     /** The object that handlers run on. The code of traits finds the row through it, and its id by the interface {@code Actor}. */
     private String instance() {
-        boolean isActor = mirrors.isActorOfItself(actor.type());
-        boolean hasCodeOfTraits = actor.members()
-                .all()
-                .stream()
-                .anyMatch(method -> method.isDefault() && mirrors.has(Members.declaring(method), Names.ACTOR_TRAIT));
-        boolean becomesActor = !isActor && (hasCodeOfTraits || !actor.members().abstractMethods().isEmpty());
+        boolean becomesActor = actor.members().becomesActor();
         Stream<String> accessors = actor.members()
                 .abstractMethods()
                 .stream()
@@ -257,7 +259,8 @@ final class PlainWriter {
                 .skip(actor.calls().size())
                 .map(number -> delegate(actor.handlers().get(number), "call$" + number, "this."));
         String id = becomesActor || actor.members().leavesIdOpen()
-                ? "@java.lang.Override public io.kay.Id<" + actor.name() + "> id() { return row$().id(); }\n"
+                ? "@java.lang.Override public io.kay.Id<" + actor.name() + "> id() { return row$()." + ownId()
+                        + "(); }\n"
                 : "";
         return """
 
@@ -283,7 +286,18 @@ final class PlainWriter {
                 """.formatted(actor.name(), becomesActor ? ", io.kay.Actor" : "", name.simpleName(),
                 join(fields, "", FieldCode::memory).indent(4), actor.parameters(actor.constructor()),
                 PlainModel.arguments(actor.constructor()), Names.display(actor.type()),
-                (id + Stream.concat(accessors, marked).collect(Collectors.joining())).indent(4));
+                (id + guardedSetters() + Stream.concat(accessors, marked).collect(Collectors.joining())).indent(4));
+    }
+
+    /** A handler may call the setter of its key too, perhaps through a mapper. */
+    private String guardedSetters() {
+        return join(actor.members().all().stream().filter(calls::isOverridden).toList(), "", method -> {
+            String guard = new PlainAccessors(mirrors, actor.type()).guard(method);
+            return guard.isEmpty() || method.getModifiers().contains(Modifier.ABSTRACT)
+                    || !method.getThrownTypes().isEmpty() ? ""
+                            : "@java.lang.Override public "
+                                    + delegate(method, method.getSimpleName(), "super.").replace("{ ", "{ " + guard);
+        });
     }
 
     private String delegate(ExecutableElement method, CharSequence as, String target) {

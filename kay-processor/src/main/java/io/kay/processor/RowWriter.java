@@ -111,7 +111,8 @@ final class RowWriter {
     //     return new Id<>(cell$0());
     // }
     private MethodSpec id() {
-        return MethodSpec.methodBuilder("id")
+        boolean isTaken = actor.isPlain() && actor.key().filter(key -> key.property().name().equals("id")).isPresent();
+        return MethodSpec.methodBuilder(isTaken ? "id$" : "id")
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PUBLIC)
                 .returns(ParameterizedTypeName.get(Names.ID, qualifier.name(actor.name())))

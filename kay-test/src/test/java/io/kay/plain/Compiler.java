@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.eclipse.jdt.core.compiler.batch.BatchCompiler;
 
@@ -25,19 +26,23 @@ enum Compiler {
             import java.util.function.*; import java.util.stream.*;
             """;
 
-    /** Returns what the compiler prints. The source lies in the package {@code app}, and its first class names its file. */
+    /** Returns what the compiler prints. The source lies in the package {@code app} unless it names one, and its first class names its file. */
     String compile(Path out, List<Path> libraries, String source, String... options) throws IOException {
         Path sources = Files.createDirectories(out.resolveSibling(out.getFileName() + "-sources"));
         Path file = Files.createDirectories(sources.resolve("app"))
                 .resolve(source.replaceFirst("(?s).*?(?:class|interface) (\\w+).*", "$1.java"));
-        String classPath = System.getProperty("java.class.path");
+        // Lombok would be found as a service, so it takes part only where the options name it.
+        boolean withLombok = String.join(" ", options).contains("lombok");
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> withLombok || !entry.contains("projectlombok"))
+                .collect(Collectors.joining(File.pathSeparator));
         List<String> arguments = new ArrayList<>(List.of(options));
         arguments.addAll(this == JAVAC ? List.of("-Xlint:all,-processing,-path") : List.of("-25", "-nowarn"));
         arguments.addAll(List.of("-d", Files.createDirectories(out).toString(), "-s", sources.toString(),
                 "-processorpath", classPath, "-cp",
                 libraries.stream().map(library -> library + File.pathSeparator).collect(Collectors.joining())
                         + classPath,
-                Files.writeString(file, IMPORTS + source).toString()));
+                Files.writeString(file, source.startsWith("package ") ? source : IMPORTS + source).toString()));
         StringWriter printed = new StringWriter();
         try (PrintWriter writer = new PrintWriter(printed)) {
             if (this == JAVAC) {

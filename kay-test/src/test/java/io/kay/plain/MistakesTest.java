@@ -65,7 +65,9 @@ class MistakesTest {
             private Map<Float, Long> seen;                                     | Cart.seen   | use String, a whole number
             private transient long cache;                                      | Cart.cache  | remove transient
             private static long all;                                           | Cart.all    | remove static
-            @Key private String id;                                            | Cart.id     | another name
+            private Long id;                                                   | Cart.id     | add @Key
+            protected long total;                                              | Cart.total  | add private
+            Cart(int one) {} Cart(long other) {}                               | Cart        | @Autowired
             @Key @io.kay.hidden.Hidden private String pin;                     | Cart.pin    | remove @Hidden
             private Alarm bell;                                                | Cart.bell   | @OnAlarm
             @OnAlarm("bell") void ring() {}                                    | Cart.ring   | private Alarm bell
@@ -129,6 +131,7 @@ class MistakesTest {
             private Instant at = Instant.now();                                       | Cart.at    | @Spawn
             private Instant at = Instant.ofEpochMilli(System.nanoTime());             | Cart.at    | @Spawn
             private long limit; Cart(LongSupplier bean) { limit = bean.getAsLong(); } | Cart.limit | @Spawn
+            private long n; Cart() { this(System.nanoTime()); } Cart(long m) { n = m; } | Cart.n   | @Spawn
             private List<UUID> ids = Arrays.asList(UUID.randomUUID());                | Cart.ids   | @Spawn
             private long n; private final Runnable hook = () -> n++;                  | Cart       | a private method
             Cart(Consumer<Object> all) { all.accept(this); }                          | Cart       | a private method
@@ -152,7 +155,7 @@ class MistakesTest {
                 "-proc:none");
 
         assertThatThrownBy(() -> builder("1", "Cart")).hasMessageContainingAll("Cart differs in getTotal(), more",
-                "put Lombok before kay-processor");
+                "put it before kay-processor");
     }
 
     @ParameterizedTest

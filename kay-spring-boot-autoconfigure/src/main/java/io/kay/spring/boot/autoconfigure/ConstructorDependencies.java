@@ -14,6 +14,7 @@ import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.MethodParameter;
 
 import io.kay.dispatch.Dependencies;
+import io.kay.guard.ActorClasses;
 
 /**
  * Resolves the constructor parameters of an actor class as Spring resolves those of a bean. This includes generics,
@@ -46,15 +47,11 @@ final class ConstructorDependencies implements Dependencies {
     }
 
     private @Nullable Object[] resolve() {
-        Constructor<?>[] constructors = actorType.getDeclaredConstructors();
-        if (constructors.length != 1) {
-            throw new IllegalStateException(
-                    actorType.getName() + " has " + constructors.length + " constructors; declare exactly one");
-        }
+        Constructor<?> constructor = ActorClasses.constructor(actorType);
         @Nullable
-        Object[] resolved = new Object[constructors[0].getParameterCount()];
+        Object[] resolved = new Object[constructor.getParameterCount()];
         for (int i = 0; i < resolved.length; i++) {
-            resolved[i] = resolve(new MethodParameter(constructors[0], i));
+            resolved[i] = resolve(new MethodParameter(constructor, i));
         }
         return resolved;
     }

@@ -159,6 +159,32 @@ public interface Actors<A> {
     }
 
     /**
+     * {@return the {@linkplain io.kay.value.GeneratedKey generated key} of a new instance of a plain class} This is a
+     * transaction, or a part of the one whose lambda is running. It waits, which no handler or event loop may.
+     *
+     * @param <K> the key
+     * @param keyClass the class of the key's field, such as {@code Long.class}
+     * @param call calls a {@code @Spawn} method of its parameter, or any handler if the class has none
+     */
+    default <K> K create(Class<K> keyClass, Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    /**
+     * {@return the key as from {@link #create(Class, Consumer)}, but the same for each repetition of a request} The
+     * request is remembered for 24 hours, also if its instance dies. One that was refused is not remembered.
+     *
+     * @param <K> the key
+     * @param keyClass the class of the key's field, such as {@code Long.class}
+     * @param request a {@code String}, {@code UUID} or {@code long}; all callers of this actor type share one set of ids
+     * @param call calls a {@code @Spawn} method of its parameter, or any handler if the class has none
+     * @throws RequestConflictException if the request id was used for another call
+     */
+    default <K> K create(Class<K> keyClass, Object request, Consumer<? super A> call) {
+        throw noCalls();
+    }
+
+    /**
      * {@return the answer to a call as by {@link #of}, without waiting for it}
      *
      * @param <R> the answer

@@ -501,6 +501,20 @@ public interface World {
     }
 
     /**
+     * {@return the {@linkplain io.kay.value.GeneratedKey generated key} of an instance that is created within the
+     * {@linkplain #of transaction} of the running handler} It can be called at once.
+     *
+     * @param <A> the actor type
+     * @param <K> the key
+     * @param type a plain actor class
+     * @param keyClass the class of the key's field, such as {@code Long.class}
+     * @param call calls a {@code @Spawn} method of its parameter, or any handler if the class has none
+     */
+    default <A, K> K create(Class<A> type, Class<K> keyClass, Consumer<? super A> call) {
+        throw noTransactions();
+    }
+
+    /**
      * {@return a call as a message, for timers and replies}
      *
      * @param <A> the actor type

@@ -40,6 +40,7 @@ import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
 import io.kay.plain.CallChecks;
+import io.kay.plain.Creation;
 import io.kay.plain.PlainType;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
@@ -58,6 +59,7 @@ import io.kay.store.ChunkStorage;
 import io.kay.turn.transaction.CallingTypes;
 import io.kay.turn.transaction.ClaimType;
 import io.kay.turn.transaction.DomainTransactions;
+import io.kay.turn.transaction.KeyEntryType;
 import io.kay.turn.transaction.UniqueRule;
 
 /**
@@ -219,6 +221,9 @@ public final class ActorSystemBuilder {
         types.put(type, dependencies);
         if (!UniqueRule.of(type).isEmpty()) {
             types.put(ClaimType.INSTANCE, dependencies); // it asks for none
+        }
+        if (Creation.declaredBy(type).isPresent()) {
+            types.put(KeyEntryType.INSTANCE, dependencies);
         }
         return this;
     }
@@ -888,7 +893,7 @@ public final class ActorSystemBuilder {
         Settings settings = settings(dryRun);
         Assembly.requireSupported(settings, journal);
         if (identity != null && !commits && !execution.isVirtual()
-                && types.keySet().stream().anyMatch(CallingTypes::calls)) {
+                && (types.keySet().stream().anyMatch(CallingTypes::calls) || types.containsKey(KeyEntryType.INSTANCE))) {
             throw DomainTransactions.needsCommits();
         }
         if (claimed != null) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,8 @@ import io.kay.turn.run.PanicRetries;
 import io.kay.turn.run.Partitions;
 import io.kay.turn.run.QueueChanges;
 import io.kay.turn.transaction.DomainTransactions;
+import io.kay.turn.transaction.GeneratedKeys;
+import io.kay.turn.transaction.KeyEntry;
 import io.kay.turn.transaction.LambdaTransactions;
 import io.kay.worker.AskDiagnosis;
 import io.kay.worker.SlowCalls;
@@ -236,7 +239,8 @@ final class Assembly {
         List<PendingReplies> replies = new ArrayList<>();
         expiry = new AskExpiry(pendingAsks, replies, panics, timers, callbacks, execution);
         DomainCalls calls = new DomainCalls();
-        transactions = new DomainTransactions(routing, calls, lifeCycle, execution, new DomainTransactions.Options(
+        transactions = new DomainTransactions(routing, calls, lifeCycle, execution,
+                new GeneratedKeys(registry, execution, firstAsk, this::reserveKeys), new DomainTransactions.Options(
                 sending.askTimeout(), settings.commits(), place.inCluster(), settings.publishing().sink()));
         partitions = new Partitions(registry,
                 new PartitionServices(storage, routing, deadLetters, panics, timers, replies, expiry, this::diagnosis,
@@ -400,6 +404,10 @@ final class Assembly {
     private boolean holdsOutputs() {
         return settings.commits() && commits.end() == null
                 && (!ingress.gate().isIdle() || (guests != null && !guests.isIdle()));
+    }
+
+    private CompletableFuture<long[]> reserveKeys(KeyEntry.Open counter, KeyEntry.Reserve reserve) {
+        return asks.ask(counter, reserve, settings.sending().askTimeout());
     }
 
     /** Creates the actor objects, which needs their constructor arguments. */

@@ -20,6 +20,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Capability;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.plain.Creation;
 import io.kay.route.Registry;
 import io.kay.route.TypeNames;
 import io.kay.storage.start.Persistence;
@@ -80,16 +81,18 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
                 OnFailure declared = type.type().getAnnotation(OnFailure.class);
                 String name = type.name();
                 boolean unique = !UniqueRule.of(type).isEmpty();
+                boolean needsUndo = unique || Creation.declaredBy(type).isPresent();
                 if (policyOf.getOrDefault(name,
-                        declared != null ? declared.value() : unique ? FailurePolicy.UNDO : ofAll)
+                        declared != null ? declared.value() : needsUndo ? FailurePolicy.UNDO : ofAll)
                         == FailurePolicy.UNDO) {
                     found.undoing.add(name);
                     if (orderOf.getOrDefault(name, declared != null && declared.keepOrder())) {
                         found.ordered.add(name);
                     }
-                } else if (unique) {
+                } else if (needsUndo) {
                     throw new IllegalArgumentException(name
-                            + " has a @Unique field, which needs the failure policy undo; remove its policy panic");
+                            + " has a " + (unique ? "@Unique" : "@GeneratedKey")
+                            + " field, which needs the failure policy undo; remove its policy panic");
                 }
             }
             return found;

@@ -18,7 +18,7 @@ public abstract class Caller {
     /**
      * Returns the answer to a question, or without one the id of the instance that is born.
      *
-     * @param to an id, a key's address or a birth
+     * @param to an id, a key's address, a birth, or a {@link Creation}, for which the key is returned
      */
     public abstract @Nullable Object invoke(Object to, @Nullable Object question);
 
@@ -40,6 +40,12 @@ public abstract class Caller {
 
     public final <A> Id<A> call(Spawning<A> birth) {
         return typed(invoke(birth, null));
+    }
+
+    /** Returns the key of the new instance. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // the creation was made for this class of keys
+    final <K> K create(Creation creation) {
+        return typed(invoke(creation, null));
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals", "NullAway"}) // only the answer Void is null

@@ -1,5 +1,7 @@
 package io.kay.plain;
 
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -11,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Id;
+import io.kay.InvalidIdException;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Question;
 import io.kay.Spawning;
 import io.kay.guard.UserCode;
+import io.kay.transaction.Transactions;
 
 /** Gives the handle of an actor type the calls of plain classes. Any thread. */
 public abstract class CallingActors<A> implements Actors<A> {
@@ -62,6 +66,34 @@ public abstract class CallingActors<A> implements Actors<A> {
     @Override
     public final Id<A> create(Consumer<? super A> call) {
         return createBy(birth(call));
+    }
+
+    @Override
+    public final <K> K create(Class<K> keyClass, Consumer<? super A> call) {
+        return createKeyed(keyClass, null, call);
+    }
+
+    @Override
+    public final <K> K create(Class<K> keyClass, Object request, Consumer<? super A> call) {
+        if (request == null || request.equals("")) {
+            throw new InvalidIdException("The request id for a new " + name() + " is missing");
+        } else if (!(request instanceof String || request instanceof UUID || request instanceof Long
+                || request instanceof Integer)) {
+            throw new IllegalArgumentException("A request id is a UUID, String or long, not a "
+                    + request.getClass().getSimpleName() + "; use one of these");
+        }
+        return createKeyed(keyClass, request.toString(), call);
+    }
+
+    private <K> K createKeyed(Class<K> keyClass, @Nullable String request, Consumer<? super A> call) {
+        Creation creation = plain().creation(keyClass, request, call);
+        check.accept(creation.call());
+        if (isWorker()) {
+            throw new IllegalStateException(
+                    "Creating a " + name() + " waits for its key, which a handler must not; use world.create");
+        }
+        Supplier<K> create = () -> Objects.requireNonNull(OpenTransaction.current()).create(creation);
+        return OpenTransaction.current() == null ? Transactions.of(system).get(create) : create.get();
     }
 
     private Id<A> createBy(Spawning<A> birth) {

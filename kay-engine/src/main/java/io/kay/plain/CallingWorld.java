@@ -57,6 +57,13 @@ public abstract class CallingWorld extends Caller implements World {
     }
 
     @Override
+    public final <A, K> K create(Class<A> type, Class<K> keyClass, Consumer<? super A> call) {
+        Creation creation = PlainType.of(type).creation(keyClass, null, call);
+        var _ = checks.checkedInHandler(creation.call());
+        return create(creation);
+    }
+
+    @Override
     public final <A> Message<A> message(Class<A> type, Consumer<? super A> call) {
         PlainType<A> plain = PlainType.of(type);
         return checks.checkedInHandler(plain.message(plain.record(null, call)));

@@ -15,4 +15,10 @@ public interface PlainDefinition {
     /** The birth of an instance at its first use; null if only a {@code @Spawn} method creates instances. */
     @Nullable
     Object firstUse(@Nullable Object key);
+
+    /** The birth of a {@code @Spawn} method with another key. The processor overrides it where keys are generated. */
+    default Object withKey(Object birth, Object key) {
+        throw new IllegalStateException(
+                birth.getClass().getName() + " was compiled before its key got @GeneratedKey; compile it again");
+    }
 }

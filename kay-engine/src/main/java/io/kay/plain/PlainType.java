@@ -1,11 +1,13 @@
 package io.kay.plain;
 
 import java.lang.IllegalArgumentException;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,6 +25,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.form.ValueClass;
+import io.kay.value.GeneratedKey;
 
 /** Makes the references and messages of one plain actor class. Any thread. */
 public final class PlainType<A> {
@@ -37,6 +40,8 @@ public final class PlainType<A> {
     private final Class<A> type;
     private final PlainDefinition definition;
     private final @Nullable KeyDefinition key;
+    private final ActorTypeDefinition<A> actors;
+    private final @Nullable GeneratedKey generated;
     private final Reference prototype;
 
     private PlainType(ActorTypeDefinition<A> actors) {
@@ -47,6 +52,8 @@ public final class PlainType<A> {
         this.type = actors.type();
         this.definition = plain;
         this.key = actors.key();
+        this.actors = actors;
+        this.generated = Creation.declaredBy(actors).orElse(null);
         this.prototype = withoutConstructor(plain.referenceClass());
     }
 
@@ -145,11 +152,29 @@ public final class PlainType<A> {
     /** The birth of an instance without a key: the call of a lambda, or without one the birth of a type that has no {@code @Spawn} method. */
     @SuppressWarnings("unchecked") // as above
     Spawning<A> spawning(@Nullable Consumer<? super A> lambda) {
-        if (key != null) {
+        if (key != null && generated != null) {
+            throw new IllegalArgumentException(type.getSimpleName() + " has a generated key; give create "
+                    + key.type().getSimpleName() + ".class before the lambda, and it returns the key");
+        } else if (key != null) {
             throw new IllegalArgumentException(
                     type.getSimpleName() + " has a key, so create does not apply; use of(key)");
         }
         return birth(lambda == null ? definition.firstUse(null) : record(null, lambda), Spawning.class);
+    }
+
+    /** Records the call that creates an instance with a generated key. */
+    Creation creation(Class<?> keyClass, @Nullable String request, Consumer<? super A> lambda) {
+        if (key == null || generated == null) {
+            throw new IllegalArgumentException(
+                    type.getSimpleName() + " has no generated key; annotate a field with @Key and @GeneratedKey");
+        } else if (MethodType.methodType(keyClass).wrap().returnType() != key.type()) {
+            throw new IllegalArgumentException("The key " + type.getSimpleName() + "." + key.name() + " is no "
+                    + keyClass.getSimpleName() + "; give create " + key.type().getSimpleName() + ".class");
+        }
+        Object blank = Creation.key(key.type(), new UUID(0, 0));
+        Object call = record(blank, lambda);
+        return new Creation(actors, key.type(), generated.from(),
+                definition.firstUse(blank) == null ? birth(call, KeyedSpawning.class) : call, request);
     }
 
     <B> B birth(@Nullable Object recorded, Class<B> kind) {

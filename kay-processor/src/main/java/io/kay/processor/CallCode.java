@@ -216,10 +216,25 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                     @java.lang.Override default java.lang.Class<Reference$> referenceClass() { return Reference$.class; }
                     @java.lang.Override default java.util.List<java.lang.String> fieldNames() { return FIELDS$; }
                     @java.lang.Override default java.lang.Object firstUse(java.lang.Object key) { return %s; }
-                }
+                %s}
                 """
                 .formatted(join(actor.fields(), ", ", field -> '"' + field.name() + '"'), firstUse().map(
                         name -> "new " + name + "(" + keyType().map(key -> "(" + key.box() + ") key").orElse("") + ")")
-                        .orElse("null"));
+                        .orElse("null"), withKey().indent(4));
+    }
+
+    /** The lambda of a creation runs once, before the key is known. So its birth is copied for each key that is tried. */
+    private String withKey() {
+        if (actor.members().key().filter(key -> mirrors.has(key, KeyReader.GENERATED)).isEmpty()) {
+            return "";
+        }
+        return """
+                @java.lang.Override default java.lang.Object withKey(java.lang.Object birth, java.lang.Object key) {
+                %s    return io.kay.plain.PlainDefinition.super.withKey(birth, key);
+                }
+                """.formatted(join(actor.calls().stream().filter(this::isBirth).toList(), "",
+                birth -> "    if (birth instanceof %1$s it) return new %1$s((%2$s) key%3$s);\n".formatted(
+                        PlainModel.record(birth), keyType().orElseThrow().box(),
+                        join(birth.getParameters(), "", parameter -> ", it." + parameter.getSimpleName() + "()"))));
     }
 }

@@ -3,6 +3,7 @@ package io.kay.processor;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
 
@@ -14,6 +15,11 @@ record KeyPlacement(Mirrors mirrors, Diagnostics diagnostics) {
         if (mirrors.isRecord(type)) {
             checkComponents(type);
             return;
+        }
+        for (VariableElement field : ElementFilter.fieldsIn(type.getEnclosedElements())) {
+            if (mirrors.has(field, KeyReader.GENERATED) && !mirrors.has(field, Names.KEY)) {
+                diagnostics.error(field, Members.path(field) + ": kay generates only keys; add @Key, or remove @GeneratedKey");
+            }
         }
         for (ExecutableElement method : ElementFilter.methodsIn(type.getEnclosedElements())) {
             if (mirrors.has(method, Names.KEY) && !Members.isGetter(method)) {
@@ -34,6 +40,11 @@ record KeyPlacement(Mirrors mirrors, Diagnostics diagnostics) {
 
     /** {@link KeyReader} looks at the components of spawnings. */
     private void checkComponents(TypeElement record) {
+        ElementFilter.fieldsIn(record.getEnclosedElements())
+                .stream()
+                .filter(field -> mirrors.has(field, KeyReader.GENERATED))
+                .forEach(field -> diagnostics.error(field, Members.path(field)
+                        + ": kay generates only the whole key of a plain class; remove @GeneratedKey"));
         MessageKind kind = MessageDeclaration.of(record, mirrors).map(MessageDeclaration::kind).orElse(null);
         if (kind == MessageKind.SPAWNING) {
             return;

@@ -9,8 +9,12 @@ import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
 
+import com.palantir.javapoet.ClassName;
+
 /** Reads the key of an actor type, and reports births that do not give it exactly one. */
 record KeyReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
+
+    static final ClassName GENERATED = ClassName.get("io.kay.value", "GeneratedKey");
 
     /** The key; empty if the type has none, or after reporting what is wrong. */
     Optional<KeyModel> read(Members members, List<Property> properties, List<Handler> handlers) {

@@ -22,6 +22,7 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 
 /** Reads the fields and public methods of a plain actor class. Their types are checked later, in the class that is generated around it. */
@@ -134,6 +135,8 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
                 && field.arguments().equals(List.of(ClassName.get(members.type()))))) {
             return "a field of this name identifies the instance; add @Key, and @GeneratedKey if kay is to choose it."
                     + " For the id that kay gives each instance, declare it as Id<" + Names.display(members.type()) + ">";
+        } else if (mirrors.has(element, KeyReader.GENERATED)) {
+            return mistakeOfGenerated(field);
         } else if (type.getKind() == TypeKind.DECLARED && GrowingKind.of(ClassName.get(mirrors.element(type)))
                 .filter(kind -> kind != GrowingKind.EXTERNAL)
                 .isPresent()) {
@@ -147,6 +150,18 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
         return hasKeys && field.storedType().isPresent() ? ""
                 : mirrors.display(type) + " has keys that a stored map cannot have; use String, a whole number, an enum,"
  + " UUID, the Id of one actor type or a class of java.time";
+    }
+
+    private String mistakeOfGenerated(PlainField key) {
+        Object from = mirrors.value(mirrors.annotation(key.element(), KeyReader.GENERATED).orElseThrow(), "from").getValue();
+        long first = from instanceof Number number ? number.longValue() : 1;
+        long last = key.type().box().equals(TypeName.INT.box()) ? Integer.MAX_VALUE : (1L << 53) - 1;
+        return switch (key.type().box().toString()) {
+            case "java.lang.Long", "java.lang.Integer" ->
+                first >= 1 && first <= last ? "" : "from = " + first + " is out of range; use 1 to " + last;
+            case "java.util.UUID", "java.lang.String" -> first == 1 ? "" : "a generated UUID is random; remove from";
+            default -> "kay cannot generate a " + mirrors.display(key.mirror()) + "; use long, int, UUID or String";
+        };
     }
 
     /** Checks a field that is final or static, and so belongs to no instance. */
@@ -214,6 +229,9 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
         } else if (birth && (call.getReturnType().getKind() != TypeKind.VOID
                 || !call.getModifiers().contains(Modifier.PUBLIC))) {
             return "a @Spawn method is called from outside, and has no answer; declare it public void";
+        } else if (birth && members.key().filter(key -> mirrors.has(key, KeyReader.GENERATED)).isPresent()
+                && call.getParameters().stream().anyMatch(each -> mirrors.has(each, RequestReader.REQUEST_ID))) {
+            return "the request id of a birth goes to create(keyClass, request, call); remove that parameter";
         } else if (birth
                 && members.key().filter(key -> parameters.contains(key.getSimpleName().toString())).isPresent()) {
             return "kay sets the key from of(key) before this method runs; remove that parameter";

@@ -421,7 +421,7 @@ public final class ActorTestKit implements AutoCloseable {
      */
     public <A> Actors<A> actors(Class<A> type) {
         ActorSystem current = (ActorSystem) Proxy.newProxyInstance(ActorSystem.class.getClassLoader(),
-                new Class<?>[] {ActorSystem.class}, (_, method, arguments) -> {
+                new Class<?>[] {ActorSystem.class, Transactions.Provider.class}, (_, method, arguments) -> {
                     try {
                         return method.invoke(system(), arguments);
                     } catch (InvocationTargetException e) {

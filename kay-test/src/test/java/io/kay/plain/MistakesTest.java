@@ -69,6 +69,9 @@ class MistakesTest {
             protected long total;                                              | Cart.total  | add private
             Cart(int one) {} Cart(long other) {}                               | Cart        | @Autowired
             @Key @io.kay.hidden.Hidden private String pin;                     | Cart.pin    | remove @Hidden
+            @io.kay.value.GeneratedKey private long n;                         | Cart.n      | add @Key
+            @Key @io.kay.value.GeneratedKey private Month n;                   | Cart.n      | use long, int, UUID
+            @Key @io.kay.value.GeneratedKey(from = 0) private int n;           | Cart.n      | use 1 to 2147483647
             private Alarm bell;                                                | Cart.bell   | @OnAlarm
             @OnAlarm("bell") void ring() {}                                    | Cart.ring   | private Alarm bell
             public void add(int n) {} public void add(long n) {}               | Cart.add    | rename one

@@ -62,6 +62,11 @@ public final class RequestHash {
                         codec.schema().hashCode(), new RequestHash(codec, BY_VALUE).hash(message));
     }
 
+    /** The hash of a message's content, as a request has it. */
+    public static long byValue(MessageCodec<?> codec, Object message) {
+        return new RequestHash(codec, BY_VALUE).hash(message);
+    }
+
     /** The hash that tells 10.50 from 10.5. Stored answer handles follow from it. */
     public static long asWritten(MessageCodec<?> codec, Object message) {
         return new RequestHash(codec, AS_WRITTEN).hash(message);
@@ -76,7 +81,7 @@ public final class RequestHash {
         return found;
     }
 
-    static UUID digest(String text) {
+    public static UUID digest(String text) {
         ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * text.length());
         chars.asCharBuffer().put(text); // a charset would replace lone surrogates
         return digest(chars.array());

@@ -32,11 +32,15 @@ public final class CallingTypes {
     private static boolean namesCall(ClassModel file) {
         for (PoolEntry entry : file.constantPool()) {
             if (entry instanceof MemberRefEntry member && member.owner().asInternalName().equals("io/kay/World")
-                    && METHODS.contains(member.name().stringValue())) {
+                    && (METHODS.contains(member.name().stringValue()) || createsWithKey(member))) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static boolean createsWithKey(MemberRefEntry member) {
+        return member.name().equalsString("create") && !member.type().stringValue().endsWith(")Lio/kay/Id;");
     }
 
     static String needsUndo(RegisteredType<?> type, String what) {

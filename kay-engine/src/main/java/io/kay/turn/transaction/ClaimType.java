@@ -1,16 +1,10 @@
 package io.kay.turn.transaction;
 
-import java.lang.foreign.MemorySegment;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-
-import org.jspecify.annotations.Nullable;
 
 import io.kay.Answer;
 import io.kay.Fate;
-import io.kay.Id;
 import io.kay.LongList;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -18,15 +12,10 @@ import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
 import io.kay.message.MessageCodec;
-import io.kay.message.QuestionCodec;
 import io.kay.state.FieldKind;
-import io.kay.state.RowLongList;
-import io.kay.state.Rows;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
-import io.kay.state.StateReader;
 import io.kay.state.Tails;
 
 /** What the processor would write for {@link Claim}; none runs on this module. */
@@ -76,18 +65,10 @@ public final class ClaimType extends ActorTypeDefinition<Claim> {
         return new Handlers(tails);
     }
 
-    private static final class Handlers extends Dispatcher {
-
-        private final Tails tails;
-        private @Nullable MemorySegment chunk;
-        private long row;
+    private static final class Handlers extends NumbersDispatcher {
 
         Handlers(Tails tails) {
-            this.tails = tails;
-        }
-
-        private LongList owners() {
-            return new RowLongList(tails, Objects.requireNonNull(chunk), row, OWNERS);
+            super(tails, OWNERS);
         }
 
         @Override
@@ -99,7 +80,7 @@ public final class ClaimType extends ActorTypeDefinition<Claim> {
         @SuppressWarnings("unchecked") // the handle is that of an Update
         public Fate answerLater(int handler, Object question, Answer<?> answer, World world) {
             Claim.Update update = (Claim.Update) question;
-            LongList owners = owners();
+            LongList owners = numbers();
             int index = owners.indexOf(update.owner());
             int other = index == 0 ? 1 : 0;
             world.answer((Answer<long[]>) answer, other < owners.size() ? new long[] {owners.get(other)} : new long[0]);
@@ -113,46 +94,7 @@ public final class ClaimType extends ActorTypeDefinition<Claim> {
 
         @Override
         public Object answer(int handler, Object question, World world) {
-            return owners().toArray();
-        }
-
-        @Override
-        public void at(MemorySegment rows, long offset) {
-            chunk = rows;
-            row = offset;
-            tails.enter();
-        }
-
-        @Override
-        public void leave() {
-            chunk = null;
-            tails.leave();
-        }
-
-        @Override
-        public long row() {
-            return row;
-        }
-
-        @Override
-        public long id() {
-            return chunk == null ? Id.none().bits() : StateReader.id(chunk, row);
-        }
-
-        @Override
-        public void before(MemorySegment image) {
-            // All that changes lies outside the row.
-        }
-
-        @Override
-        public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store, int from, int to,
-                World world) {
-            throw unknown(handler);
-        }
-
-        @Override
-        public int broadcast(int handler, Object message, MemorySegment rows, long first, int count, World world) {
-            throw unknown(handler);
+            return numbers().toArray();
         }
     }
 
@@ -175,41 +117,7 @@ public final class ClaimType extends ActorTypeDefinition<Claim> {
         }
     }
 
-    /** The codec of a question that is answered with owners. */
-    private abstract static class AskingCodec<Q> extends QuestionCodec<Q, long[]> {
-
-        AskingCodec(Class<Q> type, int size, String schema) {
-            super(type, false, size, schema, VARIABLE, "[long]");
-        }
-
-        @Override
-        public int answerBound(long[] owners) {
-            return Integer.BYTES + owners.length * Long.BYTES;
-        }
-
-        @Override
-        public int writeAnswer(long[] owners, Block block, int offset) {
-            block.seek(offset);
-            block.putInt(owners.length);
-            Arrays.stream(owners).forEach(block::putLong);
-            return block.cursor();
-        }
-
-        @Override
-        public long[] readAnswer(Block block, int offset) {
-            block.seek(offset);
-            long[] owners = new long[block.nextInt()];
-            Arrays.setAll(owners, _ -> block.nextLong());
-            return owners;
-        }
-
-        @Override
-        public int checkAnswer(Block block, int from, int to) {
-            return BlockCheck.elements(block, from, to, Long.BYTES, "the owners of a claim");
-        }
-    }
-
-    private static final class UpdateCodec extends AskingCodec<Claim.Update> {
+    private static final class UpdateCodec extends NumbersCodec<Claim.Update> {
 
         UpdateCodec() {
             super(Claim.Update.class, Long.BYTES + 1, "(owner long, owns boolean)");
@@ -228,7 +136,7 @@ public final class ClaimType extends ActorTypeDefinition<Claim> {
         }
     }
 
-    private static final class OwnersCodec extends AskingCodec<Claim.Owners> {
+    private static final class OwnersCodec extends NumbersCodec<Claim.Owners> {
 
         OwnersCodec() {
             super(Claim.Owners.class, 0, "()");

@@ -26,6 +26,7 @@ public final class DomainTransactions {
     final DomainCalls calls;
     final NoteRouter router;
     final UniqueRules rules;
+    final GeneratedKeys keys;
     final LifeCycle lifeCycle;
     final Options options;
     /** The ids that callees have spawned, until their births are published or dropped. */
@@ -45,7 +46,8 @@ public final class DomainTransactions {
     public record Options(Duration timeout, boolean commits, boolean inCluster, @Nullable EventSink events) {}
 
     public DomainTransactions(Routing routing, DomainCalls calls, LifeCycle lifeCycle, TimeSource time,
-            Options options) {
+            GeneratedKeys keys, Options options) {
+        this.keys = keys;
         this.routing = routing;
         this.calls = calls;
         this.lifeCycle = lifeCycle;
@@ -69,8 +71,8 @@ public final class DomainTransactions {
 
     public static IllegalStateException needsCommits() {
         return new IllegalStateException(
-                "Transactions and @Unique need commits in a cluster, or a crash could leave half of a change."
-                        + " Set kay.commits.enabled=true (builder: commits)");
+                "Transactions, @Unique and @GeneratedKey need commits in a cluster, or a crash could leave half of"
+                        + " a change. Set kay.commits.enabled=true (builder: commits)");
     }
 
     /** Counts tentative changes as memory, so that the reserve has room for them when they are installed. */

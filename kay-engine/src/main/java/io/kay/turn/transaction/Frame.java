@@ -10,12 +10,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.plain.Creation;
 import io.kay.route.EncodedMessage;
 import io.kay.route.RegisteredType;
 import io.kay.turn.Suspended;
 
 /** What the runs of one handler in one attempt share: the outcomes of its calls, its time, its UUIDs and its ids. Owner only. */
-final class Frame {
+final class Frame implements GeneratedKeys.Creator {
 
     private final Site site;
     private final List<Step> steps = new ArrayList<>(2);
@@ -23,12 +24,16 @@ final class Frame {
     /** The ids that this run has spawned, and those that an undone run has left for it. */
     private final List<Long> spawned = new ArrayList<>(0);
     private final List<Long> spare = new ArrayList<>(0);
+    private final List<DrawnKey> keys = new ArrayList<>(0);
+    private int nextKey;
     private int nextStep;
     private int nextUuid;
     private @Nullable Instant now;
     private @Nullable Step pending;
     private @Nullable Setback setback;
     Progress progress;
+
+    private record DrawnKey(Class<?> type, UUID bits) {}
 
     private static final class Step {
 
@@ -55,15 +60,19 @@ final class Frame {
     void rewind() {
         nextStep = 0;
         nextUuid = 0;
+        nextKey = 0;
         pending = null;
         setback = null;
     }
 
     /** Gives the outcome that an earlier run has waited for, or suspends this run. */
-    @Nullable
-    Object call(Object to, @Nullable Object question) {
+    @Override
+    public @Nullable Object call(Object to, @Nullable Object question) {
         if (isSuspended()) {
             throw Suspended.SIGNAL;
+        }
+        if (to instanceof Creation creation) {
+            return site.domain.keys.create(creation, this);
         }
         if (nextStep == steps.size()) {
             if (progress.isFull()) {
@@ -148,6 +157,20 @@ final class Frame {
             uuids.add(fresh.get());
         }
         return uuids.get(nextUuid++);
+    }
+
+    /** A handler cannot wait for a block of numbers, so without one its transaction begins again after a pause. */
+    @Override
+    public UUID draw(Creation creation) {
+        if (nextKey == keys.size() || keys.get(nextKey).type != creation.type().type()) {
+            UUID bits = site.domain.keys.draw(creation, site.ready::add);
+            if (bits == null) {
+                giveUp(site.domain.keys.numbers(creation).setback(creation.type().name()));
+                throw Suspended.SIGNAL;
+            }
+            keys.add(nextKey, new DrawnKey(creation.type().type(), bits));
+        }
+        return keys.get(nextKey++).bits;
     }
 
     /** The id for a birth without a key. */

@@ -110,6 +110,10 @@ final class IncomingCalls {
 
         /** A handler gives up its unique values only when it ends, so the instance still has the one of an audit. */
         private Outcome cycle() {
+            Callees.Target owner = invocation.birth() != null && invocation.question() == null ? find() : null;
+            if (owner != null) { // a generated key may be that of the caller
+                return Outcome.id(Outcome.Kind.KEY_TAKEN, owner.id());
+            }
             return invocation.audit() != null ? Outcome.id(Outcome.Kind.ID, invocation.to())
                     : Outcome.text(Outcome.Kind.ILLEGAL, "A call has come back to the " + type.name()
                             + " that is waiting for it. Pass what the callee needs as an argument, call the instance's own method directly, or send");

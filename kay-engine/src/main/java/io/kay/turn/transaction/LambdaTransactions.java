@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -24,6 +25,7 @@ import io.kay.door.Ingress;
 import io.kay.inbox.BlockShelf;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.plain.Caller;
+import io.kay.plain.Creation;
 import io.kay.plain.OpenTransaction;
 import io.kay.reply.Results;
 import io.kay.reply.Throttled;
@@ -129,7 +131,7 @@ public final class LambdaTransactions {
     }
 
     /** One attempt. The lambda's thread only. */
-    private final class Run extends Caller {
+    private final class Run extends Caller implements GeneratedKeys.Creator {
 
         private final Retries retries;
         private final long age;
@@ -149,6 +151,9 @@ public final class LambdaTransactions {
         public @Nullable Object invoke(Object to, @Nullable Object question) {
             if (setback != null) {
                 throw Suspended.SIGNAL;
+            }
+            if (to instanceof Creation creation) {
+                return domain.keys.create(creation, this);
             }
             if (!(to instanceof Id || to instanceof KeyAddress)) {
                 check.accept(to);
@@ -170,6 +175,36 @@ public final class LambdaTransactions {
                 throw new Throttled(outcome.text()).forAsker();
             }
             return outcome.get(registry, blocks, call);
+        }
+
+        @Override
+        public @Nullable Object call(Object to, @Nullable Object question) {
+            return invoke(to, question);
+        }
+
+        @Override
+        public UUID draw(Creation creation) {
+            UUID bits;
+            while ((bits = domain.keys.draw(creation, Runnable::run)) == null) {
+                KeyNumbers numbers = domain.keys.numbers(creation);
+                long now = ingress.time().nanoTime();
+                if (retries.nanosLeft(now) <= 0) {
+                    retries.note(numbers.setback(creation.type().name()));
+                    requireTime();
+                }
+                domain.lifeCycle.requireBefore(LifeCycle.Phase.STOPPING);
+                if (!await(numbers.refill(Runnable::run), Duration.ofNanos(retries.nanosLeft(now))).orElse(true)) {
+                    var _ = await(new CompletableFuture<>(), PAUSE);
+                }
+            }
+            return bits;
+        }
+
+        private void requireTime() {
+            RuntimeException failure = retries.failure(ingress.time().nanoTime());
+            if (failure != null) {
+                throw failure instanceof Throttled late ? late.forAsker() : failure;
+            }
         }
 
         private int birthplace() {
@@ -215,11 +250,7 @@ public final class LambdaTransactions {
         long prepareNext() {
             Setback last = Objects.requireNonNull(setback);
             retries.note(last);
-            RuntimeException failure = retries.failure(ingress.time().nanoTime());
-            if (failure != null) {
-                throw failure instanceof Throttled late ? late.forAsker()
-                        : failure;
-            }
+            requireTime();
             if (retries.needsPause(ingress.time())) {
                 var _ = await(new CompletableFuture<>(), PAUSE);
             }

@@ -176,7 +176,7 @@ public interface Actors<A> {
      *
      * @param <K> the key
      * @param keyClass the class of the key's field, such as {@code Long.class}
-     * @param request a {@code String}, {@code UUID} or {@code long}; all callers of this actor type share one set of ids
+     * @param request a {@code String}, {@code UUID} or {@code long}; all callers of this type share one set of ids
      * @param call calls a {@code @Spawn} method of its parameter, or any handler if the class has none
      * @throws RequestConflictException if the request id was used for another call
      */

@@ -893,7 +893,8 @@ public final class ActorSystemBuilder {
         Settings settings = settings(dryRun);
         Assembly.requireSupported(settings, journal);
         if (identity != null && !commits && !execution.isVirtual()
-                && (types.keySet().stream().anyMatch(CallingTypes::calls) || types.containsKey(KeyEntryType.INSTANCE))) {
+                && (types.keySet().stream().anyMatch(CallingTypes::calls)
+                        || types.containsKey(KeyEntryType.INSTANCE))) {
             throw DomainTransactions.needsCommits();
         }
         if (claimed != null) {

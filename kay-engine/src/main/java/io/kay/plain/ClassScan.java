@@ -58,7 +58,7 @@ public final class ClassScan {
     /** The methods of the class and of its supertypes, by name and descriptor. */
     private final Map<Class<?>, Map<String, MethodScan>> methods = new LinkedHashMap<>();
     private final Set<String> owners = new HashSet<>();
-    /** The constructor that kay calls, and all that it calls on its object. Other constructors may do what they like. */
+    /** The constructor that kay calls, and all that it calls on its object. Other constructors are not checked. */
     private final Set<MethodScan> construction = new LinkedHashSet<>();
     /** By the name of its setter, the path of each field that only kay sets. */
     private final Map<String, String> refusedSetters = new HashMap<>();
@@ -70,7 +70,8 @@ public final class ClassScan {
         methods.put(Object.class, OF_OBJECT);
         add(type);
         followConstructor(type,
-                MethodType.methodType(void.class, ActorClasses.constructor(type).getParameterTypes()).descriptorString());
+                MethodType.methodType(void.class, ActorClasses.constructor(type).getParameterTypes())
+                        .descriptorString());
         requireConstantInitializers();
         requireOwnFields();
     }
@@ -194,11 +195,12 @@ public final class ClassScan {
         }
     }
 
-    /** Private fields can be used by all classes that lie in the same outermost class, protected ones also by subclasses. */
+    /** Private fields can be used by all classes in the same outermost class, protected ones by subclasses. */
     private void requireOwnFields() {
         fields.values()
                 .stream()
-                .<Class<?>>flatMap(field -> Modifier.isPrivate(field.getModifiers()) ? Stream.of(field.getDeclaringClass())
+                .<Class<?>>flatMap(field -> Modifier.isPrivate(field.getModifiers())
+                        ? Stream.of(field.getDeclaringClass())
                         : methods.keySet().stream().filter(field.getDeclaringClass()::isAssignableFrom))
                 .map(Class::getNestHost)
                 .distinct()

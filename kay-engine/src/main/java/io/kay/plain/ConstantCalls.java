@@ -42,7 +42,8 @@ final class ConstantCalls {
         } else if (Form.ofJdk(owner).isPresent()) {
             // Without arguments, a constructor takes its value from the machine, as new Date() does.
             return !varies && !(constructs && call.typeSymbol().parameterCount() == 0);
-        } else if (constructs && (owner == Object.class || owner.isRecord() || Throwable.class.isAssignableFrom(owner))) {
+        } else if (constructs
+                && (owner == Object.class || owner.isRecord() || Throwable.class.isAssignableFrom(owner))) {
             return true;
         }
         return (constructs || call.opcode() == Opcode.INVOKESTATIC) && !owner.getName().startsWith("java.")

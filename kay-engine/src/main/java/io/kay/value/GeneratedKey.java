@@ -12,8 +12,9 @@ import java.lang.annotation.Target;
  * still be created and imported with keys of their own. The type has the failure policy undo, whatever the default is.
  *
  * <p>Each process and each domain reserves numbers in blocks of a thousand or more. A restart loses the rest of its
- * blocks, and a refused or repeated transaction its numbers. The reservations are stored as all state is. So a crash
- * without commits, or the restore of a backup, may free numbers together with their instances.
+ * blocks, and a refused or repeated transaction its numbers. The reservations are stored as all state is. So the
+ * restore of a backup may free numbers together with their instances, and so may a crash without commits or with
+ * commits at intervals.
  *
  * <p>Reservations and request ids are instances of the built-in type {@code KayGeneratedKey}. During the rolling update
  * that brings the first such annotation, {@code create} may fail until all pods have that type. After you remove the

@@ -223,7 +223,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                         .orElse("null"), withKey().indent(4));
     }
 
-    /** The lambda of a creation runs once, before the key is known. So its birth is copied for each key that is tried. */
+    /** The lambda of a creation runs once, before the key is known. So its birth is copied with the key. */
     private String withKey() {
         if (actor.members().key().filter(key -> mirrors.has(key, KeyReader.GENERATED)).isEmpty()) {
             return "";

@@ -18,7 +18,8 @@ record KeyPlacement(Mirrors mirrors, Diagnostics diagnostics) {
         }
         for (VariableElement field : ElementFilter.fieldsIn(type.getEnclosedElements())) {
             if (mirrors.has(field, KeyReader.GENERATED) && !mirrors.has(field, Names.KEY)) {
-                diagnostics.error(field, Members.path(field) + ": kay generates only keys; add @Key, or remove @GeneratedKey");
+                diagnostics.error(field,
+                        Members.path(field) + ": kay generates only keys; add @Key, or remove @GeneratedKey");
             }
         }
         for (ExecutableElement method : ElementFilter.methodsIn(type.getEnclosedElements())) {

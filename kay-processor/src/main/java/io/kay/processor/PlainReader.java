@@ -134,7 +134,8 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
                 && !(field.kind() == PlainField.Kind.OWN_ID
                 && field.arguments().equals(List.of(ClassName.get(members.type()))))) {
             return "a field of this name identifies the instance; add @Key, and @GeneratedKey if kay is to choose it."
-                    + " For the id that kay gives each instance, declare it as Id<" + Names.display(members.type()) + ">";
+                    + " For the id that kay gives each instance, declare it as Id<" + Names.display(members.type())
+                            + ">";
         } else if (mirrors.has(element, KeyReader.GENERATED)) {
             return mistakeOfGenerated(field);
         } else if (type.getKind() == TypeKind.DECLARED && GrowingKind.of(ClassName.get(mirrors.element(type)))
@@ -153,7 +154,8 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
     }
 
     private String mistakeOfGenerated(PlainField key) {
-        Object from = mirrors.value(mirrors.annotation(key.element(), KeyReader.GENERATED).orElseThrow(), "from").getValue();
+        Object from = mirrors.value(mirrors.annotation(key.element(), KeyReader.GENERATED).orElseThrow(), "from")
+                .getValue();
         long first = from instanceof Number number ? number.longValue() : 1;
         long last = key.type().box().equals(TypeName.INT.box()) ? Integer.MAX_VALUE : (1L << 53) - 1;
         return switch (key.type().box().toString()) {

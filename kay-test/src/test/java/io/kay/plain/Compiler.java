@@ -26,7 +26,8 @@ enum Compiler {
             import java.util.function.*; import java.util.stream.*;
             """;
 
-    /** Returns what the compiler prints. The source lies in the package {@code app} unless it names one, and its first class names its file. */
+    /** Returns what the compiler prints. The source's package is {@code app} by default; its first class
+     * names its file. */
     String compile(Path out, List<Path> libraries, String source, String... options) throws IOException {
         Path sources = Files.createDirectories(out.resolveSibling(out.getFileName() + "-sources"));
         Path file = Files.createDirectories(sources.resolve("app"))

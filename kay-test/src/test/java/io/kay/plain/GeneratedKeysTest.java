@@ -145,16 +145,19 @@ class GeneratedKeysTest {
 
         assertThat(notes.create(UUID.class, 7L, note -> note.write("a"))).isEqualTo(first);
         assertThat(notes.existing(second).id()).isEqualTo(second).isNotEqualTo(first);
-        assertThatThrownBy(() -> notes.create(UUID.class, note -> note.write("a"))).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> notes.create(UUID.class, note -> note.write("a")))
+                .isInstanceOf(RefusedException.class);
         assertThat(notes.count()).isEqualTo(2);
     }
 
     @Test
     void mistakesNameTheWayOut() {
         assertThatThrownBy(() -> tickets.create(ticket -> ticket.open("a"))).hasMessageContaining("Long.class");
-        assertThatThrownBy(() -> tickets.create(UUID.class, ticket -> ticket.open("a"))).hasMessageContaining("Long.class");
+        assertThatThrownBy(() -> tickets.create(UUID.class, ticket -> ticket.open("a")))
+                .hasMessageContaining("Long.class");
         assertThatThrownBy(() -> tickets.create(Long.class, Ticket::show)).hasMessageContaining("@Spawn");
-        assertThatThrownBy(() -> tickets.create(Long.class, "", ticket -> ticket.open("a"))).hasMessageContaining("missing");
+        assertThatThrownBy(() -> tickets.create(Long.class, "", ticket -> ticket.open("a")))
+                .hasMessageContaining("missing");
         assertThat(kay.actors(Seat.class).create(int.class, Seat::open)).isEqualTo(Integer.MAX_VALUE);
         assertThatThrownBy(() -> kay.actors(Seat.class).create(int.class, Seat::open)).hasMessageContaining("a long");
     }
@@ -195,7 +198,8 @@ class GeneratedKeysTest {
                     .forEach(CompletableFuture::join);
 
             List<CompletableFuture<List<Long>>> splits =
-                    IntStream.rangeClosed(1, 100).mapToObj(key -> all.ask(key, ticket -> ticket.split("s", 30))).toList();
+                    IntStream.rangeClosed(1, 100).mapToObj(key -> all.ask(key, ticket -> ticket.split("s", 30)))
+                            .toList();
 
             assertThat(splits).flatMap(CompletableFuture::join)
                     .hasSize(3000)

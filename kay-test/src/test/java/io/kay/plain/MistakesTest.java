@@ -167,7 +167,9 @@ class MistakesTest {
         assertThat(compiler.compile(directory.resolve("1"), List.of(), """
                 @ActorType public class Cart {
                     public record View(long it, List<String> size) {}
-                    @Key private long number;
+                    @Key @io.kay.value.GeneratedKey private long number;
+                    @Spawn public void birth(long key, long it) {}
+                    public void setNumber(long to) { number = to; }
                     private long it, use, world, row, value;
                     private List<String> size;
                     public View view() { return new View(it + use + world + row + value, size); }

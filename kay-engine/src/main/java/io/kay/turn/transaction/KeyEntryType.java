@@ -176,7 +176,8 @@ public final class KeyEntryType extends ActorTypeDefinition<KeyEntry> {
 
         @Override
         public int write(Keep message, Block block, int offset) {
-            return put(block, offset, message.high(), message.low(), message.name(), message.schema(), message.content());
+            return put(block, offset, message.high(), message.low(), message.name(), message.schema(),
+                    message.content());
         }
 
         @Override

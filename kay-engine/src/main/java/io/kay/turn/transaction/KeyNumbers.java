@@ -57,7 +57,7 @@ final class KeyNumbers {
         return next - 1;
     }
 
-    /** Asks for a block on an executor, if few numbers are left. The result completes when that has ended in any way. */
+    /** Asks for a block on an executor, if few numbers are left. The result says whether the block has come. */
     CompletableFuture<Boolean> refill(Executor asking) {
         CompletableFuture<Boolean> begun;
         KeyEntry.Reserve reserve;
@@ -70,7 +70,8 @@ final class KeyNumbers {
             reserve = new KeyEntry.Reserve(next, size);
         }
         asking.execute(() -> {
-            var _ = CompletableFuture.completedFuture(reserve).thenCompose(counter::ask).whenComplete((first, thrown) -> {
+            CompletableFuture<long[]> answer = CompletableFuture.completedFuture(reserve).thenCompose(counter::ask);
+            var _ = answer.whenComplete((first, thrown) -> {
                 synchronized (this) {
                     failure = thrown;
                     if (thrown == null) {
@@ -85,7 +86,8 @@ final class KeyNumbers {
 
     /** Says what a transaction without a number waits for. */
     synchronized Setback setback(String type) {
-        return Setback.busy("numbers for the keys of " + type + (failure == null ? "" : " (" + failure.getCause() + ")"));
+        return Setback.busy("numbers for the keys of " + type
+                + (failure == null ? "" : " (" + failure.getCause() + ")"));
     }
 
     /** Skips as many numbers as were taken in a row, so that a million imported keys cost twenty tries. */

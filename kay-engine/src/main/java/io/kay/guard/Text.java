@@ -1,7 +1,6 @@
 package io.kay.guard;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
@@ -30,21 +29,22 @@ public final class Text {
 
     /**
      * The text of an object. For arrays and the JDK's collections and maps, it shows the first elements and their
-     * number. A record with hidden components shows the others. For anything else, it is the result of {@code toString}, if that returns.
+     * number. A value with hidden parts shows the others, and a class inside a record shows its fields. For anything
+     * else, it is the result of {@code toString}, if that returns.
      */
     public static String of(@Nullable Object object) {
         try {
             StringBuilder text = new StringBuilder();
-            append(text, object, 0);
+            append(text, object, 0, null);
             return text.toString();
         } catch (Throwable failed) { // even an OutOfMemoryError for the text
             return nameOf(object) + ", which cannot be shown";
         }
     }
 
-    /** The whole text of a message, as a test prints it; only one with hidden components is made by {@link #of}. */
+    /** The whole text of a message, as a test prints it; {@link #of} makes one with hidden parts or classes. */
     public static String ofMessage(Object message) {
-        return HiddenComponents.mayHide(message.getClass()) ? of(message) : String.valueOf(message);
+        return isTakenApart(message, null) ? of(message) : String.valueOf(message);
     }
 
     /** The text of an exception: its class, and its message if it has one. */
@@ -151,12 +151,14 @@ public final class Text {
         }
     }
 
-    private static void append(StringBuilder text, @Nullable Object object, int depth) {
+    /** {@code within} describes the outermost value around the object that was taken apart, if there is one. */
+    private static void append(StringBuilder text, @Nullable Object object, int depth, @Nullable ReachedTypes within) {
         if (text.length() > MAX_LENGTH) {
             return;
         }
         switch (object) {
             case null -> text.append("null");
+            case Object _ when within != null && within.hidesWhole(object) -> text.append(HiddenComponents.MASK);
             case CharSequence string when isOfPlatform(string) -> text.append(line(string, MAX_LENGTH));
             case Number number when isOfPlatform(number) -> text.append(number);
             case Boolean value -> text.append(value);
@@ -169,20 +171,20 @@ public final class Text {
                 if (depth == MAX_DEPTH) {
                     text.append('…');
                 } else if (object.getClass().isArray()) {
-                    appendArray(text, object, depth);
+                    appendArray(text, object, depth, within);
                 } else if (object instanceof Collection<?> many && isOfPlatform(many)) {
-                    appendElements(text, many, many.size(), depth);
+                    appendElements(text, many, many.size(), depth, within);
                 } else if (object instanceof Map<?, ?> map && isOfPlatform(map)) {
-                    appendElements(text, map.entrySet(), map.size(), depth);
+                    appendElements(text, map.entrySet(), map.size(), depth, within);
                 } else if (object instanceof Map.Entry<?, ?> entry && isOfPlatform(entry)) {
-                    append(text, entry.getKey(), depth);
+                    append(text, entry.getKey(), depth, within);
                     text.append('=');
-                    append(text, entry.getValue(), depth);
+                    append(text, entry.getValue(), depth, within);
                 } else if (object instanceof Optional<?> optional && optional.isPresent()) {
-                    append(text.append("Optional["), optional.get(), depth);
+                    append(text.append("Optional["), optional.get(), depth, within);
                     text.append(']');
-                } else if (object instanceof Record record && HiddenComponents.mayHide(record.getClass())) {
-                    appendComponents(text, record, depth);
+                } else if (isTakenApart(object, within)) {
+                    appendParts(text, object, depth, within);
                 } else {
                     appendSaid(text, object);
                 }
@@ -194,35 +196,53 @@ public final class Text {
         return object.getClass().getClassLoader() == null;
     }
 
-    /** As {@code toString} would, which knows nothing of what is hidden. */
-    private static void appendComponents(StringBuilder text, Record record, int depth) {
-        text.append(record.getClass().getSimpleName()).append('[');
+    private static boolean isTakenApart(Object object, @Nullable ReachedTypes within) {
+        Class<?> type = object.getClass();
+        if (!HiddenComponents.hasParts(type)) {
+            return false;
+        } else if (HiddenComponents.mayHide(type)) {
+            return true;
+        } else if (type.isRecord()) {
+            return ReachedTypes.of(type).hasClasses() || (within != null && within.hasHidingConverters());
+        }
+        return within != null && !within.isConverted(object);
+    }
+
+    /** As the {@code toString} of a record would, which knows nothing of what is hidden. */
+    private static void appendParts(StringBuilder text, Object value, int depth, @Nullable ReachedTypes within) {
+        ReachedTypes own = ReachedTypes.of(value.getClass());
+        ReachedTypes reached = within != null && within.includes(value.getClass()) ? within : own;
+        if (own.hidesWhole(value)) {
+            text.append(HiddenComponents.MASK);
+            return;
+        }
+        text.append(value.getClass().getSimpleName()).append('[');
         String separator = "";
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
-            text.append(separator).append(component.getName()).append('=');
-            append(text, HiddenComponents.isHidden(component) ? HiddenComponents.MASK
-                    : HiddenComponents.read(record, component), depth + 1);
+        for (HiddenComponents.Part part : HiddenComponents.partsOf(value.getClass())) {
+            text.append(separator).append(part.name()).append('=');
+            append(text, part.isHidden() ? HiddenComponents.MASK : part.of(value), depth + 1, reached);
             separator = ", ";
         }
         text.append(']');
     }
 
-    private static void appendArray(StringBuilder text, Object array, int depth) {
+    private static void appendArray(StringBuilder text, Object array, int depth, @Nullable ReachedTypes within) {
         int length = Array.getLength(array);
         text.append('[');
         for (int i = 0; i < Math.min(length, MAX_ELEMENTS); i++) {
             text.append(i == 0 ? "" : ", ");
-            append(text, Array.get(array, i), depth + 1);
+            append(text, Array.get(array, i), depth + 1, within);
         }
         end(text, length);
     }
 
-    private static void appendElements(StringBuilder text, Iterable<?> elements, int size, int depth) {
+    private static void appendElements(StringBuilder text, Iterable<?> elements, int size, int depth,
+            @Nullable ReachedTypes within) {
         text.append('[');
         Iterator<?> each = elements.iterator();
         for (int i = 0; i < Math.min(size, MAX_ELEMENTS) && each.hasNext(); i++) {
             text.append(i == 0 ? "" : ", ");
-            append(text, each.next(), depth + 1);
+            append(text, each.next(), depth + 1, within);
         }
         end(text, size);
     }

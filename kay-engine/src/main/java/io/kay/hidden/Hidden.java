@@ -14,6 +14,10 @@ import java.lang.annotation.Target;
  * nested state, the element of a list, a message, a birth, an answer, an event, a task or a refusal. A key cannot be
  * hidden.
  *
+ * <p>It also marks a field of a class that is a value. Where kay cannot mask one part, it masks the whole: a converted
+ * value with a mark in its class or its stored record, and in state a value inside another of its own class. Marks in
+ * the subclasses of a converted type count only if that is sealed; otherwise mark the field that holds it.
+ *
  * <p>The application's own handlers, questions and repositories read the value as any other, and storage keeps it,
  * unencrypted. Adding or removing the annotation is no change of schema.
  *
@@ -25,7 +29,8 @@ import java.lang.annotation.Target;
  * <p>When a handler, listener or task throws, the hidden values of its message and its instance are blanked in the text
  * that kay logs, traces and stores. Blanking finds a value as it prints. It misses one that was cut or encoded, one of
  * fewer than four characters unless a record printed it, and the elements of a state list after the first 100. It does
- * not know the state in the methods of {@code Holdable}.
+ * not know the state in the methods of {@code Holdable}. It knows a {@code Date} or a converted value in a hidden
+ * field of the state only as it is stored.
  *
  * <p>The application's own objects are unchanged: a record's {@code toString}, {@code Panic.message()}, the cause of a
  * {@code PanickedException}, and what it sends to clients or pages. So are the logs of Spring and Jackson.

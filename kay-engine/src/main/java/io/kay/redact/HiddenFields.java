@@ -2,10 +2,10 @@ package io.kay.redact;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -13,22 +13,25 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Excerpt;
+import io.kay.External;
 import io.kay.IdMap;
 import io.kay.LongMap;
 import io.kay.RecordList;
 import io.kay.TextMap;
 import io.kay.guard.ActorClasses;
 import io.kay.guard.HiddenComponents;
+import io.kay.guard.ReachedTypes;
 import io.kay.guard.UserCode;
 import io.kay.hidden.Hidden;
 
@@ -51,10 +54,10 @@ public final class HiddenFields {
         protected HiddenFields computeValue(Class<?> type) {
             try {
                 Map<String, HiddenFields> fields = new HashMap<>();
-                addAccessors(type, Map.of(), fields);
+                addAccessors(type, type, Map.of(), fields);
                 Class<?> generated = ActorClasses.withAccessors(type);
                 if (generated != type) {
-                    addAccessors(generated, Map.of(), fields);
+                    addAccessors(type, generated, Map.of(), fields);
                     // A superclass may have hidden a field since this class was compiled.
                     ActorClasses.fields(type)
                             .stream()
@@ -72,10 +75,19 @@ public final class HiddenFields {
     private final Map<String, HiddenFields> parts;
     /** Of a list or a map. */
     private final @Nullable HiddenFields elements;
+    /** Of a converted value, which is hidden whole. */
+    private final @Nullable Method fromStored;
 
     private HiddenFields(Map<String, HiddenFields> parts, @Nullable HiddenFields elements) {
         this.parts = parts;
         this.elements = elements;
+        this.fromStored = null;
+    }
+
+    private HiddenFields(Method fromStored) {
+        this.parts = Map.of();
+        this.elements = null;
+        this.fromStored = fromStored;
     }
 
     /** Those of an actor type. */
@@ -93,7 +105,7 @@ public final class HiddenFields {
             for (Method getter : Class.forName(actor.getName().replace('$', '_') + "__ActorType$Row", false,
                     actor.getClassLoader()).getDeclaredMethods()) {
                 if (getter.getParameterCount() == 0 && !getter.isSynthetic()) {
-                    fields.put(getter.getName(), ofValue(getter.getGenericReturnType(), Map.of(), new HashSet<>()));
+                    fields.put(getter.getName(), ofDeclared(getter.getGenericReturnType(), Map.of(), List.of(actor)));
                 }
             }
             return mentionsHidden(actor) ? WHOLE : ofParts(fields);
@@ -129,53 +141,88 @@ public final class HiddenFields {
     }
 
     /** Adds what a class and its supertypes declare. {@code variables} has what their type arguments hide. */
-    private static void addAccessors(Type type, Map<Type, HiddenFields> variables, Map<String, HiddenFields> fields) {
+    private static void addAccessors(Class<?> actor, Type type, Map<Type, HiddenFields> variables,
+            Map<String, HiddenFields> fields) {
         Class<?> raw = raw(type);
-        Map<Type, HiddenFields> own = arguments(type, variables, new HashSet<>());
+        List<Class<?>> users = List.of(actor, raw);
+        Map<Type, HiddenFields> own = arguments(type, argument -> ofDeclared(argument, variables, users));
         for (Method method : raw.getDeclaredMethods()) {
             if (Modifier.isAbstract(method.getModifiers())) {
                 fields.merge(method.getName(),
                         method.isAnnotationPresent(Hidden.class) ? WHOLE
-                                : ofValue(method.getGenericReturnType(), own, new HashSet<>()),
+                                : ofDeclared(method.getGenericReturnType(), own, users),
                         (one, other) -> one.isEmpty() || other.isWhole() ? other : one);
             }
         }
         if (raw.getGenericSuperclass() != null) {
-            addAccessors(raw.getGenericSuperclass(), own, fields);
+            addAccessors(actor, raw.getGenericSuperclass(), own, fields);
         }
         for (Type implemented : raw.getGenericInterfaces()) {
-            addAccessors(implemented, own, fields);
+            addAccessors(actor, implemented, own, fields);
         }
     }
 
-    private static HiddenFields ofValue(Type type, Map<Type, HiddenFields> variables, Set<Class<?>> around) {
-        Class<?> raw = raw(type);
-        if (COLLECTIONS.contains(raw) && type instanceof ParameterizedType generic) {
-            Type[] arguments = generic.getActualTypeArguments();
-            HiddenFields element = ofValue(arguments[arguments.length - 1], variables, around);
-            return element.isEmpty() ? NONE : new HiddenFields(Map.of(), element);
+    private static HiddenFields ofDeclared(Type type, Map<Type, HiddenFields> variables, List<Class<?>> users) {
+        if (raw(type) == External.class) { // its object is never shown
+            return NONE;
         }
-        if (!HiddenComponents.mayHide(raw) || around.contains(raw)) { // a record that contains itself is no state
-            return variables.getOrDefault(type, NONE);
-        }
-        Map<Type, HiddenFields> own = arguments(type, variables, around);
-        Map<String, HiddenFields> components = new HashMap<>();
-        around.add(raw);
-        for (RecordComponent component : raw.getRecordComponents()) {
-            components.put(component.getName(),
-                    HiddenComponents.isHidden(component) ? WHOLE : ofValue(component.getGenericType(), own, around));
-        }
-        around.remove(raw);
-        return ofParts(components);
+        ReachedTypes reached = new ReachedTypes(type, users);
+        return reached.isMarked() || hidesAny(variables) ? new Walk(reached, new HashSet<>()).of(type, variables) : NONE;
     }
 
-    private static Map<Type, HiddenFields> arguments(Type type, Map<Type, HiddenFields> variables,
-            Set<Class<?>> around) {
+    private static boolean hidesAny(Map<Type, HiddenFields> variables) {
+        return !variables.values().stream().allMatch(HiddenFields::isEmpty);
+    }
+
+    /** Goes through the type of one field. {@code around} has the records and classes that it has entered. */
+    private record Walk(ReachedTypes reached, Set<Class<?>> around) {
+
+        HiddenFields of(Type type, Map<Type, HiddenFields> variables) {
+            Class<?> raw = raw(type);
+            Method converter = reached.hidingConverter(type);
+            Type element = elementOf(type);
+            if (converter != null) {
+                return new HiddenFields(converter);
+            } else if (element != null) {
+                HiddenFields each = of(element, variables);
+                return each.isEmpty() || raw == Optional.class ? each : new HiddenFields(Map.of(), each);
+            } else if (!HiddenComponents.hasParts(raw)
+                    || !(HiddenComponents.mayHide(raw) || reached.hasHidingConverters())) {
+                return variables.getOrDefault(type, NONE);
+            }
+            Map<Type, HiddenFields> own = arguments(type, argument -> of(argument, variables));
+            if (!around.add(raw)) { // a value inside another of its class has no paths of a bounded length
+                return ReachedTypes.of(raw).isMarked() || reached.hasHidingConverters() || hidesAny(own) ? WHOLE : NONE;
+            }
+            for (Type above = raw.getGenericSuperclass(); above != null; above = raw(above).getGenericSuperclass()) {
+                own.putAll(arguments(above, argument -> of(argument, own)));
+            }
+            Map<String, HiddenFields> parts = new HashMap<>();
+            for (HiddenComponents.Part part : HiddenComponents.partsOf(raw)) {
+                parts.put(part.name(), part.isHidden() ? WHOLE : of(part.field().getGenericType(), own));
+            }
+            around.remove(raw);
+            return ofParts(parts);
+        }
+    }
+
+    /** What an array, a collection or an {@code Optional} holds, or the values of a map; null for any other type. */
+    private static @Nullable Type elementOf(Type type) {
+        return switch (type) {
+            case GenericArrayType array -> array.getGenericComponentType();
+            case ParameterizedType generic when COLLECTIONS.contains(raw(type))
+                    || raw(type).getPackageName().equals("java.util") ->
+                List.of(generic.getActualTypeArguments()).getLast();
+            default -> raw(type).componentType();
+        };
+    }
+
+    private static Map<Type, HiddenFields> arguments(Type type, Function<Type, HiddenFields> hiddenIn) {
         Map<Type, HiddenFields> bound = new HashMap<>();
         if (type instanceof ParameterizedType generic) {
             Type[] arguments = generic.getActualTypeArguments();
             for (int i = 0; i < arguments.length; i++) {
-                bound.put(raw(type).getTypeParameters()[i], ofValue(arguments[i], variables, around));
+                bound.put(raw(type).getTypeParameters()[i], hiddenIn.apply(arguments[i]));
             }
         }
         return bound;
@@ -196,7 +243,7 @@ public final class HiddenFields {
 
     /** Whether all is hidden. */
     public boolean isWhole() {
-        return equals(WHOLE);
+        return equals(WHOLE) || fromStored != null;
     }
 
     /** What is hidden at a path such as {@code login.hash}. A path does not lead into a list or map. */
@@ -225,7 +272,8 @@ public final class HiddenFields {
 
     /** A value with a mask for each hidden part. A mask tells neither a length nor whether there is a value. */
     public Object mask(Object value) {
-        return isWhole() ? HiddenComponents.MASK : isEmpty() ? value : switch (value) {
+        return isWhole() ? HiddenComponents.MASK : isEmpty() || value == null ? value : switch (value) {
+            case Excerpt(byte[] _, int _, long _) -> HiddenComponents.MASK; // the beginning of a packed value
             case Excerpt excerpt -> new Excerpt(mask(excerpt.first()), excerpt.shown(), excerpt.size());
             case List<?> list -> list.stream().map(element -> inside("").mask(element)).toList();
             case Map<?, ?> map -> {
@@ -237,17 +285,27 @@ public final class HiddenFields {
         };
     }
 
-    /** Passes on each hidden part of a value, with its name. */
-    void forEach(String name, Object value, BiConsumer<String, Object> hidden) {
+    /** Adds each hidden part of a value to those that are blanked. */
+    void collect(String name, @Nullable Object value, HiddenValues hidden) {
+        if (value == null || isEmpty()) {
+            return;
+        }
         if (isWhole()) {
-            hidden.accept(name, value);
-        } else if (!isEmpty()) {
-            switch (value) {
-                case Excerpt excerpt -> forEach(name, excerpt.first(), hidden);
-                case List<?> list -> list.forEach(element -> inside("").forEach(name, element, hidden));
-                case Map<?, ?> map -> map.forEach((key, each) -> inside(key).forEach(key.toString(), each, hidden));
-                default -> { /* it has no parts */ }
+            hidden.addOfState(name, value);
+            Method converter = fromStored;
+            if (converter != null && !(value instanceof Map) && UserCode.attempt(() -> {
+                converter.setAccessible(true); // the handler had the object, whose parts may print otherwise
+                hidden.addRecord(converter.invoke(null, value));
+            }) != null) {
+                hidden.addUnknown();
             }
+            return;
+        }
+        switch (value) {
+            case Excerpt excerpt -> collect(name, excerpt.first(), hidden);
+            case List<?> list -> list.forEach(element -> inside("").collect(name, element, hidden));
+            case Map<?, ?> map -> map.forEach((key, each) -> inside(key).collect(key.toString(), each, hidden));
+            default -> hidden.addUnknown();
         }
     }
 

@@ -1,10 +1,10 @@
 package io.kay.redact;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.RecordComponent;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +14,11 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Excerpt;
-import io.kay.Id;
+import io.kay.KeyAddress;
 import io.kay.RefusedException;
 import io.kay.guard.BlankedMessages;
 import io.kay.guard.HiddenComponents;
+import io.kay.guard.ReachedTypes;
 import io.kay.guard.Text;
 
 /**
@@ -32,6 +33,7 @@ public final class HiddenValues {
     private static final int SEARCHED = 2 * Text.MAX_LENGTH;
 
     private final Set<Quote> quotes = new HashSet<>();
+    private final IdentityHashMap<Object, Boolean> visited = new IdentityHashMap<>();
     private boolean unknown;
 
     /**
@@ -72,11 +74,11 @@ public final class HiddenValues {
         return BlankedMessages.applied(thrown);
     }
 
-    /** Adds the hidden components of a record, at any depth. Anything else has none. */
+    /** Adds the hidden parts of a record, a class or a collection of these, at any depth. */
     public void addRecord(@Nullable Object record) {
         try {
-            if (record != null && HiddenComponents.mayHide(record.getClass())) {
-                add("", record, false, false);
+            if (record != null && (!(record instanceof Record) || HiddenComponents.mayHide(record.getClass()))) {
+                add("", record, false, ReachedTypes.of(record.getClass()));
             }
         } catch (RuntimeException | StackOverflowError _) {
             addUnknown();
@@ -85,7 +87,11 @@ public final class HiddenValues {
 
     /** Adds the hidden fields of an instance. */
     public void addState(HiddenFields hidden, Map<String, Object> state) {
-        hidden.forEach("", state, (name, value) -> add(name, value, true, true));
+        hidden.collect("", state, this);
+    }
+
+    void addOfState(String name, Object value) {
+        add(name, value, true, null);
     }
 
     /** Notes that there are hidden values which cannot be read, so that a text is blanked whole. */
@@ -98,31 +104,30 @@ public final class HiddenValues {
         return !unknown && quotes.isEmpty();
     }
 
-    private void add(String name, @Nullable Object value, boolean hidden, boolean inState) {
+    /** {@code within} describes the record that has the value. It is null for state. */
+    private void add(String name, @Nullable Object value, boolean marked, @Nullable ReachedTypes within) {
+        boolean hidden = marked || (within != null && within.hidesWhole(value));
         switch (value) {
             case null -> { /* nothing to quote */ }
             case byte[] _ -> { /* nor do bytes print */ }
             case Excerpt(String first, int _, long _) -> quotes.add(new Quote(first, 0, true));
-            case Excerpt excerpt -> add(name, excerpt.first(), hidden, inState);
-            case Optional<?> optional -> add(name, optional.orElse(null), hidden, inState);
-            case Collection<?> elements -> elements.forEach(element -> add(name, element, hidden, inState));
+            case Excerpt excerpt -> add(name, excerpt.first(), hidden, within);
+            case Optional<?> optional -> add(name, optional.orElse(null), hidden, within);
+            case Collection<?> elements -> elements.forEach(element -> add(name, element, hidden, within));
             case Map<?, ?> entries -> entries.forEach((key, each) -> {
                 // In state a record is a map too, but not a sorted one. The names of its components are no secret.
-                if (!inState || !(key instanceof String) || entries instanceof SortedMap) {
-                    add(name, key, hidden, inState);
+                if (within != null || !(key instanceof String) || entries instanceof SortedMap) {
+                    add(name, key, hidden, within);
                 }
-                add(String.valueOf(key), each, hidden, inState);
+                add(String.valueOf(key), each, hidden, within);
             });
-            case Record record when !(record instanceof Id<?>) -> {
-                for (RecordComponent component : record.getClass().getRecordComponents()) {
-                    add(component.getName(), HiddenComponents.read(record, component),
-                            hidden || HiddenComponents.isHidden(component), inState);
-                }
-            }
-            case char[] chars -> add(name, new String(chars), hidden, inState);
+            case KeyAddress<?> address -> add("key", address.key(), hidden, within);
+            case Object whole when within != null && HiddenComponents.hasParts(whole.getClass()) ->
+                addParts(name, whole, hidden, within);
+            case char[] chars -> add(name, new String(chars), hidden, within);
             case Object array when array.getClass().isArray() -> {
                 for (int i = 0; i < Array.getLength(array) && (hidden || array instanceof Object[]); i++) {
-                    add(name, Array.get(array, i), hidden, inState);
+                    add(name, Array.get(array, i), hidden, within);
                 }
             }
             default -> {
@@ -130,6 +135,22 @@ public final class HiddenValues {
                     addText(name, value instanceof Enum<?> constant ? constant.name() : value.toString());
                 }
             }
+        }
+    }
+
+    private void addParts(String name, Object whole, boolean hidden, ReachedTypes within) {
+        boolean converted = within.isConverted(whole);
+        // Objects can refer to each other. Each is read once as shown and once as hidden at most.
+        if ((converted && !hidden && !HiddenComponents.mayHide(whole.getClass()))
+                || (visited.containsKey(whole) && (visited.get(whole) || !hidden))) {
+            return;
+        }
+        visited.put(whole, hidden);
+        if (hidden && converted) {
+            addText(name, whole.toString());
+        }
+        for (HiddenComponents.Part part : HiddenComponents.partsOf(whole.getClass())) {
+            add(part.name(), part.of(whole), hidden || part.isHidden(), within);
         }
     }
 

@@ -1,19 +1,15 @@
 package io.kay.redact;
 
-import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.guard.HiddenComponents;
 
@@ -66,18 +62,12 @@ public final class SqlValues {
             case Number number when isStorable(number) -> number.toString();
             case Enum<?> constant -> quoted(constant.name());
             case byte[] bytes -> quoted(Base64.getEncoder().encodeToString(bytes));
-            case Optional<?> optional -> json(optional.orElse(null));
             case KeyAddress<?> address -> json(address.key());
             case Collection<?> elements -> array(elements.stream().map(this::json));
             case Map<?, ?> map ->
                 object(map.entrySet().stream().map(entry -> member(entry.getKey(), entry.getValue())));
-            case Record record when !(record instanceof Id<?>) ->
-                object(Stream.of(record.getClass().getRecordComponents())
-                        .map(part -> member(part.getName(),
-                                HiddenComponents.isHidden(part) ? HiddenComponents.MASK
-                                        : HiddenComponents.read(record, part))));
-            case Object array when array.getClass().isArray() ->
-                array(IntStream.range(0, Array.getLength(array)).mapToObj(i -> json(Array.get(array, i))));
+            case Record record when HiddenComponents.hasParts(record.getClass()) ->
+                json(ShownRecord.of(record.getClass()).components(record));
             default -> quoted(value.toString());
         };
     }

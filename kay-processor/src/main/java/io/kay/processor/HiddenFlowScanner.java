@@ -9,6 +9,7 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeKind;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
@@ -52,6 +53,10 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         if (!call.getArguments().isEmpty()) {
             check(call.getArguments().getLast(), call);
+            if (element(call) instanceof ExecutableElement setter
+                    && setter.getReturnType().getKind() == TypeKind.VOID) {
+                checkNamed(call.getArguments().getLast(), setter, setter);
+            }
             if (call.getMethodSelect() instanceof MemberSelectTree member
                     && StoredTexts.INSERTIONS.contains(member.getIdentifier().toString())) {
                 check(call.getArguments().getLast(), member.getExpression());
@@ -74,6 +79,10 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
                             Names.display(record) + "." + components.get(i).getSimpleName());
                 }
             }
+        } else if (trees.getElement(getCurrentPath()) instanceof ExecutableElement constructor) {
+            for (int i = 0; i < Math.min(constructor.getParameters().size(), creation.getArguments().size()); i++) {
+                checkNamed(creation.getArguments().get(i), constructor, constructor.getParameters().get(i));
+            }
         }
         return super.visitNewClass(creation, null);
     }
@@ -84,6 +93,29 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
         if (shown != null && state != null && isHidden(state)) {
             warn(value, shown, Members.path(state));
         }
+    }
+
+    /** A setter, or a parameter of a constructor, is taken to fill the field after which it is named. */
+    private void checkNamed(ExpressionTree value, ExecutableElement called, Element named) {
+        String shown = shown(value);
+        if (shown != null) {
+            marks.fieldNamed(Members.declaring(called), named.getSimpleName())
+                    .filter(this::isHidden)
+                    .ifPresent(field -> warn(value, shown, Members.path(field)));
+        }
+    }
+
+    /** The name of the field that {@code form.pin} or {@code form.getPin()} reads, if it is shown; else null. */
+    private @Nullable String shownField(MemberSelectTree member) {
+        Element read = element(member);
+        return read != null && read.getEnclosingElement() instanceof TypeElement type
+                && !ValueClasses.isForeign(type) && shown(member.getExpression()) != null
+                && !marks.hides(type, read.getSimpleName())
+                        ? marks.fieldNamed(type, read.getSimpleName())
+                                .filter(field -> type.getKind() == ElementKind.CLASS && !isHidden(field))
+                                .map(Members::path)
+                                .orElse(null)
+                        : null;
     }
 
     private boolean isHidden(Element state) {
@@ -108,13 +140,21 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
                     && isShownParameter(variable, method) ? Members.path(method) + "(" + name + ")"
                             : null;
         }
+        if (value instanceof MemberSelectTree field) {
+            return shownField(field);
+        }
+        if (value instanceof MethodInvocationTree wrap && element(wrap) instanceof ExecutableElement method
+                && Members.path(method).matches("Optional\\.of(Nullable)?") && wrap.getArguments().size() == 1) {
+            return shown(wrap.getArguments().getFirst());
+        }
         if (!(value instanceof MethodInvocationTree call && call.getArguments().isEmpty()
                 && call.getMethodSelect() instanceof MemberSelectTree member)) {
             return null;
         }
-        if (!(element(call) instanceof ExecutableElement accessor) || !HiddenMarks.isAccessor(accessor)
-                || mirrors.has(accessor, Names.KEY)
-                || marks.hides(Members.declaring(accessor), accessor.getSimpleName())) {
+        if (!(element(call) instanceof ExecutableElement accessor) || !HiddenMarks.isAccessor(accessor)) {
+            return shownField(member);
+        }
+        if (mirrors.has(accessor, Names.KEY) || marks.hides(Members.declaring(accessor), accessor.getSimpleName())) {
             return null;
         }
         return MessageDeclaration.of(Members.declaring(accessor), mirrors).isPresent()

@@ -1,8 +1,11 @@
 package io.kay.processor;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
 
 /** Tells what {@code @Hidden} marks, by the rules of the engine, which reads the annotation when it runs. */
@@ -22,6 +25,15 @@ record HiddenMarks(Mirrors mirrors) {
 
     boolean hides(TypeElement record, RecordComponentElement component) {
         return hides(record, component.getSimpleName());
+    }
+
+    /** The field of an ordinary class that a name stands for, as {@code pin}, {@code getPin} and {@code setPin} do. */
+    Optional<VariableElement> fieldNamed(TypeElement type, CharSequence name) {
+        return new ValueClasses(mirrors).fields(type)
+                .stream()
+                .filter(field -> !mirrors.isRecord(type) && !mirrors.isPlain(type) && Stream.of("", "get", "is", "set")
+                        .anyMatch(prefix -> (prefix + field.getSimpleName()).equalsIgnoreCase(name.toString())))
+                .findFirst();
     }
 
     /** Whether a method is the accessor of a record's component. */

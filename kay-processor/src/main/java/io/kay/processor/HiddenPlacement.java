@@ -3,7 +3,6 @@ package io.kay.processor;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.RecordComponentElement;
@@ -45,7 +44,7 @@ record HiddenPlacement(Mirrors mirrors, Diagnostics diagnostics, Sources sources
                     + " components of the message or of the answer's record, and to the getters of the state");
         } else if (!isSetter && !Members.isGetter(method)) {
             diagnostics.error(method, Members.path(method) + ": this is not state, so @Hidden would hide nothing; move"
-                    + " it to the abstract getter of a field, or to the component of a record");
+                    + " it to a field or its abstract getter, or to the component of a record");
         }
     }
 

@@ -52,8 +52,8 @@ class HiddenPlacementTest extends RefusalTest {
                 """, "Car.plate" + KEY, "Car.Build.plate" + KEY,
                 "Car.build: @Hidden marks values, not handlers; move it to the components of the message or of the"
                         + " answer's record, and to the getters of the state",
-                "Car.twice: this is not state, so @Hidden would hide nothing; move it to the abstract getter of a"
-                        + " field, or to the component of a record",
+                "Car.twice: this is not state, so @Hidden would hide nothing; move it to a field or its abstract"
+                        + " getter, or to the component of a record",
                 "Bike.frame.number" + KEY);
     }
 
@@ -82,5 +82,34 @@ class HiddenPlacementTest extends RefusalTest {
                 "WARNING 11: Car.Set.hash goes into Car.hash" + advice + "Car.Set.hash with @Hidden too",
                 "WARNING 12: Car.Set.hash goes into Car.former" + advice + "Car.Set.hash with @Hidden too",
                 "WARNING 13: Car.Code.digits goes into Car.Lock.pin" + advice + "Car.Code.digits with @Hidden too");
+    }
+
+    @Test
+    void aShownValueThatComesFromAClassOrGoesIntoOne() {
+        Compiler.Outcome outcome = compile("""
+                import io.kay.hidden.Hidden;
+                @ActorType class Car {
+                    static class Lock {
+                        @Hidden String pin;
+                        String brand;
+                        Lock(String pin, String brand) { this.pin = pin; this.brand = brand; }
+                        void setPin(String pin) { this.pin = pin; }
+                        String getBrand() { return brand; }
+                    }
+                    @Key private String plate;
+                    private Lock lock;
+                    @Hidden private java.util.Optional<String> code;
+                    public void fit(String text, Lock other) {
+                        lock = new Lock(text, text);
+                        lock.setPin(other.getBrand());
+                        code = java.util.Optional.of(other.brand);
+                        lock.setPin(other.pin);
+                    }
+                }
+                """);
+
+        assertThat(outcome.all()).map(line -> line.replaceAll("WARNING \\d+: |, which.*", ""))
+                .containsExactly("Car.fit(text) goes into Car.Lock.pin", "Car.Lock.brand goes into Car.Lock.pin",
+                        "Car.Lock.brand goes into Car.code");
     }
 }

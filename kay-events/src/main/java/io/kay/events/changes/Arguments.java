@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import org.springframework.beans.BeanUtils;
-
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.guard.HiddenComponents;
 import io.kay.message.MessageCodec;
 import io.kay.redact.HiddenFields;
+import io.kay.redact.ShownRecord;
 import io.kay.redact.SqlValues;
 
 /** Writes the arguments of one class of message as a JSON object, without the request id and hidden ones. Immutable. */
@@ -19,6 +20,7 @@ final class Arguments {
     private static final int MAX_CHARS = 10_000;
 
     private final List<RecordComponent> shown;
+    private final ShownRecord record;
     private final boolean mutable;
     private final boolean request;
 
@@ -28,8 +30,13 @@ final class Arguments {
                 .filter(part -> !part.getName().equals(codec.requestIdName()) && !HiddenComponents.isHidden(part)
                         && !fields.at(part.getName()).isWhole())
                 .toList();
-        this.mutable = !shown.stream().map(RecordComponent::getType).allMatch(BeanUtils::isSimpleValueType);
+        this.record = ShownRecord.of(codec.type());
+        this.mutable = !shown.stream().map(RecordComponent::getType).allMatch(Arguments::isImmutable);
         this.request = codec.requestIdName() != null;
+    }
+
+    private static boolean isImmutable(Class<?> type) {
+        return !type.isArray() && !type.isRecord() && ValueTypes.of(type) instanceof ValueType.Simple;
     }
 
     /** Whether a handler might change them, as by sorting an array. */
@@ -44,7 +51,8 @@ final class Arguments {
     String json(Object message) {
         SqlValues values = new SqlValues();
         Map<String, String> members = new LinkedHashMap<>();
-        shown.forEach(part -> members.put(part.getName(), values.json(HiddenComponents.read((Record) message, part))));
+        Map<?, ?> components = record.components(message);
+        shown.forEach(part -> members.put(part.getName(), values.json(components.get(part.getName()))));
         return Differences.fitted(members, _ -> null, MAX_CHARS);
     }
 }

@@ -4,6 +4,10 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetTime;
+import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -19,7 +23,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.form.Form;
+import io.kay.form.Pair;
+import io.kay.message.schema.FieldForms;
 import io.kay.redact.SqlValues;
+import io.kay.state.FieldForm;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 
@@ -27,6 +35,10 @@ import io.kay.state.StateField;
 record Cells(SqlValues values) {
 
     private static final String JSON = "jsonb";
+    /** By the name of a form. Any other form has the column and the value of its stored kind. */
+    private static final Map<String, String> TYPES_OF_FORMS = Map.of("LocalDateTime", "timestamp", "LocalTime", "time",
+            "OffsetTime", "timetz", "MonthDay", "text", "Period", "interval");
+    private static final long MOST_OFFSET = Duration.ofHours(16).toSeconds() - 1;
     private static final Instant FIRST = Instant.parse("-4712-01-01T00:00:00Z");
     private static final Instant END = Instant.parse("+294277-01-01T00:00:00Z");
     private static final long MOST_SECONDS = Long.MAX_VALUE / 1_000_000 - 1;
@@ -42,6 +54,17 @@ record Cells(SqlValues values) {
     }
 
     private static String plainTypeOf(StateField field) {
+        FieldForm form = field.form();
+        return form == null ? typeOfKind(field)
+                : form.isPacked() ? JSON : TYPES_OF_FORMS.getOrDefault(form.name(), typeOfKind(field));
+    }
+
+    /** Whether the elements of a list or a map are single values, as those of an SQL array are. */
+    static boolean holdsScalars(StateField field) {
+        return field.holdsPlainValues() && !field.element().getFirst().isPacked();
+    }
+
+    private static String typeOfKind(StateField field) {
         return switch (field.kind()) {
             case BOOLEAN, EXTERNAL -> "boolean";
             case BYTE, SHORT -> "smallint";
@@ -61,24 +84,41 @@ record Cells(SqlValues values) {
             case DOUBLE_LIST -> "double precision[]";
             case ID_LIST -> "text[]";
             case RECORD_LIST, TEXT_LIST ->
-                field.holdsPlainValues() ? plainTypeOf(field.element().getFirst()) + "[]" : JSON;
+                holdsScalars(field) ? plainTypeOf(field.element().getFirst()) + "[]" : JSON;
             case LONG_MAP, ID_MAP, TEXT_MAP, LONG_TEXT_MAP, ID_TEXT_MAP -> JSON;
         };
     }
 
     @Nullable
-    String of(StateField field, Object value) {
+    String of(StateField field, @Nullable Object value) {
         return switch (value) {
+            case null -> null;
             case Map<?, ?> map -> values.json(map);
             case List<?> list when plainTypeOf(field).equals(JSON) -> values.json(list);
-            case List<?> list -> list.stream().map(this::element).collect(Collectors.joining(",", "{", "}"));
+            case List<?> list -> list.stream()
+                    .map(each -> element(field.holdsPlainValues() ? of(field.element().getFirst(), each) : of(each)))
+                    .collect(Collectors.joining(",", "{", "}"));
             case String _ when field.kind() == FieldKind.ALARM -> null; // it is not set
-            default -> of(value);
+            default -> field.form() instanceof FieldForms.Converted form ? converted(form, value) : of(value);
         };
     }
 
-    private String element(Object value) {
-        String text = of(value);
+    private @Nullable String converted(FieldForms.Converted form, Object shown) {
+        return switch (shown) {
+            case LocalTime time -> time.truncatedTo(ChronoUnit.MICROS).toString();
+            case OffsetTime time when Math.abs(time.getOffset().getTotalSeconds()) > MOST_OFFSET ->
+                altered(converted(form, time.withOffsetSameInstant(ZoneOffset.UTC)));
+            case OffsetTime time -> time.truncatedTo(ChronoUnit.MICROS).toString();
+            case MonthDay day -> day.toString();
+            case String text when form.name().equals("Period") -> interval(Period.parse(text));
+            default -> { // a column without a time zone ignores the offset in the text of an instant
+                Object stored = form.ofJdk().filter(Form::isShownAsItself).map(one -> one.toStored(shown)).orElse(shown);
+                yield of(stored instanceof Pair<?, ?> pair ? pair.first() : stored);
+            }
+        };
+    }
+
+    private static String element(@Nullable String text) {
         return text == null ? "NULL" : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
@@ -106,6 +146,11 @@ record Cells(SqlValues values) {
     private @Nullable String interval(Duration duration) {
         return duration.toSeconds() > MOST_SECONDS || duration.toSeconds() < -MOST_SECONDS ? altered(null)
                 : duration.truncatedTo(ChronoUnit.MICROS).toString();
+    }
+
+    private @Nullable String interval(Period period) {
+        long months = period.toTotalMonths();
+        return months == (int) months ? period.normalized().toString() : altered(null);
     }
 
     private @Nullable String altered(@Nullable String substitute) {

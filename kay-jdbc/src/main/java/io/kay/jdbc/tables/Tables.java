@@ -69,12 +69,17 @@ public final class Tables implements StateWriter {
                     .fields()
                     .stream()
                     .filter(field -> !field.isHidden() && field.kind() != FieldKind.EXTERNAL
-                            && !hidden.at(field.name()).isWhole())
+                            && hasShownPart(field, hidden.at(field.name())))
                     .toList();
             Table table = Table.of(type, fields, names);
             names.add(table.name());
             types.put(type.type(), new Staged(target.stage(table), fields, hidden));
         }
+    }
+
+    /** A hidden element without parts is only a mask, which an array of numbers could not hold. */
+    private static boolean hasShownPart(StateField field, HiddenFields hidden) {
+        return hidden.isEmpty() || !(hidden.isWhole() || Cells.holdsScalars(field));
     }
 
     /**

@@ -10,8 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import brave.Tracing;
@@ -190,6 +195,48 @@ class HistoryTests {
         awaitNewest("cy", "Book");
         List.of("ann", "bob", "cy")
                 .forEach(name -> assertThat(Bank.replay(history, name)).isEqualTo(accounts.of(name).state()));
+    }
+
+    /** The calls of a loan that has been closed, the oldest first. */
+    private List<History.Call> closed(String number, Consumer<Loan> calls) {
+        calls.andThen(Loan::close).accept(context.getBean(ActorSystem.class).actors(Loan.class).of(number));
+        return await().until(() -> history.calls(Long.MAX_VALUE, Loan.class, number, 100),
+                found -> !found.isEmpty() && found.getFirst().change().kind() == Change.Kind.DIED).reversed();
+    }
+
+    private static String brief(History.Call call) {
+        return call.change().fields().toString().replaceAll("Difference|before=|after=|, at=null", "");
+    }
+
+    @Test
+    void aChangeOfOnlyThePresenceOrTheZoneIsRecorded() {
+        List<History.Call> calls = closed("1", loan -> {
+            loan.agree(0, Instant.EPOCH.atZone(ZoneOffset.UTC), new Loan.Guarantor());
+            loan.agree(0, Instant.EPOCH.atZone(ZoneOffset.UTC), new Loan.Guarantor());
+            loan.agree(0, Instant.EPOCH.atZone(ZoneId.of("GMT")), null);
+            loan.agree(0, null, null);
+        });
+
+        assertThat(calls).map(HistoryTests::brief)
+                .containsExactly("{number=[null, 1], paid=[null, {}], parts=[null, []], scans=[null, []]}",
+                        "{due=[null, 1970-01-01T00:00Z], guarantor=[null, {}], rate=[null, 0]}",
+                        "{due=[1970-01-01T00:00Z, 1970-01-01T00:00Z[GMT]], guarantor=[{}, null]}",
+                        "{due=[1970-01-01T00:00Z[GMT], null]}",
+                        "{number=[1, 1], paid=[{}, {}], parts=[[], []], rate=[0, null], scans=[[], []]}");
+        assertThat(calls.get(1).arguments())
+                .hasToString("{due=1970-01-01T00:00Z, guarantor={name=null, passport=******}, rate=0}");
+    }
+
+    @Test
+    void ofCollectionsWithNullAndBytesOnlyTheChangedPartIsRecorded() {
+        History.Call second = closed("2", loan -> {
+            loan.file(Date.from(Instant.EPOCH), 2030);
+            loan.file(Date.from(Instant.EPOCH), 2031);
+        }).get(2);
+
+        assertThat(brief(second)).isEqualTo(
+                "{paid=[{}, {2031=null}], parts=[[2030], [2031], at=1], scans=[[], [{pixels=AQ==}, null], at=2]}");
+        assertThat(second.arguments()).containsEntry("on", "1970-01-01T00:00:00Z");
     }
 
     @Test

@@ -40,13 +40,18 @@ final class Differences {
     /** What stands for a field if its whole form is too large. */
     private final Map<String, String> shorter = new HashMap<>();
 
-    void addWhole(String field, Object value) {
-        fields.put(field, "{\"after\":" + values.json(value) + "}");
+    /** Leaves out an absent value, since a {@link Change.Difference} without any value means one that is too large. */
+    void addWhole(String field, @Nullable Object value) {
+        if (value != null) {
+            fields.put(field, "{\"after\":" + values.json(value) + "}");
+        }
     }
 
     /** Adds a field of an instance that dies, with its whole values if they fit. */
-    void addLast(String field, Object before, Object after) {
-        if (Objects.deepEquals(before, after)) {
+    void addLast(String field, @Nullable Object before, @Nullable Object after) {
+        if (before == null && after == null) {
+            return;
+        } else if (areEqual(before, after)) {
             addWhole(field, after);
         } else {
             add(field, before, after);
@@ -55,8 +60,8 @@ final class Differences {
         put(field, before, after, "");
     }
 
-    void add(String field, Object before, Object after) {
-        if (Objects.deepEquals(before, after)) {
+    void add(String field, @Nullable Object before, @Nullable Object after) {
+        if (areEqual(before, after)) {
             return;
         }
         if (before instanceof List<?> was && after instanceof List<?> is) {
@@ -71,9 +76,24 @@ final class Differences {
         }
     }
 
+    /** Compares arrays of bytes by their content, at any depth. */
+    static boolean areEqual(@Nullable Object one, @Nullable Object other) {
+        if (one instanceof List<?> was && other instanceof List<?> is) {
+            return was.size() == is.size() && equalElements(was, is, was.size()) == was.size();
+        } else if (one instanceof Map<?, ?> was && other instanceof Map<?, ?> is) {
+            return was.size() == is.size() && was.entrySet().stream().allMatch(entry -> has(is, entry));
+        }
+        return Objects.deepEquals(one, other);
+    }
+
+    private static boolean has(Map<?, ?> map, Map.Entry<?, ?> entry) {
+        return areEqual(entry.getValue(), map.get(entry.getKey()))
+                && (entry.getValue() != null || map.containsKey(entry.getKey()));
+    }
+
     private static int equalElements(List<?> one, List<?> other, int atMost) {
         int equal = 0;
-        while (equal < atMost && one.get(equal).equals(other.get(equal))) {
+        while (equal < atMost && areEqual(one.get(equal), other.get(equal))) {
             equal++;
         }
         return equal;
@@ -81,11 +101,11 @@ final class Differences {
 
     private static Map<?, ?> without(Map<?, ?> all, Map<?, ?> others) {
         Map<?, ?> rest = new LinkedHashMap<>(all);
-        rest.entrySet().removeIf(entry -> entry.getValue().equals(others.get(entry.getKey())));
+        rest.entrySet().removeIf(entry -> has(others, entry));
         return rest;
     }
 
-    private void put(String field, Object before, Object after, String more) {
+    private void put(String field, @Nullable Object before, @Nullable Object after, String more) {
         fields.put(field, "{\"before\":" + values.json(before) + ",\"after\":" + values.json(after) + more + "}");
     }
 
@@ -110,7 +130,7 @@ final class Differences {
 
     static Map<String, @Nullable Object> parseArguments(String json) {
         Map<String, @Nullable Object> arguments = new TreeMap<>();
-        JSON.readTree(json).forEachEntry((name, value) -> arguments.put(name, value.isNull() ? null : value(value)));
+        JSON.readTree(json).forEachEntry((name, value) -> arguments.put(name, value(value)));
         return Collections.unmodifiableMap(arguments);
     }
 
@@ -124,9 +144,11 @@ final class Differences {
         return Collections.unmodifiableMap(fields);
     }
 
-    private static Object value(JsonNode node) {
-        if (node.isObject()) {
-            Map<String, Object> members = new TreeMap<>();
+    private static @Nullable Object value(JsonNode node) {
+        if (node.isNull()) {
+            return null;
+        } else if (node.isObject()) {
+            Map<String, @Nullable Object> members = new TreeMap<>();
             node.forEachEntry((name, member) -> members.put(name, value(member)));
             return members;
         } else if (node.isArray()) {

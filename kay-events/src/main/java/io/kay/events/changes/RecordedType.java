@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -43,7 +44,19 @@ public final class RecordedType implements CallRecorder {
     private final List<Recorded> key = new ArrayList<>();
     private final List<Handler> handlers = new ArrayList<>();
 
-    private record Recorded(int number, String name, HiddenFields hidden) {}
+    /** A field by its number in the layout, with those of its flag and of the rest of its form, or else -1. */
+    private record Recorded(int number, int flag, int rest, boolean isFlag, String name, HiddenFields hidden) {
+
+        boolean isWritten(CallRecorder.Call call) {
+            return call.isWritten(number) || (flag >= 0 && call.isWritten(flag)) || (rest >= 0 && call.isWritten(rest));
+        }
+
+        /** A flag stands for its value without the parts, which have entries of their own. */
+        @Nullable
+        Object shown(Object value) {
+            return !isFlag || hidden.isWhole() ? hidden.mask(value) : Boolean.TRUE.equals(value) ? Map.of() : null;
+        }
+    }
 
     /** The codec is null unless the message has a request id that may be shown, and the arguments unless recorded. */
     private record Handler(String name, Change.Kind kind, @Nullable MessageCodec<Object> codec,
@@ -70,15 +83,28 @@ public final class RecordedType implements CallRecorder {
     }
 
     private void add(StateField field) {
-        Recorded recorded = new Recorded(type.layout().fields().indexOf(field), field.name(),
-                HiddenFields.of(type.type()).at(field.name()));
-        if (!field.isHidden() && !UNRECORDED.contains(field.kind())) {
+        List<StateField> all = type.layout().fields();
+        String name = field.isFlag() ? field.subject() : field.name();
+        int number = all.indexOf(field);
+        Recorded recorded = new Recorded(number,
+                all.stream().map(StateField::offset).toList().indexOf(field.presentAt()),
+                field.rest() == null ? -1 : number + 1, field.isFlag(), name, HiddenFields.of(type.type()).at(name));
+        if (field.isFlag() ? !isToldByPart(field) : (!field.isHidden() && !UNRECORDED.contains(field.kind()))) {
             fields.add(recorded);
         }
         KeyDefinition declared = type.key();
         if (declared != null && (field.name() + ".").startsWith(declared.name() + ".")) {
             key.add(recorded);
         }
+    }
+
+    /** Whether some field that is shown is null exactly while the value of a flag is absent. */
+    private boolean isToldByPart(StateField flag) {
+        return type.layout()
+                .fields()
+                .stream()
+                .anyMatch(part -> part.presentAt() == flag.offset() && !part.isHidden()
+                        && !HiddenFields.of(type.type()).at(part.name()).isWhole());
     }
 
     private void requireHandler(Method method) {
@@ -117,16 +143,16 @@ public final class RecordedType implements CallRecorder {
         boolean getsRow = begins || call.dies() || (handler.arguments != null && handler.arguments.haveRequestId());
         for (Recorded field : fields) {
             if (begins && !field.hidden.isWhole()) {
-                differences.addWhole(field.name, field.hidden.mask(call.after(field.number)));
+                differences.addWhole(field.name, field.shown(call.after(field.number)));
             } else if (call.dies() && !field.hidden.isWhole()) {
-                Object last = field.hidden.mask(call.after(field.number));
+                Object last = field.shown(call.after(field.number));
                 differences.addLast(field.name,
-                        call.isWritten(field.number) ? field.hidden.mask(call.before(field.number)) : last, last);
-            } else if (!begins && call.isWritten(field.number)) {
+                        field.isWritten(call) ? field.shown(call.before(field.number)) : last, last);
+            } else if (!begins && field.isWritten(call)) {
                 Object before = call.before(field.number);
                 Object after = call.after(field.number);
-                getsRow |= !Objects.deepEquals(before, after);
-                differences.add(field.name, field.hidden.mask(before), field.hidden.mask(after));
+                getsRow |= !Differences.areEqual(before, after);
+                differences.add(field.name, field.shown(before), field.shown(after));
             }
         }
         if (getsRow) {

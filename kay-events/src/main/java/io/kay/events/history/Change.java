@@ -27,11 +27,11 @@ public record Change(long number, Instant time, Id<?> id, Kind kind, String mess
 
     /** What has become of the instance. */
     public enum Kind {
-        /** It was created. The change has all fields, without values before. */
+        /** It was created. The change has all fields that are not null, without values before. */
         BORN,
         /** It lives on. */
         CHANGED,
-        /** It has died. The change has all fields, with their last values. */
+        /** It has died. The change has all fields that were not null, with their last values. */
         DIED,
         /** Its earlier history was erased. The change has all fields, as that of a birth. */
         ERASED
@@ -41,8 +41,8 @@ public record Change(long number, Instant time, Id<?> id, Kind kind, String mess
      * The change of one field. Values are those of JSON: a {@code String}, {@code Boolean}, {@code Long}, {@code BigDecimal}, {@code List}
      * or {@code Map}. Of a list they have only the elements that were replaced, and of a map only the entries that differ.
      *
-     * @param before null at a birth, and at a death for a large value that the call has not changed
-     * @param after null only if the values were too large to record
+     * @param before null if the value was absent, at a birth, and at a death for a large value that the call has not changed
+     * @param after null if the value is absent now. If both are null, the values were too large to record
      * @param at for a part of a list, the index of its first element; otherwise null
      */
     public record Difference(@Nullable Object before, @Nullable Object after, @Nullable Integer at) {}

@@ -1,0 +1,55 @@
+package com.example.bank;
+
+import java.time.Year;
+import java.time.ZonedDateTime;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Fate;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.events.history.KeepHistory;
+import io.kay.hidden.Hidden;
+
+@ActorType
+@KeepHistory(value = "1d", arguments = true)
+@SuppressWarnings({"UnusedVariable", "JavaUtilDate"}) // the history reads the fields
+public class Loan {
+
+    public static class Guarantor {
+        String name;
+        @Hidden String passport = Bank.MARKER;
+    }
+
+    public record Scan(byte[] pixels) {}
+
+    @Key private String number;
+    private @Nullable Integer rate;
+    private ZonedDateTime due;
+    private Guarantor guarantor;
+    private int[] parts;
+    private List<@Nullable Scan> scans;
+    private Map<Year, @Nullable Long> paid;
+
+    public void agree(@Nullable Integer rate, ZonedDateTime due, Guarantor guarantor) {
+        this.rate = rate;
+        this.due = due;
+        this.guarantor = guarantor;
+    }
+
+    public void file(Date on, int year) {
+        on.setTime(5);
+        parts = new int[] {1, year};
+        scans.add(new Scan(new byte[] {1}));
+        scans.add(null);
+        paid.put(Year.of(year), null);
+    }
+
+    public Fate close() {
+        rate = null;
+        return Fate.DIE;
+    }
+}

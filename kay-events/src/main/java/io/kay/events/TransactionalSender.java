@@ -17,7 +17,8 @@ import io.kay.Message;
  * {@code DataSource}. What could not be sent later is refused at once: by an {@link IllegalArgumentException}, a
  * {@link io.kay.LimitExceededException} or a {@link io.kay.MessageTooLargeException}.
  *
- * <p>These cannot be sent: a null, a wrong key, a text beyond its {@code @MaxLength}, an {@link io.kay.Answer}, the
+ * <p>These cannot be sent: a null where the message takes none,
+ * a wrong key, a text beyond its {@code @MaxLength}, an {@link io.kay.Answer}, the
  * address of all instances, and more than 65,536 characters of JSON. The transaction may go on after such a refusal.
  *
  * <ul>

@@ -1,42 +1,46 @@
 package io.kay.simulation;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
-import io.kay.guard.UserCode;
+import org.jspecify.annotations.Nullable;
 
-/** Copies the collections of a plain class out of an event, as a test reads that after the call. */
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
+
+/** Copies an event, as a test reads it after the call: by then views have ended, and mutable values may have changed. */
 final class Detached {
+
+    private static final ClassValue<ValueType> TYPES = new ClassValue<>() {
+        @Override
+        protected ValueType computeValue(Class<?> type) {
+            return ValueTypes.of(type);
+        }
+    };
 
     private Detached() {}
 
-    static Object copy(Object value) {
-        return switch (value) {
-            case List<?> list -> list.stream().map(Detached::copy).toList();
-            case Map<?, ?> map -> new LinkedHashMap<>(map);
-            case Optional<?> optional -> optional.map(Detached::copy);
-            case Record record -> Objects.requireNonNullElse(UserCode.call(() -> rebuilt(record)).value(), record);
-            default -> value;
-        };
+    /** Throws what storing the event would, as for an object of a subclass. */
+    static Object copy(Object event) {
+        return event instanceof Record ? Objects.requireNonNull(copy(event, TYPES.get(event.getClass()))) : event;
     }
 
-    private static Object rebuilt(Record record) throws ReflectiveOperationException {
-        RecordComponent[] components = record.getClass().getRecordComponents();
-        Object[] values = new Object[components.length];
-        for (int i = 0; i < values.length; i++) {
-            components[i].getAccessor().setAccessible(true);
-            values[i] = copy(components[i].getAccessor().invoke(record));
-        }
-        Constructor<?> constructor = record.getClass()
-                .getDeclaredConstructor(
-                        Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-        constructor.setAccessible(true);
-        return constructor.newInstance(values);
+    private static @Nullable Object copy(@Nullable Object value, ValueType type) {
+        return value == null ? null : switch (type) {
+            case ValueType.Simple _,ValueType.Unsupported _ -> value instanceof byte[] bytes ? bytes.clone() : value;
+            case ValueType.Option option -> option.wrap(copy(option.unwrap(value), option.element()));
+            case ValueType.Converted(var _, var form, var stored) ->
+                form.fromStored(Objects.requireNonNull(copy(form.toStored(value), stored)));
+            case ValueType.Sequence all ->
+                all.create(all.elements(value).stream().map(element -> copy(element, all.element())).toList());
+            case ValueType.Mapping map -> {
+                Map<Object, @Nullable Object> entries = new LinkedHashMap<>();
+                ((Map<?, ?>) value).forEach((key, each) -> entries.put(key, copy(each, map.value())));
+                yield entries;
+            }
+            case ValueType.Composite whole -> whole
+                    .create(whole.components().stream().map(part -> copy(whole.get(value, part), part.type())).toList());
+        };
     }
 }

@@ -1,24 +1,27 @@
 package io.kay.events.stored;
 
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.LimitExceededException;
 import io.kay.annotation.Formerly;
 import io.kay.extension.Publisher;
+import io.kay.form.ValueType;
 import io.kay.guard.HiddenComponents;
 import io.kay.state.KeyFormat;
 
@@ -49,39 +52,36 @@ public final class EventJson {
     private final JsonMapper mapper;
     private final Map<String, Form> forms = new ConcurrentHashMap<>();
 
-    private record Form(Class<?> type, String header, ObjectWriter writer, ObjectReader reader) {}
+    private record Form(Class<?> type, String header, ValueType value) {}
 
     public EventJson() {
         // By default, Jackson would not read all numbers and keys that it writes.
         StreamReadConstraints limits =
                 StreamReadConstraints.builder().maxNumberLength(MAX_CHARS).maxNameLength(MAX_CHARS).build();
-        // What is stored is the components, as in a message: no annotation, getter or toString has a say.
+        // An enum constant is stored as its name: no annotation or toString has a say.
         mapper = JsonMapper
                 .builder(JsonFactory.builder()
                         .streamReadConstraints(limits)
                         .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                         .build())
-                .addModule(Addresses.module())
-                .disable(MapperFeature.USE_ANNOTATIONS, MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-                .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
-                .disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING)
+                .disable(MapperFeature.USE_ANNOTATIONS)
+                .disable(EnumFeature.READ_ENUMS_USING_TO_STRING)
                 .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-                        DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
                 .build();
+        // Jackson's first use is slow, so it must not happen in a handler.
+        var _ = mapper.writeValueAsString(List.of(0.0, Duration.ZERO));
     }
 
     /**
-     * Prepares a class. Jackson's first use of one is slow, and in a handler it would hold up all commits.
+     * Prepares a class. That reads class files, and in a handler it would hold up all commits.
      *
      * @throws IllegalArgumentException if its instances could not be read as they were written; the message has the way out
      */
     public void register(Class<?> type) {
         forms.computeIfAbsent(type.getName(), _ -> {
-            Storable.require(type);
-            return new Form(type, HEADER + StoredType.describe(type) + " ", mapper.writerFor(type),
-                    mapper.readerFor(type));
+            ValueType value = Storable.require(type);
+            return new Form(type, HEADER + StoredType.describe(value) + " ", value);
         });
     }
 
@@ -127,7 +127,7 @@ public final class EventJson {
 
     /** As {@link #write(Object)}, but as JSON 1, for a key: equal keys must have equal texts in all versions. */
     public String writePlain(Object record) {
-        String json = formOf(record).writer().writeValueAsString(record);
+        String json = JsonValues.text(mapper, record, formOf(record).value());
         if (json.length() > MAX_CHARS) {
             throw new LimitExceededException(record.getClass().getSimpleName() + " takes " + json.length()
                     + " characters as JSON, and at most " + MAX_CHARS + " are allowed; leave the large value out");
@@ -169,20 +169,31 @@ public final class EventJson {
             throw new IllegalArgumentException("A newer version of kay has stored this " + type + "; run that version");
         }
         String plain = end < 0 ? json : "{" + json.substring(end + (json.startsWith(",", end + 1) ? 2 : 1));
+        JsonParser parser;
         try {
-            if (json.startsWith(form.header())) {
-                return form.reader().readValue(plain);
-            }
-            StoredType was = end < 0 ? StoredType.UNKNOWN : StoredType.parse(json.substring(HEADER.length(), end));
-            return form.reader().readValue(new JsonUpgrade(mapper).upgraded(plain, was, form.type()));
-        } catch (JacksonException e) {
-            String problem = "What was stored does not fit " + form.type().getSimpleName()
-                    + "; keep a version that can read it until none waits. ";
-            // Jackson quotes values, and the rest of a path may have the keys of a map.
-            throw HiddenComponents.mayHide(form.type())
-                    ? new IllegalArgumentException(problem + e.getClass().getSimpleName()
-                            + (e.getPath().isEmpty() ? "" : " at " + e.getPath().getFirst().getPropertyName()))
-                    : new IllegalArgumentException(problem + e.getMessage(), e);
+            parser = json.startsWith(form.header()) ? mapper.createParser(plain)
+                    : mapper.treeAsTokens(new JsonUpgrade(mapper).upgraded(plain,
+                            end < 0 ? StoredType.UNKNOWN : StoredType.parse(json.substring(HEADER.length(), end)),
+                            form.value()));
+        } catch (JacksonException | DateTimeException e) { // the upgrade's own refusals quote no value
+            throw misfit(form.type(), e);
         }
+        try {
+            return Objects.requireNonNull(JsonValues.parse(parser, form.value()));
+        } catch (RuntimeException e) { // also from a constructor or a converter
+            throw misfit(form.type(), e);
+        }
+    }
+
+    private static IllegalArgumentException misfit(Class<?> type, RuntimeException cause) {
+        String problem = "What was stored does not fit " + type.getSimpleName()
+                + "; keep a version that can read it until none waits. ";
+        // The cause may quote values.
+        return HiddenComponents.mayHide(type)
+                ? new IllegalArgumentException(problem + cause.getClass().getSimpleName()
+                        + (cause instanceof JacksonException e && !e.getPath().isEmpty()
+                                ? " at " + e.getPath().getFirst().getPropertyName()
+                                : ""))
+                : new IllegalArgumentException(problem + cause.getMessage(), cause);
     }
 }

@@ -1,7 +1,6 @@
 package io.kay.events.stored;
 
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
+import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.convert.DurationStyle;
@@ -29,6 +29,9 @@ import tools.jackson.databind.node.ObjectNode;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.annotation.Formerly;
+import io.kay.form.ValueTexts;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.upgrade.Backfill;
 
 /** Gives the JSON of another version of a record the components of this one, by the rules for stored messages. */
@@ -38,6 +41,7 @@ final class JsonUpgrade {
     private static final Map<Class<?>, String> FRESH_TEXTS = Map.of(String.class, "", Character.class, "\0",
             Instant.class, Instant.EPOCH.toString(), Duration.class, Duration.ZERO.toString(), LocalDate.class,
             LocalDate.EPOCH.toString(), UUID.class, new UUID(0, 0).toString());
+    private static final ValueType BYTE = ValueTypes.of(byte.class);
 
     private final JsonMapper mapper;
 
@@ -46,10 +50,10 @@ final class JsonUpgrade {
     }
 
     /** Throws an {@link IllegalArgumentException} rather than change a value, or lose one that may only have been renamed. */
-    JsonNode upgraded(String json, StoredType was, Class<?> record) {
+    JsonNode upgraded(String json, StoredType was, ValueType record) {
         try (JsonParser parser = mapper.createParser(json)) {
             parser.nextToken();
-            return upgraded(tree(parser), was, record, record.getSimpleName());
+            return upgraded(tree(parser), was, record, record.type().getSimpleName());
         }
     }
 
@@ -80,36 +84,43 @@ final class JsonUpgrade {
         };
     }
 
-    private JsonNode upgraded(JsonNode stored, StoredType was, Type type, String path) {
-        Class<?> raw = Storable.raw(type);
-        require(was.becomes(raw), was, raw, path);
-        if (stored.isNull()) {
-            return stored;
-        } else if (raw == Optional.class || raw == KeyAddress.class) {
-            return upgraded(stored, was.part(0), raw == Optional.class ? Storable.element(type) : Storable.key(type),
-                    path);
+    private JsonNode upgraded(JsonNode stored, StoredType was, ValueType type, String path) {
+        if (type instanceof ValueType.Option option) {
+            require(!was.isKnown() || was.is(Optional.class) || type.type() != Optional.class, was, type, path);
+            return upgraded(stored, was.is(Optional.class) ? was.part(0) : was, option.element(), path);
+        }
+        require(was.becomes(type), was, type, path);
+        return stored.isNull() ? stored
+                : content(stored, was.unnamed(), type instanceof ValueType.Converted form ? form.stored() : type, path);
+    }
+
+    private JsonNode content(JsonNode stored, StoredType was, ValueType type, String path) {
+        Class<?> raw = type.type();
+        if (type instanceof ValueType.Simple address && raw == KeyAddress.class) {
+            return upgraded(stored, was.part(0), Storable.key(address), path);
         } else if (stored.isString() && was.isSequence() && !was.is(raw)) {
-            return upgraded(elementsOf(stored, was), was, type, path);
-        } else if (stored instanceof ArrayNode elements && (raw.isArray() || raw == List.class)) {
+            return content(elementsOf(stored, was), was, type, path);
+        } else if (stored instanceof ArrayNode elements && (raw.isArray() || type instanceof ValueType.Sequence)) {
+            ValueType each = type instanceof ValueType.Sequence sequence ? sequence.element() : BYTE;
             ArrayNode array = NODES.arrayNode();
-            elements.forEach(element -> array.add(upgraded(element, was.part(0), Storable.element(type), path)));
+            elements.forEach(element -> array.add(upgraded(element, was.part(0), each, path)));
             return array;
-        } else if (stored instanceof ObjectNode entries && raw == Map.class) {
-            Class<?> keys = Storable.key(type);
+        } else if (stored instanceof ObjectNode entries && type instanceof ValueType.Mapping mapping) {
+            ValueType keys = mapping.key();
             ObjectNode map = NODES.objectNode();
             entries.forEachEntry((key, value) -> {
-                require(was.isKnown() ? was.part(0).becomes(keys)
-                        : rewritten(NODES.stringNode(key), keys).asString("").equals(key),
+                require(was.part(0).becomes(keys)
+                        && (was.isKnown() || rewritten(NODES.stringNode(key), keys).asString("").equals(key)),
                         was.part(0), keys, "A key of " + path);
-                map.set(key, upgraded(value, was.part(1), Storable.element(type), path));
+                map.set(key, upgraded(value, was.part(1), mapping.value(), path));
             });
             return map;
-        } else if (stored instanceof ObjectNode object && raw.isRecord()) {
-            return record(object, was, raw);
+        } else if (stored instanceof ObjectNode object && type instanceof ValueType.Composite composite) {
+            return record(object, was, composite);
         } else if (was.is(float.class) && stored.isNumber()) { // its digits, read as a double, would be another number
             return NODES.numberNode((double) Float.parseFloat(stored.asString()));
         }
-        require(was.isKnown() || keepsItsValue(stored, raw), was, raw, path);
+        require(was.isKnown() || keepsItsValue(stored, type), was, type, path);
         return stored;
     }
 
@@ -127,7 +138,7 @@ final class JsonUpgrade {
     }
 
     /** Without a stored type, a value must at least be written again as it was. Jackson would read "01067" as 1067. */
-    private boolean keepsItsValue(JsonNode stored, Class<?> type) {
+    private boolean keepsItsValue(JsonNode stored, ValueType type) {
         JsonNode again = rewritten(stored, type);
         return again.isMissingNode() // reading the whole record fails then, and tells more
                 || ((stored.isNumber() && again.isNumber()) ? stored.decimalValue().compareTo(again.decimalValue()) == 0
@@ -135,81 +146,100 @@ final class JsonUpgrade {
     }
 
     /** A value as a class reads and writes it; missing if the class cannot read it. */
-    private JsonNode rewritten(JsonNode stored, Class<?> type) {
-        try (JsonParser parser = mapper.createParser(mapper.writeValueAsString(mapper.treeToValue(stored, type)))) {
-            parser.nextToken();
-            return tree(parser);
+    private JsonNode rewritten(JsonNode stored, ValueType type) {
+        try {
+            return written(JsonValues.parse(mapper.treeAsTokens(stored), type), type);
         } catch (JacksonException | IllegalArgumentException _) {
             return NODES.missingNode();
         }
     }
 
-    private static void require(boolean fits, StoredType was, Class<?> type, String path) {
+    private JsonNode written(@Nullable Object value, ValueType type) {
+        try (JsonParser parser = mapper.createParser(JsonValues.text(mapper, value, type))) {
+            parser.nextToken();
+            return tree(parser);
+        }
+    }
+
+    private static void require(boolean fits, StoredType was, ValueType type, String path) {
         if (!fits) {
             throw new IllegalArgumentException(path + " was stored as " + was + ", and does not fit "
-                    + type.getSimpleName()
+                    + type.type().getSimpleName()
                     + "; keep a version that can read it until none waits, or add a component with another name");
         }
     }
 
-    private ObjectNode record(ObjectNode stored, StoredType was, Class<?> type) {
+    private ObjectNode record(ObjectNode stored, StoredType was, ValueType.Composite type) {
         List<String> order = List.copyOf(stored.propertyNames());
         Set<String> unused = new TreeSet<>(stored.propertyNames());
-        Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).forEach(unused::remove);
+        type.components().stream().map(ValueType.Component::name).forEach(unused::remove);
         List<String> added = new ArrayList<>();
         ObjectNode record = NODES.objectNode();
-        for (RecordComponent component : type.getRecordComponents()) {
-            String name = stored.has(component.getName()) ? component.getName() : formerName(component, unused);
+        for (ValueType.Component component : type.components()) {
+            String name = stored.has(component.name()) ? component.name() : formerName(component, unused);
             if (name == null) {
-                added.add(component.getName());
-                record.set(component.getName(), initial(component));
+                added.add(component.name());
+                record.set(component.name(), initial(component));
             } else {
                 unused.remove(name);
-                record.set(component.getName(), upgraded(stored.get(name), was.part(order.indexOf(name)),
-                        component.getGenericType(), type.getSimpleName() + "." + component.getName()));
+                record.set(component.name(), upgraded(stored.get(name), was.part(order.indexOf(name)),
+                        component.type(), type.type().getSimpleName() + "." + component.name()));
             }
         }
         if (!unused.isEmpty() && !added.isEmpty()) {
-            throw new IllegalArgumentException(type.getSimpleName() + " drops " + unused + " and adds " + added
+            throw new IllegalArgumentException(type.type().getSimpleName() + " drops " + unused + " and adds " + added
                     + ", as a rename does. Annotate the new component with @Formerly(\"" + unused.iterator().next()
                     + "\"), or remove the old one only in a later version");
         }
         return record;
     }
 
-    private static @Nullable String formerName(RecordComponent component, Set<String> unused) {
-        Formerly formerly = component.getAnnotation(Formerly.class);
+    private static @Nullable String formerName(ValueType.Component component, Set<String> unused) {
+        Formerly formerly = annotation(component, Formerly.class);
         return formerly == null ? null
                 : Arrays.stream(formerly.value()).filter(unused::contains).findFirst().orElse(null);
     }
 
-    private JsonNode initial(RecordComponent component) {
-        Backfill backfill = component.getAnnotation(Backfill.class);
-        Type declared = component.getGenericType();
+    /** A record that was compiled before an annotation could mark fields has it only on its component. */
+    private static <A extends Annotation> @Nullable A annotation(ValueType.Component component, Class<A> mark) {
+        return Stream.ofNullable(component.field().getDeclaringClass().getRecordComponents())
+                .flatMap(Arrays::stream)
+                .filter(each -> each.getName().equals(component.name()))
+                .findFirst()
+                .map(each -> each.getAnnotation(mark))
+                .orElse(component.field().getAnnotation(mark));
+    }
+
+    private JsonNode initial(ValueType.Component component) {
+        Backfill backfill = annotation(component, Backfill.class);
         if (backfill != null) {
-            Type held = component.getType() == Optional.class ? Storable.element(declared) : declared;
-            // Jackson reads numbers and truth values from texts too.
-            return NODES.stringNode(held.equals(Duration.class)
-                    ? DurationStyle.detectAndParse(backfill.value()).toString()
-                    : backfill.value());
+            return backfilled(backfill.value(), component.type().present());
+        } else if (component.type() instanceof ValueType.Option) {
+            return NODES.nullNode();
         }
-        Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(component.getType());
+        Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(component.type().type());
         if (type == Id.class || type == KeyAddress.class) {
-            throw new IllegalArgumentException(component.getDeclaringRecord().getSimpleName() + " adds "
-                    + component.getName() + ", which names no instance in what was stored before; make it an Optional");
+            throw new IllegalArgumentException(component.field().getDeclaringClass().getSimpleName() + " adds "
+                    + component.name() + ", which names no instance in what was stored before; make it an Optional");
         } else if (FRESH_TEXTS.containsKey(type)) {
             return NODES.stringNode(FRESH_TEXTS.get(type));
         } else if (type.isEnum()) {
             return NODES.stringNode(((Enum<?>) type.getEnumConstants()[0]).name());
-        } else if (type.isRecord()) {
-            return record(NODES.objectNode(), StoredType.UNKNOWN, type);
-        } else if (type == Optional.class) {
-            return NODES.nullNode();
-        } else if (type == Map.class) {
-            return NODES.objectNode();
-        } else if (type.isArray() || type == List.class) {
-            return NODES.arrayNode();
         }
-        return type == Boolean.class ? NODES.booleanNode(false) : NODES.numberNode(0);
+        return switch (component.type()) {
+            case ValueType.Composite record -> record(NODES.objectNode(), StoredType.UNKNOWN, record);
+            case ValueType.Mapping _ -> NODES.objectNode();
+            case ValueType each when each instanceof ValueType.Sequence || type.isArray() -> NODES.arrayNode();
+            default -> type == Boolean.class ? NODES.booleanNode(false) : NODES.numberNode(0);
+        };
+    }
+
+    private JsonNode backfilled(String text, ValueType type) {
+        if (type instanceof ValueType.Converted converted) {
+            return converted.form().isOfJdk() ? written(ValueTexts.parse(type.type(), text), type)
+                    : backfilled(text, converted.stored());
+        }
+        // Jackson reads numbers and truth values from texts too.
+        return NODES.stringNode(type.type() == Duration.class ? DurationStyle.detectAndParse(text).toString() : text);
     }
 }

@@ -1,108 +1,88 @@
 package io.kay.events.stored;
 
-import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.math.BigDecimal;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
-import org.springframework.util.ClassUtils;
-
-import io.kay.Id;
+import io.kay.Answer;
 import io.kay.KeyAddress;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 
 /** Which records are read from JSON exactly as they were written: those that could be messages, but for answer handles. */
 final class Storable {
 
-    private static final Set<Class<?>> KEYS = Set.of(String.class, Character.class, Byte.class, Short.class,
-            Integer.class, Long.class, Instant.class, Duration.class, LocalDate.class, UUID.class, Id.class);
+    private static final Set<Class<?>> NO_KEYS =
+            Set.of(Float.class, Double.class, BigDecimal.class, byte[].class, KeyAddress.class, Answer.class);
+
+    private static final ClassValue<ValueType> KEYS_OF_ACTORS = new ClassValue<>() {
+        @Override
+        protected ValueType computeValue(Class<?> actor) {
+            KeyDefinition key = actor.isInterface() ? null : ActorTypeDefinitions.of(actor).key();
+            if (key == null) {
+                throw new IllegalArgumentException(actor.getSimpleName() + " has no key, so a KeyAddress of it cannot"
+                        + " be read; name an actor type with a @Key, or use an Id");
+            }
+            return ValueTypes.of(key.type());
+        }
+    };
 
     private Storable() {}
 
-    /** Throws an {@link IllegalArgumentException} that names the component and the way out. */
-    static void require(Class<?> record) {
+    /** The type of a record. Throws an {@link IllegalArgumentException} that names the component and the way out. */
+    static ValueType.Composite require(Class<?> record) {
         if (!record.isRecord() || record.getTypeParameters().length > 0) {
             throw new IllegalArgumentException("Make " + record.getSimpleName() + " a record without type parameters");
         }
-        require(record, record.getSimpleName(), new HashSet<>());
+        if (!(ValueTypes.of(record) instanceof ValueType.Composite type)) {
+            throw new IllegalArgumentException(
+                    record.getSimpleName() + " is not stored by its components; make it a component of another record");
+        }
+        require(type, record.getSimpleName(), new HashSet<>());
+        return type;
     }
 
-    private static void require(Type type, String path, Set<Class<?>> seen) {
-        Class<?> raw = raw(type);
-        if (raw == KeyAddress.class && !(argument(type, 0) instanceof Class<?> actor && actor != Object.class)) {
-            throw new IllegalArgumentException("Name the actor type of " + path + ", as in KeyAddress<Cart>");
-        } else if (isKey(raw) || ClassUtils.isPrimitiveOrWrapper(raw) || raw == BigDecimal.class
-                || raw == KeyAddress.class) {
-            return;
-        }
-        if (raw == Map.class && !isKey(raw(argument(type, 0)))) {
-            throw new IllegalArgumentException("The keys of " + path + " are of type " + argument(type, 0).getTypeName()
-                    + "; use texts, whole numbers, enums, ids, dates or UUIDs, or a List of records");
-        } else if (raw.isArray() || raw == List.class || raw == Optional.class || raw == Map.class) {
-            require(element(type), path, seen);
-        } else if (raw.isRecord() && raw.getTypeParameters().length == 0) {
-            if (seen.add(raw)) {
-                for (RecordComponent component : raw.getRecordComponents()) {
-                    require(component.getGenericType(), path + "." + component.getName(), seen);
+    private static void require(ValueType type, String path, Set<ValueType> seen) {
+        switch (type) {
+            case ValueType.Unsupported unsupported -> throw new IllegalArgumentException(path + " holds a "
+                    + unsupported.generic().getTypeName() + "; use a type that a message can carry, or annotate the"
+                    + " record with @ConvertedBy");
+            case ValueType.Simple _ when type.type() == Answer.class -> throw new IllegalArgumentException(
+                    path + " holds an Answer; keep the handle in the instance's state");
+            case ValueType.Simple address when type.type() == KeyAddress.class && actor(address) == Object.class ->
+                throw new IllegalArgumentException("Name the actor type of " + path + ", as in KeyAddress<Cart>");
+            case ValueType.Simple _ -> { /* it has no parts */ }
+            case ValueType.Converted converted -> require(converted.stored(), path, seen);
+            case ValueType.Option option -> require(option.element(), path, seen);
+            case ValueType.Sequence sequence -> require(sequence.element(), path, seen);
+            case ValueType.Mapping map when !isKey(map.key()) ->
+                throw new IllegalArgumentException("The keys of " + path + " are of type " + map.key().type().getName()
+                        + "; use texts, whole numbers, enums, ids, dates or UUIDs, or a List of records");
+            case ValueType.Mapping map -> require(map.value(), path, seen);
+            case ValueType.Composite composite -> {
+                if (seen.add(composite)) {
+                    composite.components().forEach(part -> require(part.type(), path + "." + part.name(), seen));
                 }
             }
-        } else {
-            throw new IllegalArgumentException(path + " holds a " + type.getTypeName() + "; use numbers, String, enums,"
-                    + " Id, KeyAddress, Instant, LocalDate, Duration, UUID, BigDecimal, or records, arrays, List, Map"
-                    + " and Optional of these");
         }
     }
 
-    private static boolean isKey(Class<?> type) {
-        return type.isEnum() || KEYS.contains(type);
+    private static boolean isKey(ValueType type) {
+        return type instanceof ValueType.Converted converted ? converted.form().isOfJdk()
+                : type instanceof ValueType.Simple && !NO_KEYS.contains(type.type());
     }
 
-    /** {@code Object} for a wildcard or a type variable. */
-    static Class<?> raw(Type type) {
-        return switch (type) {
-            case Class<?> plain -> plain;
-            case ParameterizedType generic -> (Class<?>) generic.getRawType();
-            case GenericArrayType array -> raw(array.getGenericComponentType()).arrayType();
-            default -> Object.class;
-        };
+    /** The actor type of a {@code KeyAddress}, which is not stored; {@code Object} if it names none. */
+    static Class<?> actor(ValueType.Simple address) {
+        return address.generic() instanceof ParameterizedType generic
+                && generic.getActualTypeArguments()[0] instanceof Class<?> actor ? actor : Object.class;
     }
 
-    /** What an array, a list or an {@code Optional} holds, or the values of a map. */
-    static Type element(Type type) {
-        return switch (type) {
-            case GenericArrayType array -> array.getGenericComponentType();
-            case Class<?> array when array.isArray() -> array.componentType();
-            default -> argument(type, raw(type) == Map.class ? 1 : 0);
-        };
-    }
-
-    /** The keys of a map, or the key of a {@code KeyAddress}. */
-    static Class<?> key(Type type) {
-        Class<?> first = raw(argument(type, 0));
-        if (raw(type) == Map.class) {
-            return first;
-        }
-        KeyDefinition key = first.isInterface() ? null : ActorTypeDefinitions.of(first).key();
-        if (key == null) {
-            throw new IllegalArgumentException(
-                    first.getSimpleName() + " has no key, so a KeyAddress of it cannot be read;"
-                            + " name an actor type with a @Key, or use an Id");
-        }
-        return key.type();
-    }
-
-    private static Type argument(Type type, int index) {
-        return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
+    /** The key of a {@code KeyAddress}. */
+    static ValueType key(ValueType.Simple address) {
+        return KEYS_OF_ACTORS.get(actor(address));
     }
 }

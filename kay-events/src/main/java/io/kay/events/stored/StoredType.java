@@ -1,7 +1,5 @@
 package io.kay.events.stored;
 
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.CharBuffer;
 import java.time.Duration;
@@ -17,6 +15,7 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.form.ValueType;
 import io.kay.state.FieldKind;
 import io.kay.storage.migration.FieldMigration;
 
@@ -28,7 +27,11 @@ import io.kay.storage.migration.FieldMigration;
  * [I     a list or an array of int           ?I    an Optional
  * {TI    a map from String to int            &amp;L    a KeyAddress whose key is a long
  * ^0;    the outermost of the records around this place, which so contains itself
+ * {(LocalDateTime)W   a class that is stored as another, with the name of its form      {(Set)[T   a set of texts
  * </pre>
+ *
+ * <p>A class has the text of a record. That a value may be null is no part of the text, since its JSON tells. A form
+ * looks like a map with an impossible key: so the release Elm can skip it in a rolling update, and never misreads it.
  */
 final class StoredType {
 
@@ -48,51 +51,71 @@ final class StoredType {
     private static final Map<Character, FieldKind> NUMBERS = Map.of('B', FieldKind.BYTE, 'S', FieldKind.SHORT, 'I',
             FieldKind.INT, 'L', FieldKind.LONG, 'F', FieldKind.FLOAT, 'D', FieldKind.DOUBLE);
 
+    private static final char NAMED = '<';
+
     private final char code;
+    /** Of a form or a set; otherwise empty. */
+    private final String name;
     private final List<StoredType> parts = new ArrayList<>();
 
     private StoredType(char code) {
+        this(code, "");
+    }
+
+    private StoredType(char code, String name) {
         this.code = code;
+        this.name = name;
     }
 
     /** The text for a record, followed by a hash of the names in it. So an equal text means that nothing has changed. */
-    static String describe(Class<?> record) {
+    static String describe(ValueType record) {
         StringBuilder text = new StringBuilder();
         List<String> names = new ArrayList<>();
         describe(record, new ArrayList<>(), text, names);
         return text + Integer.toUnsignedString(names.hashCode(), Character.MAX_RADIX);
     }
 
-    private static void describe(Type type, List<Class<?>> around, StringBuilder text, List<String> names) {
-        Class<?> raw = Storable.raw(type);
-        if (around.contains(raw)) {
-            text.append('^').append(around.indexOf(raw)).append(';');
-            return;
+    private static void describe(ValueType type, List<ValueType> around, StringBuilder text, List<String> names) {
+        if (!nameOf(type).isEmpty()) {
+            text.append("{(").append(nameOf(type)).append(')');
         }
-        text.append(code(raw));
-        switch (code(raw)) {
-            case '(' -> {
-                around.add(raw);
-                for (RecordComponent component : raw.getRecordComponents()) {
-                    names.add(component.getName());
-                    describe(component.getGenericType(), around, text, names);
+        switch (type) {
+            case ValueType.Composite _ when around.contains(type) ->
+                text.append('^').append(around.indexOf(type)).append(';');
+            case ValueType.Composite composite -> {
+                text.append('(');
+                around.add(type);
+                for (ValueType.Component component : composite.components()) {
+                    names.add(component.name());
+                    describe(component.type(), around, text, names);
                 }
                 around.removeLast();
                 text.append(')');
             }
-            case '{' -> {
-                describe(Storable.key(type), around, text, names);
-                describe(Storable.element(type), around, text, names);
+            case ValueType.Mapping map -> {
+                describe(map.key(), around, text.append('{'), names);
+                describe(map.value(), around, text, names);
             }
-            case '&' -> describe(Storable.key(type), around, text, names);
-            case '[', '?' -> describe(Storable.element(type), around, text, names);
-            default -> {}
+            case ValueType.Option option ->
+                describe(option.element(), around, text.append(type.type() == Optional.class ? "?" : ""), names);
+            case ValueType.Converted converted -> describe(converted.stored(), around, text, names);
+            case ValueType.Sequence sequence when type.type() != char[].class ->
+                describe(sequence.element(), around, text.append('['), names);
+            case ValueType.Simple address when type.type() == KeyAddress.class ->
+                describe(Storable.key(address), around, text.append('&'), names);
+            default -> text.append(code(type.type()));
         }
+    }
+
+    /** The name that schemas give a form or a set; empty for any other type. */
+    static String nameOf(ValueType type) {
+        return type instanceof ValueType.Converted converted ? converted.form().name()
+                : type instanceof ValueType.Sequence sequence && sequence.isSet() ? "Set" : "";
     }
 
     private static char code(Class<?> type) {
         return CODES.getOrDefault(ClassUtils.resolvePrimitiveIfNecessary(type),
-                type.isEnum() ? 'E' : type.isArray() ? '[' : '(');
+                type.isEnum() ? 'E' : type.isArray() ? '[' : Map.class.isAssignableFrom(type) ? '{' : '(');
     }
 
     /** Reads the type with which a text begins. */
@@ -101,6 +124,12 @@ final class StoredType {
     }
 
     private static StoredType parse(CharBuffer text, List<StoredType> around) {
+        if (text.charAt(0) == '{' && text.charAt(1) == '(') {
+            int end = text.toString().indexOf(')');
+            StoredType named = new StoredType(NAMED, text.subSequence(2, end).toString());
+            named.parts.add(parse(text.position(text.position() + end + 1), around));
+            return named;
+        }
         StoredType type = new StoredType(text.get());
         switch (type.code) {
             case '^' -> {
@@ -143,16 +172,33 @@ final class StoredType {
         return code == code(type);
     }
 
-    /** Whether its values may become those of a class, by the rules for state. Its parts are not compared. */
-    boolean becomes(Class<?> type) {
+    /** The type that its JSON has: without the name of a form or a set. */
+    StoredType unnamed() {
+        return code == NAMED ? part(0) : this;
+    }
+
+    /** Whether its values may become those of a type, by the rules for state. Its parts are not compared. */
+    boolean becomes(ValueType type) {
+        if (!name.equals(nameOf(type))) {
+            return false;
+        }
+        return unnamed().hasKindOf(type instanceof ValueType.Converted converted ? converted.stored() : type);
+    }
+
+    private boolean hasKindOf(ValueType type) {
+        if (type instanceof ValueType.Sequence || type.type() == byte[].class) {
+            return !isKnown() || isSequence();
+        }
         FieldKind from = NUMBERS.get(code);
-        FieldKind to = NUMBERS.get(code(type));
-        return !isKnown() || is(type) || (isSequence() && (type.isArray() || type == List.class))
-                || (from != null && to != null && FieldMigration.widens(from, to));
+        FieldKind to = NUMBERS.get(code(type.type()));
+        return !isKnown() || is(type.type()) || (from != null && to != null && FieldMigration.widens(from, to));
     }
 
     @Override
     public String toString() {
+        if (code == NAMED) {
+            return name.replace("$", "");
+        }
         return CODES.keySet().stream().filter(this::is).map(Class::getSimpleName).findAny().orElse("another type");
     }
 }

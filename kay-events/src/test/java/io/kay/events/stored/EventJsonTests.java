@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
+import java.util.Calendar;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +66,7 @@ class EventJsonTests {
 
     record Stranger(long total) {}
 
-    record Timed(List<Optional<LocalDateTime>> times) {}
+    record Timed(List<Optional<Calendar>> times) {}
 
     record Answering(Answer<Long> answer) {}
 
@@ -147,7 +147,7 @@ class EventJsonTests {
     @Test
     void aClassThatCannotBeStoredIsRefusedWithItsComponent() {
         assertThatIllegalArgumentException().isThrownBy(() -> json.register(Timed.class))
-                .withMessageContainingAll("Timed.times holds a java.time.LocalDateTime", "Instant");
+                .withMessageContainingAll("Timed.times holds a java.util.Calendar", "@ConvertedBy");
         assertThatIllegalArgumentException().isThrownBy(() -> json.register(Answering.class))
                 .withMessageContaining("Answering.answer");
         assertThatIllegalArgumentException().isThrownBy(() -> json.register(String.class))

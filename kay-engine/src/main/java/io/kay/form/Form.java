@@ -24,11 +24,14 @@ public final class Form {
     private final Class<?> converter;
     private final Method toStored;
     private final Method fromStored;
+    private final boolean shownAsItself;
 
     Form(Class<?> converter) {
         this.converter = converter;
         this.toStored = method(converter, "toStored");
         this.fromStored = method(converter, "fromStored");
+        this.shownAsItself =
+                isOfJdk() && TemporalAccessor.class.isAssignableFrom(type()) && storedClass() != String.class;
     }
 
     private static Method method(Class<?> converter, String name) {
@@ -67,6 +70,11 @@ public final class Form {
         return converter.getEnclosingClass() == JdkForms.class;
     }
 
+    /** The class with the two functions. */
+    public Class<?> converter() {
+        return converter;
+    }
+
     /** The class that users declare. */
     public Class<?> type() {
         return fromStored.getReturnType();
@@ -93,7 +101,7 @@ public final class Form {
      * would mislead. Of any other class they see the stored value, which needs no code of the user.
      */
     public boolean isShownAsItself() {
-        return isOfJdk() && TemporalAccessor.class.isAssignableFrom(type()) && storedClass() != String.class;
+        return shownAsItself;
     }
 
     public Object toStored(Object value) {

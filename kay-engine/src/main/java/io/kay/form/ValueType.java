@@ -1,15 +1,19 @@
 package io.kay.form;
 
 import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -94,6 +98,10 @@ public sealed interface ValueType {
 
         private final Class<?> type;
         private final List<Component> components;
+        // Looking up the members of a record would take longer than all else that is done with an event.
+        private final Map<String, Method> accessors = new ConcurrentHashMap<>();
+        /** Volatile: any thread may find it first. */
+        private volatile @Nullable Constructor<?> canonical;
 
         Composite(Class<?> type, List<Component> filledLater) {
             this.type = type;
@@ -111,16 +119,30 @@ public sealed interface ValueType {
 
         public @Nullable Object get(Object value, Component component) {
             return type.isRecord()
-                    ? Reflection.<@Nullable Object>call(() -> Reflection.opened(type.getMethod(component.name())).invoke(value))
+                    ? Reflection.<@Nullable Object>call(() -> accessor(component.name()).invoke(value))
                     : ValueClass.<Object>get(value, type, component.name());
+        }
+
+        private Method accessor(String name) {
+            Method known = accessors.get(name);
+            return known != null ? known
+                    : accessors.computeIfAbsent(name, _ -> Reflection.call(() -> Reflection.opened(type.getMethod(name))));
+        }
+
+        private Constructor<?> canonical() throws NoSuchMethodException {
+            Constructor<?> known = canonical;
+            if (known == null) {
+                Class<?>[] classes = components.stream().map(each -> each.field().getType()).toArray(Class<?>[]::new);
+                known = Reflection.opened(type.getDeclaredConstructor(classes));
+                canonical = known;
+            }
+            return known;
         }
 
         /** Makes an object of a value for each component. Throws what the constructor of a record throws. */
         public Object create(List<? extends @Nullable Object> values) {
             if (type.isRecord()) {
-                Class<?>[] classes = components.stream().map(each -> each.field().getType()).toArray(Class<?>[]::new);
-                return Reflection.call(
-                        () -> Reflection.opened(type.getDeclaredConstructor(classes)).newInstance(values.toArray()));
+                return Reflection.call(() -> canonical().newInstance(values.toArray()));
             }
             List<@Nullable Object> namesAndValues = new ArrayList<>();
             for (int i = 0; i < components.size(); i++) {

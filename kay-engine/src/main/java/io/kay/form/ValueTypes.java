@@ -76,6 +76,13 @@ public final class ValueTypes {
                 NullMarks.isOn(method));
     }
 
+    /** The type of the elements or values of the view that an accessor of state returns. */
+    public static ValueType ofElements(Method accessor, Class<?> actor) {
+        Class<?> declaring = accessor.getDeclaringClass();
+        Resolved view = resolve(accessor.getAnnotatedReturnType(), as(bare(actor), declaring), Set.of(), "");
+        return new ValueTypes(declaring, actor).element(view.arguments().getLast());
+    }
+
     /** The type of the answer to a question. */
     public static ValueType ofAnswer(Class<?> question) {
         return new ValueTypes(question).declared(as(bare(question), Question.class).arguments().get(1),

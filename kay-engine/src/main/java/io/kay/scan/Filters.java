@@ -30,11 +30,11 @@ record Filters(QuerySchema schema, StateLayout layout, List<UniqueRule> rules) {
         this(schema, type.layout(), UniqueRule.of(type));
     }
 
-    /** Null unless the field is unique. */
+    /** Null unless the field is a text that is unique by itself. */
     @Nullable
     UniqueRule ruleOf(FieldPath field) {
         return rules.isEmpty() ? null
-                : rules.stream().filter(rule -> rule.field().name().equals(field.name())).findFirst().orElse(null);
+                : rules.stream().filter(rule -> rule.spells(field.name())).findFirst().orElse(null);
     }
 
     Filter of(Condition<?> condition) {

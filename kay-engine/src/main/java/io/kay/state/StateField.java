@@ -179,14 +179,14 @@ public record StateField(String name, FieldKind kind, int offset, int size, List
     /** The fields of a row or an element, each with its flag and its rest. Both follow from the names. */
     static List<StateField> linked(List<StateField> fields) {
         List<StateField> linked = new ArrayList<>();
-        for (int i = 0; i < fields.size(); i++) {
+        for (int i = fields.size() - 1; i >= 0; i--) { // backwards, so that a rest is the same field as in the list
             StateField field = fields.get(i);
             int flag = -1;
             for (int later = i + 1; flag < 0 && later < fields.size(); later++) {
                 flag = fields.get(later).isFlag() && fields.get(later).covers(field) ? fields.get(later).offset : -1;
             }
-            StateField rest = i + 1 < fields.size() && fields.get(i + 1).name.endsWith(REST) ? fields.get(i + 1) : null;
-            linked.add(new StateField(field.name, field.kind, field.offset, field.size, field.constants,
+            StateField rest = i + 1 < fields.size() && fields.get(i + 1).name.endsWith(REST) ? linked.get(0) : null;
+            linked.add(0, new StateField(field.name, field.kind, field.offset, field.size, field.constants,
                     field.elementBytes, field.element, field.formerly, field.inRow, field.form, flag, rest));
         }
         return List.copyOf(linked);

@@ -35,6 +35,10 @@ final class BirthType {
         return codec.type().asSubclass(Record.class);
     }
 
+    Class<?> actorClass() {
+        return definition.type();
+    }
+
     String actorType() {
         return definition.name();
     }

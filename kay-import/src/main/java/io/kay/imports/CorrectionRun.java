@@ -247,7 +247,7 @@ final class CorrectionRun implements Importer.Job {
         Id<?> id = (Id<?>) recipient;
         return request.search().isPresent() ? CompletableFuture.completedFuture(id)
                 : Query.from(actors)
-                        .where(Condition.of(QuerySchema.ID.name(), Operator.IN, id))
+                        .where(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, id))
                         .count()
                         .thenApply(count -> count > 0 ? id : Id.none());
     }

@@ -43,7 +43,9 @@ public final class Imports {
                         .types()
                         .stream()
                         .map(Actors::type)
-                        .filter(type -> type.isAnnotationPresent(ActorType.class)) // the type of parked messages is not generated
+                        // The engine's own types have no generated definition.
+                        .filter(type -> type.isAnnotationPresent(ActorType.class)
+                                && !type.getName().startsWith("io.kay.turn."))
                         .map(ActorTypeDefinitions::of)
                         .toList()));
     }

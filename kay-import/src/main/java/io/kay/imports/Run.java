@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystem;
+import io.kay.Actors;
 import io.kay.dispatch.TextLimit;
 import io.kay.engine.Engine;
 import io.kay.imports.ImportException.Reason;
@@ -25,6 +26,7 @@ import io.kay.imports.read.RowReader;
 import io.kay.imports.read.UnreadableFileException;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.message.MessageType;
+import io.kay.plain.CallingActors;
 
 /** One call of {@link Import#from}. It reads the file twice: to check all rows, and then to spawn them. */
 final class Run {
@@ -39,6 +41,7 @@ final class Run {
 
     private final Plan plan;
     private final BirthType type;
+    private final Actors<?> actors;
     private final BirthType.Encoder encoder;
     private final int maxBirthBytes;
     private final Tally tally;
@@ -58,6 +61,7 @@ final class Run {
                     "An import waits for the system, so it cannot run in a handler or before the"
                             + " start; use another thread, or an ApplicationRunner");
         }
+        this.actors = system.actors(type.actorClass());
         this.maxBirthBytes = (system instanceof Engine engine ? engine.maxMessageBytes() : MessageType.MAX_BYTES)
                 - (plan.isRecorded() ? BatchSpawner.overhead(type) : 0);
     }
@@ -134,7 +138,7 @@ final class Run {
         }
         String cause;
         try {
-            byte[] encoded = encoder.encode(birth);
+            byte[] encoded = encoder.encode(actors instanceof CallingActors<?> calls ? calls.checked(birth) : birth);
             if (encoded.length <= maxBirthBytes) {
                 if (type.isKeyed()) {
                     keys.add(type.keyOf(birth), rows, row.line());

@@ -58,6 +58,7 @@ final class BackfillCheck {
 
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
+    private final Warnings warnings;
 
     /** What the text for a type looks like. */
     private record Form(String advice, Predicate<String> accepts) {
@@ -67,9 +68,10 @@ final class BackfillCheck {
         }
     }
 
-    BackfillCheck(Mirrors mirrors, Diagnostics diagnostics) {
+    BackfillCheck(Mirrors mirrors, Diagnostics diagnostics, Warnings warnings) {
         this.mirrors = mirrors;
         this.diagnostics = diagnostics;
+        this.warnings = warnings;
     }
 
     private static boolean parses(Consumer<String> parser, String text) {
@@ -93,7 +95,7 @@ final class BackfillCheck {
         if (!mirrors.isRecord(type) && !mirrors.has(type, Names.ACTOR_TYPE)) {
             for (Element field : ElementFilter.fieldsIn(type.getEnclosedElements())) {
                 text(field).flatMap(text -> problem(text, field.asType(), List.of(field)))
-                        .ifPresent(problem -> diagnostics.warning(field,
+                        .ifPresent(problem -> warnings.at(field, field,
                                 Names.display(type) + "." + field.getSimpleName() + ": " + problem));
             }
         }

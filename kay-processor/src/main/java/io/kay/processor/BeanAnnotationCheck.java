@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
@@ -115,10 +117,21 @@ record BeanAnnotationCheck(Mirrors mirrors, Warnings warnings) {
                 .flatMap(BeanAnnotationCheck::repeated)
                 .toList()) {
             TypeElement type = mirrors.element(annotation.getAnnotationType());
+            if (name(type).equals("jakarta.validation.Valid") && isArgumentOfCall(annotated)) {
+                continue;
+            }
             Set<String> names = new HashSet<>();
             composition(type, names);
             advice(names).ifPresent(advice -> warn(annotated, actor, path, "@" + type.getSimpleName(), advice));
         }
+    }
+
+    /** The arguments of a plain class's public methods are validated, unlike the records that handlers receive. */
+    private boolean isArgumentOfCall(Element annotated) {
+        return annotated.getEnclosingElement() instanceof ExecutableElement method
+                && method.getModifiers().contains(Modifier.PUBLIC) && !mirrors.has(method, Names.RECEIVE)
+                && method.getEnclosingElement() instanceof TypeElement owner
+                && (mirrors.isPlain(owner) || !mirrors.variableFields(owner).isEmpty());
     }
 
     /** The annotations in a container of repeated ones, else the annotation itself. */

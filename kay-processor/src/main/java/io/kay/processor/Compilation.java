@@ -57,6 +57,7 @@ final class Compilation {
 
     private final SequencedSet<String> waiting = new LinkedHashSet<>();
     private final SequencedSet<String> messages = new LinkedHashSet<>();
+    private final LombokRound lombok = new LombokRound();
     private final Set<String> refused = new HashSet<>();
     /** The former names of refusals. Two of them may guess the same one. */
     private final Set<String> renamed = new HashSet<>();
@@ -109,8 +110,8 @@ final class Compilation {
         types.forEach(plainReader::checkPlacement);
         types.forEach(new HiddenPlacement(mirrors, diagnostics, sources)::check);
         types.forEach(new IndexReader(mirrors, diagnostics, sources)::checkPlacement);
-        types.forEach(new UniquePlacement(mirrors, diagnostics)::check);
-        types.forEach(new BackfillCheck(mirrors, diagnostics)::check);
+        types.forEach(new UniquePlacement(mirrors, diagnostics, warnings)::check);
+        types.forEach(new BackfillCheck(mirrors, diagnostics, warnings)::check);
         types.forEach(new RequestReader(mirrors, diagnostics)::checkPlacement);
         new PublishesCheck(mirrors, diagnostics, sources).check(types);
         processMessages(found, types.stream()
@@ -195,10 +196,11 @@ final class Compilation {
                 .filter(type -> !Names.isGenerated(type) || plain.containsKey(type.getQualifiedName().toString()))
                 .forEach(candidates::add);
         candidates.stream().flatMap(Compilation::withNested).forEach(sources::add);
+        boolean deferred = lombok.defers(candidates.stream().flatMap(Compilation::withNested).toList(), mirrors);
         List<TypeElement> ready = new ArrayList<>();
         for (TypeElement type : candidates) {
             List<TypeElement> all = withNested(type).toList();
-            if (all.stream().anyMatch(unresolvedTypes::mentionedBy)) {
+            if (deferred || all.stream().anyMatch(unresolvedTypes::mentionedBy)) {
                 waiting.add(type.getQualifiedName().toString());
             } else {
                 ready.addAll(all);

@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-
-import com.palantir.javapoet.ClassName;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
@@ -18,6 +16,8 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
+
+import com.palantir.javapoet.ClassName;
 
 /** Refuses a {@code @Unique} that would have no effect. The engine reads the annotation itself, so no code is written for it. */
 final class UniquePlacement {
@@ -31,10 +31,12 @@ final class UniquePlacement {
 
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
+    private final Warnings warnings;
 
-    UniquePlacement(Mirrors mirrors, Diagnostics diagnostics) {
+    UniquePlacement(Mirrors mirrors, Diagnostics diagnostics, Warnings warnings) {
         this.mirrors = mirrors;
         this.diagnostics = diagnostics;
+        this.warnings = warnings;
     }
 
     void check(TypeElement type) {
@@ -107,9 +109,9 @@ final class UniquePlacement {
     /** Zero is seldom a meant value, but the first constant of an enum is one like any other. */
     private void warnOfFirstValue(Element member, String path) {
         if (typeOf(member) instanceof DeclaredType type && type.asElement().getKind() == ElementKind.ENUM
-                && !Nullness.isMarked(member, type) && !SharedFieldCheck.isSilenced(member)) {
-            diagnostics.warning(member, path + ": each instance begins with the first constant, so @Unique exempts"
-                    + " it; mark the field @Nullable. @SuppressWarnings(\"kay\") silences this");
+                && !Nullness.isMarked(member, type)) {
+            warnings.at(member, member, path + ": each instance begins with the first constant, so @Unique exempts"
+                    + " it; mark the field @Nullable");
         }
     }
 

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import io.kay.Actor;
 import io.kay.Alarm;
@@ -36,15 +37,26 @@ public abstract class Safe implements Actor<Safe> {
 
     public record Lock(int size, @Hidden int pin) {}
 
+    public static class Card {
+        public String holder = "ann";
+        @Hidden public String code;
+
+        Card(String code) { this.code = code; }
+
+        @Override
+        public String toString() { return holder + code; }
+    }
+
     public record Build(@Key String name, @Hidden String text, @Hidden int number) implements KeyedSpawning<Safe> {}
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Fill(String label, @Hidden String text, Lock lock, Optional<Lock> spare, Lock[] more,
-            Map<String, List<Lock>> byRoom) implements Message<Safe> {
+            Map<String, List<Lock>> byRoom, Set<Card> cards, Card none) implements Message<Safe> {
 
         public static Fill of(String text, int number) {
             Lock lock = new Lock(3, number);
-            return new Fill("LABEL", text, lock, Optional.of(lock), new Lock[] {lock}, Map.of("hall", List.of(lock)));
+            return new Fill("LABEL", text, lock, Optional.of(lock), new Lock[] {lock}, Map.of("hall", List.of(lock)),
+                    Set.of(new Card(text)), null);
         }
     }
 
@@ -56,7 +68,7 @@ public abstract class Safe implements Actor<Safe> {
     public record Try() implements Question<Safe, Boolean> {}
 
     @Refusal
-    public record Locked(String label, @Hidden String hint, List<Lock> locks) {
+    public record Locked(String label, @Hidden String hint, List<Lock> locks, Set<Card> cards) {
         @Override
         public String toString() { return label + " is locked by " + locks + "; try " + hint; }
     }
@@ -140,7 +152,7 @@ public abstract class Safe implements Actor<Safe> {
 
     @Receive
     boolean attempt(Try question) {
-        throw new RefusedException(new Locked(label(), note(), List.of(lock())));
+        throw new RefusedException(new Locked(label(), note(), List.of(lock()), Set.of(new Card(note()))));
     }
 
     @OnAlarm("check")

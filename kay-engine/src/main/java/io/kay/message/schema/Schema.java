@@ -79,7 +79,7 @@ public sealed interface Schema {
         }
 
         /** The record that it stands for, in a schema that has the names of classes. */
-        Composite record() {
+        public Composite record() {
             return enclosing.reversed().stream().filter(outer -> outer.name().equals(name)).findFirst().orElseThrow();
         }
     }

@@ -57,7 +57,7 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
                 .limit(parameters.number("limit", 0, KayEndpoint.MAX_LIMIT, KayEndpoint.DEFAULT_LIMIT));
         Map<Integer, Set<String>> masks = requireShown(compared(query));
         boolean explains = parameters.flag("explain", false);
-        QuerySource.Page matches = await(query.explainedPage(), 0);
+        QuerySource.Page matches = await(withPresences(query, masks).explainedPage(), 0);
         return new Found(target.type(), matches.read().matches(), matches.rows()
                 .stream()
                 .map(row -> new InstanceDescriptor(row.id().toString(),
@@ -176,5 +176,13 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
                     : sanitizer.sanitize(target.type() + "." + field, row.values().get(values.size()), true));
         }
         return values;
+    }
+
+    /** Lets rows show an absent record as null, unless a part of it is masked: a mask must not tell that. */
+    private static Query<?> withPresences(Query<?> query, Map<Integer, Set<String>> masks) {
+        List<String> fields = new ArrayList<>(query.selected());
+        fields.addAll(query.schema().presencesAround(query.selected()));
+        masks.values().forEach(masked -> fields.removeAll(query.schema().presencesAround(masked)));
+        return query.select(fields);
     }
 }

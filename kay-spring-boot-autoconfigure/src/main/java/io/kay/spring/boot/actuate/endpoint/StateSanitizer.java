@@ -34,6 +34,7 @@ import io.kay.inspect.SentMessage;
 import io.kay.inspect.WatchedMessage;
 import io.kay.query.Summary;
 import io.kay.redact.HiddenFields;
+import io.kay.redact.ShownRecord;
 
 /**
  * Creates the descriptors that contain an application's data. Each value is sanitized under a key made of type and
@@ -244,7 +245,7 @@ final class StateSanitizer {
 
     /** Unlike the names in a record, the keys of a map are the application's data. */
     private boolean hidesKeys(String key, Map<?, ?> entries, boolean showValues) {
-        boolean isMap = entries instanceof SortedMap || entries instanceof MessageComponents.Entries;
+        boolean isMap = entries instanceof SortedMap || entries instanceof ShownRecord.Entries;
         return entries.keySet()
                 .stream()
                 .anyMatch(name -> (isMap || !(name instanceof String))

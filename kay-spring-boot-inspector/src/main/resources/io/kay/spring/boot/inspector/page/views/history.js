@@ -66,5 +66,6 @@ function difference({ field, before = null, after = null, at }, type, died) {
     const unchanged = died && JSON.stringify(before) === JSON.stringify(after);
     return html`<p>${field}${typeof at === "number" ? ` at ${at}` : ""}
         ${before === null || unchanged ? nothing : html`${value(before, declared)} →`}
-        ${after === null ? "was too large to record" : html`<ins>${value(after, declared)}</ins>`}</p>`;
+        ${before === null && after === null ? "was too large to record"
+        : html`<ins>${after === null ? "null" : value(after, declared)}</ins>`}</p>`;
 }

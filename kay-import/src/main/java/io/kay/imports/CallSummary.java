@@ -1,7 +1,6 @@
 package io.kay.imports;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -74,11 +73,9 @@ final class CallSummary {
             case Optional<?> optional -> flatten(name, optional.orElse(null), into);
             case KeyAddress<?> address -> into.put(name, address.key().toString());
             case Record record when !(record instanceof Id<?>) -> {
-                for (RecordComponent part : record.getClass().getRecordComponents()) {
-                    flatten((name.isEmpty() ? "" : name + ".") + part.getName(),
-                            HiddenComponents.isHidden(part) ? HiddenComponents.MASK
-                                    : HiddenComponents.read(record, part),
-                            into);
+                for (HiddenComponents.Part part : HiddenComponents.partsOf(record.getClass())) {
+                    flatten((name.isEmpty() ? "" : name + ".") + part.name(),
+                            part.isHidden() ? HiddenComponents.MASK : part.of(record), into);
                 }
             }
             default -> into.put(name, value);

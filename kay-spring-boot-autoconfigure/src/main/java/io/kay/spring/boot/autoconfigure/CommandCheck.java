@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -63,7 +64,7 @@ final class CommandCheck {
             boolean inEffect =
                     setting.isOn(environment) && (value.isBlank() || value.equals(setting.value(environment)));
             if (!inEffect && !value.equalsIgnoreCase("false") && !belongsToOthers(given)) {
-                throw refusal(given, "does not set " + setting.property, wayToSpell(given, setting));
+                reportMisspelling(given, setting);
             }
         } else if (lacksSchema) {
             throw refusal(given, "is set, but " + KayTablesProperties.SCHEMA + " is not",
@@ -72,6 +73,15 @@ final class CommandCheck {
         } else if (value.isBlank() && setting != CommandSetting.PASSWORD && !setting.isOn(environment)) {
             throw refusal(given, "has no value", "Write " + setting.example() + ", or remove " + given.name() + ".");
         }
+    }
+
+    /** A name without any prefix, such as {@code --dry-run}, may be the application's own option, which must keep working. */
+    private static void reportMisspelling(Given given, CommandSetting setting) {
+        if (!setting.isSpelled(letters(given.name()))) {
+            throw refusal(given, "does not set " + setting.property, wayToSpell(given, setting));
+        }
+        LogFactory.getLog(CommandCheck.class)
+                .warn(given.name() + " does not set " + setting.property + ", so kay ignores it. " + wayToSpell(given, setting));
     }
 
     private Given argument(String argument) {

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
@@ -37,7 +40,6 @@ class CommandCheckTests {
             --kay.store.read-only=true                    | does not set kay.read-only
             --kay.read-only.enabled=true                  | does not set kay.read-only
             --kya.read-only=true                          | does not set kay.read-only
-            --read-only                                   | does not set kay.read-only
             -kay.read-only=true                           | does not set kay.read-only
             —kay.read-only=true                           | does not set kay.read-only
             -Dkay.read-only=true                          | does not set kay.read-only
@@ -58,7 +60,7 @@ class CommandCheckTests {
             --kay.store.import=/backup                    | does not set kay.store.import-from
             env:KAY_STORE_IMPORTFROM=                     | has no value
             --kay.snapshot.dry-run                        | has no value
-            --dry-run                                     | does not set kay.snapshot.dry-run
+            --kay.dry-run                                 | does not set kay.snapshot.dry-run
             """)
     void aSlipIsNamedWithoutItsValue(String line, String text) {
         assertThatThrownBy(() -> check(line)).hasMessageContaining(text).hasMessageNotContaining("secret");
@@ -79,6 +81,14 @@ class CommandCheckTests {
             """)
     void rightCommandsAndOtherSettingsPass(String line) {
         assertThatNoException().isThrownBy(() -> check(line));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void anOptionThatMayBeTheApplicationsOwnOnlyGetsAWarning(CapturedOutput output) {
+        check("--dry-run");
+
+        assertThat(output).contains("--dry-run does not set kay.snapshot.dry-run");
     }
 
     @Test

@@ -132,20 +132,29 @@ final class GroupSink extends Sink {
     private void measure(Batch batch, int[] rows, int count) {
         for (int m = 0; m < measured.size(); m++) {
             FieldPath field = measured.get(m);
-            boolean mayBeAbsent = field.mayBeAbsent();
             long[] ranks = Ranks.existFor(field) ? measuredRanks.get(m).load(batch, rows, count) : null;
-            for (int i = 0; i < count; i++) {
-                if (mayBeAbsent && batch.isAbsent(field, rows[i])) {
-                    continue;
-                }
-                if (ranks == null) {
-                    Object built = ofRow[i].measures[m].add(batch, rows[i]);
-                    if (built != null) {
-                        allow(ofRow[i], bytesToMeasure(built));
+            if (field.mayBeAbsent()) {
+                for (int i = 0; i < count; i++) {
+                    if (!batch.isAbsent(field, rows[i])) {
+                        measure(m, batch, rows, ranks, i, i + 1);
                     }
-                } else {
-                    ofRow[i].measures[m].add(batch, rows[i], ranks[i]);
                 }
+            } else {
+                measure(m, batch, rows, ranks, 0, count);
+            }
+        }
+    }
+
+    /** Adds a range of rows to one measure. The loop has no test for absence, which would slow down all other sums. */
+    private void measure(int m, Batch batch, int[] rows, long @Nullable [] ranks, int from, int to) {
+        for (int i = from; i < to; i++) {
+            if (ranks == null) {
+                Object built = ofRow[i].measures[m].add(batch, rows[i]);
+                if (built != null) {
+                    allow(ofRow[i], bytesToMeasure(built));
+                }
+            } else {
+                ofRow[i].measures[m].add(batch, rows[i], ranks[i]);
             }
         }
     }

@@ -50,11 +50,11 @@ final class DeclaredTypes {
                     .stream()
                     .filter(field -> field.getName().equals(name))
                     .findFirst()
-                    .map(field -> ofView(ValueTypes.ofField(field, actor), actor))
+                    .map(field -> ValueTypes.ofField(field, actor))
                     .orElse(UNKNOWN);
         }
         return getters(actor, name).findFirst()
-                .map(getter -> ofView(ValueTypes.ofResult(getter, actor), actor))
+                .map(getter -> ofAccessor(getter, actor))
                 .orElse(UNKNOWN);
     }
 
@@ -72,16 +72,16 @@ final class DeclaredTypes {
     }
 
     /** The growing types of accessors stand for lists and maps. */
-    private static ValueType ofView(ValueType type, Class<?> actor) {
+    private static ValueType ofAccessor(Method getter, Class<?> actor) {
+        ValueType type = ValueTypes.ofResult(getter, actor);
         if (!(type.present() instanceof ValueType.Unsupported(Class<?> view, Type generic))) {
             return type;
         } else if (view == IdList.class) {
             return new ValueType.Sequence(List.class, new ValueType.Simple(Id.class, generic));
         }
-        ValueType element = of(argument(generic, view.getTypeParameters().length - 1), actor);
-        return view == RecordList.class ? new ValueType.Sequence(List.class, element)
+        return view == RecordList.class ? new ValueType.Sequence(List.class, ValueTypes.ofElements(getter, actor))
                 : view == LongMap.class || view == IdMap.class || view == TextMap.class
-                        ? new ValueType.Mapping(Map.class, UNKNOWN, element)
+                        ? new ValueType.Mapping(Map.class, UNKNOWN, ValueTypes.ofElements(getter, actor))
                 : type;
     }
 
@@ -110,17 +110,17 @@ final class DeclaredTypes {
         return type instanceof ValueType.Unsupported other ? of(other.generic()) : type;
     }
 
-    static ValueType of(Type type, Class<?>... users) {
+    static ValueType of(Type type) {
         Class<?> raw = raw(type);
         if (raw == Optional.class) {
-            return new ValueType.Option(raw, of(argument(type, 0), users));
+            return new ValueType.Option(raw, of(argument(type, 0)));
         } else if (Iterable.class.isAssignableFrom(raw)
                 && (raw.isAssignableFrom(ArrayList.class) || raw.isAssignableFrom(LinkedHashSet.class))) {
-            return new ValueType.Sequence(raw, of(argument(type, 0), users));
+            return new ValueType.Sequence(raw, of(argument(type, 0)));
         } else if (Map.class.isAssignableFrom(raw) && raw.isAssignableFrom(LinkedHashMap.class)) {
-            return new ValueType.Mapping(raw, of(argument(type, 0), users), of(argument(type, 1), users));
+            return new ValueType.Mapping(raw, of(argument(type, 0)), of(argument(type, 1)));
         }
-        return raw == Id.class || raw == KeyAddress.class ? new ValueType.Simple(raw, type) : ValueTypes.of(raw, users);
+        return raw == Id.class || raw == KeyAddress.class ? new ValueType.Simple(raw, type) : ValueTypes.of(raw);
     }
 
     /** The actor type that an {@code Id} or a {@code KeyAddress} names. */

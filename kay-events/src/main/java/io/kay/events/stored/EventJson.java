@@ -169,12 +169,17 @@ public final class EventJson {
             throw new IllegalArgumentException("A newer version of kay has stored this " + type + "; run that version");
         }
         String plain = end < 0 ? json : "{" + json.substring(end + (json.startsWith(",", end + 1) ? 2 : 1));
+        if (json.startsWith(form.header())) {
+            try {
+                return Objects.requireNonNull(JsonValues.parse(mapper.createParser(plain), form.value()));
+            } catch (RuntimeException _) {
+                // A box that has become a primitive has the same header. The upgrade mends that, or tells what is wrong.
+            }
+        }
         JsonParser parser;
         try {
-            parser = json.startsWith(form.header()) ? mapper.createParser(plain)
-                    : mapper.treeAsTokens(new JsonUpgrade(mapper).upgraded(plain,
-                            end < 0 ? StoredType.UNKNOWN : StoredType.parse(json.substring(HEADER.length(), end)),
-                            form.value()));
+            StoredType was = end < 0 ? StoredType.UNKNOWN : StoredType.parse(json.substring(HEADER.length(), end));
+            parser = mapper.treeAsTokens(new JsonUpgrade(mapper).upgraded(plain, was, form.value()));
         } catch (JacksonException | DateTimeException e) { // the upgrade's own refusals quote no value
             throw misfit(form.type(), e);
         }

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
@@ -32,6 +32,7 @@ import io.kay.annotation.Formerly;
 import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
+import io.kay.guard.UserCode;
 import io.kay.upgrade.Backfill;
 
 /** Gives the JSON of another version of a record the components of this one, by the rules for stored messages. */
@@ -85,13 +86,20 @@ final class JsonUpgrade {
     }
 
     private JsonNode upgraded(JsonNode stored, StoredType was, ValueType type, String path) {
-        if (type instanceof ValueType.Option option) {
-            require(!was.isKnown() || was.is(Optional.class) || type.type() != Optional.class, was, type, path);
-            return upgraded(stored, was.is(Optional.class) ? was.part(0) : was, option.element(), path);
+        StoredType from = was.present();
+        ValueType to = type.present();
+        require(from.becomes(to), from, to, path);
+        if (lacksValue(stored, was, type)) {
+            throw new IllegalArgumentException(path + " is absent, but is no longer @Nullable or an Optional; keep it"
+                    + " so until none waits, or give it a @Backfill");
         }
-        require(was.becomes(type), was, type, path);
         return stored.isNull() ? stored
-                : content(stored, was.unnamed(), type instanceof ValueType.Converted form ? form.stored() : type, path);
+                : content(stored, from.unnamed(), to instanceof ValueType.Converted form ? form.stored() : to, path);
+    }
+
+    private static boolean lacksValue(JsonNode stored, StoredType was, ValueType type) {
+        return stored.isNull() && !(type instanceof ValueType.Option)
+                && (was.hadAbsence(type) || type.type().isPrimitive());
     }
 
     private JsonNode content(JsonNode stored, StoredType was, ValueType type, String path) {
@@ -179,11 +187,16 @@ final class JsonUpgrade {
             String name = stored.has(component.name()) ? component.name() : formerName(component, unused);
             if (name == null) {
                 added.add(component.name());
-                record.set(component.name(), initial(component));
+                record.set(component.name(), initial(component, type));
             } else {
                 unused.remove(name);
-                record.set(component.name(), upgraded(stored.get(name), was.part(order.indexOf(name)),
-                        component.type(), type.type().getSimpleName() + "." + component.name()));
+                StoredType part = was.part(order.indexOf(name));
+                record.set(component.name(),
+                        lacksValue(stored.get(name), part, component.type()) && isBackfilled(component)
+                                && part.present().becomes(component.type())
+                                ? initial(component, type)
+                                : upgraded(stored.get(name), part, component.type(),
+                                        type.type().getSimpleName() + "." + component.name()));
             }
         }
         if (!unused.isEmpty() && !added.isEmpty()) {
@@ -210,10 +223,26 @@ final class JsonUpgrade {
                 .orElse(component.field().getAnnotation(mark));
     }
 
-    private JsonNode initial(ValueType.Component component) {
+    private static boolean isBackfilled(ValueType.Component component) {
+        return annotation(component, Backfill.class) != null || (component.type() instanceof ValueType.Composite record
+                && record.components().stream().allMatch(JsonUpgrade::isBackfilled));
+    }
+
+    /** What a new object of a class has in a field; null if the class has no constructor without parameters. */
+    private @Nullable JsonNode ofNewObject(ValueType.Component field, ValueType.Composite owner) {
+        return UserCode.call(() -> written(owner.get(BeanUtils.instantiateClass(owner.type()), field), field.type()))
+                .value();
+    }
+
+    private JsonNode initial(ValueType.Component component, ValueType.Composite owner) {
         Backfill backfill = annotation(component, Backfill.class);
         if (backfill != null) {
             return backfilled(backfill.value(), component.type().present());
+        }
+        JsonNode initialized = owner.type().isRecord() ? null : ofNewObject(component, owner);
+        // A random id, for one, would differ each time that the event is read.
+        if (initialized != null && initialized.equals(ofNewObject(component, owner))) {
+            return initialized;
         } else if (component.type() instanceof ValueType.Option) {
             return NODES.nullNode();
         }

@@ -15,9 +15,10 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.form.Form;
 import io.kay.form.ValueType;
 import io.kay.state.FieldKind;
-import io.kay.storage.migration.FieldMigration;
+import io.kay.storage.migration.Conversions;
 
 /**
  * The type that a value had when it was written, which its JSON does not tell. As text, a plain value is one letter:
@@ -108,7 +109,7 @@ final class StoredType {
     }
 
     /** The name that schemas give a form or a set; empty for any other type. */
-    static String nameOf(ValueType type) {
+    private static String nameOf(ValueType type) {
         return type instanceof ValueType.Converted converted ? converted.form().name()
                 : type instanceof ValueType.Sequence sequence && sequence.isSet() ? "Set" : "";
     }
@@ -172,6 +173,10 @@ final class StoredType {
         return code == code(type);
     }
 
+    StoredType present() {
+        return is(Optional.class) ? part(0) : this;
+    }
+
     /** The type that its JSON has: without the name of a form or a set. */
     StoredType unnamed() {
         return code == NAMED ? part(0) : this;
@@ -179,10 +184,17 @@ final class StoredType {
 
     /** Whether its values may become those of a type, by the rules for state. Its parts are not compared. */
     boolean becomes(ValueType type) {
-        if (!name.equals(nameOf(type))) {
-            return false;
+        if (!(type instanceof ValueType.Converted(var _, Form form, ValueType stored))) {
+            return Conversions.keepsMeaning(name, nameOf(type), null) && unnamed().hasKindOf(type);
+        } else if (!form.isOfJdk() && stored instanceof ValueType.Composite) { // as of a record, only the parts count
+            return becomes(stored);
         }
-        return unnamed().hasKindOf(type instanceof ValueType.Converted converted ? converted.stored() : type);
+        return Conversions.keepsMeaning(name, form.name(), form.isOfJdk() ? null : form) && unnamed().hasKindOf(stored);
+    }
+
+    /** Whether a null was an absent value. Of other types it cannot be told, as events have always carried any null. */
+    boolean hadAbsence(ValueType now) {
+        return is(Optional.class) || (code == NAMED && nameOf(now).isEmpty());
     }
 
     private boolean hasKindOf(ValueType type) {
@@ -191,7 +203,7 @@ final class StoredType {
         }
         FieldKind from = NUMBERS.get(code);
         FieldKind to = NUMBERS.get(code(type.type()));
-        return !isKnown() || is(type.type()) || (from != null && to != null && FieldMigration.widens(from, to));
+        return !isKnown() || is(type.type()) || (from != null && to != null && Conversions.widens(from, to));
     }
 
     @Override

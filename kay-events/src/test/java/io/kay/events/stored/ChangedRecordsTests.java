@@ -8,13 +8,17 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JacksonException;
 
@@ -28,6 +32,7 @@ import io.kay.route.EncodedMessage;
 import io.kay.storage.migration.Backfills;
 import io.kay.storage.migration.SchemaMigration;
 import io.kay.upgrade.Backfill;
+import io.kay.value.ConvertedBy;
 
 /**
  * One rule holds for a record that an upgrade changes, whether it waits as a message in bytes or as an event in JSON. Each record
@@ -137,6 +142,45 @@ class ChangedRecordsTests {
     @Refusal
     record CharList(List<Character> value) {}
 
+    static class Counter {
+        long value;
+        String unit = "kg";
+        UUID random = UUID.randomUUID();
+    }
+
+    @ConvertedBy(Code.class)
+    record Code(String text) {
+        static String toStored(Code code) { return code.text; }
+
+        static Code fromStored(String text) { return new Code(text); }
+    }
+
+    @Refusal
+    record NullableLong(@Nullable Long value) {}
+
+    @Refusal
+    record Filled(@Backfill("3") long value) {}
+
+    @Refusal
+    record IntSet(Set<Integer> value) {}
+
+    @Refusal
+    record Local(LocalDateTime value) {}
+
+    @Refusal
+    record Dated(Date value) {}
+
+    @Refusal
+    record Coded(Code value) {}
+
+    @Refusal
+    record Counted(Counter value) {}
+
+    private static final List<Record> WITH_FORMS = List.of(new Ints(7), new NullableLong(null), new Filled(7),
+            new MaybeInt(Optional.empty()), new IntList(List.of(7, 7)), new IntSet(Set.of(7)),
+            new Moment(Instant.EPOCH), new Local(LocalDateTime.MAX), new Dated(Date.from(Instant.EPOCH)),
+            new Dated(null), new Digits("7"), new Coded(new Code("7")), new Nested(new Ints(7)),
+            new Counted(new Counter()));
     private static final List<Record> STORED = List.of(new ByteList(List.of((byte) -7)),
             new CharArray(new char[] {'7', 'x'}), new CharList(List.of('7')), new Bytes((byte) -7),
             new Shorts((short) 300),
@@ -174,13 +218,13 @@ class ChangedRecordsTests {
         }
     }
 
-    @Test
-    void messagesAndEventsAreConvertedAndRefusedAlike() {
+    /** Requires that both converters agree, and returns the changes that they accept. */
+    private List<String> converted(List<Record> all) {
         List<String> differences = new ArrayList<>();
         List<String> converted = new ArrayList<>();
         // A rename without @Formerly is refused by the start for messages, and not by their converter.
-        for (Record stored : STORED.stream().filter(one -> !(one instanceof Renamed)).toList()) {
-            for (Record now : STORED) {
+        for (Record stored : all.stream().filter(one -> !(one instanceof Renamed)).toList()) {
+            for (Record now : all) {
                 String change = stored.getClass().getSimpleName() + " to " + now.getClass().getSimpleName();
                 String message = outcome(() -> asMessage(stored, now.getClass()));
                 String event = outcome(() -> asEvent(stored, now.getClass()));
@@ -193,7 +237,20 @@ class ChangedRecordsTests {
         }
 
         assertThat(differences).isEmpty();
-        assertThat(converted).containsExactlyInAnyOrder("Bytes to Shorts", "Bytes to Ints", "Bytes to Longs",
+        return converted;
+    }
+
+    @Test
+    void absentValuesFormsAndClassesAreConvertedAndRefusedAlike() {
+        assertThat(converted(WITH_FORMS))
+                .contains("Ints to NullableLong", "MaybeInt to Filled", "IntSet to IntList", "Dated to Moment",
+                        "Digits to Coded", "Nested to Counted")
+                .doesNotContain("MaybeInt to Ints", "IntList to IntSet", "Local to Moment", "Moment to Local");
+    }
+
+    @Test
+    void messagesAndEventsAreConvertedAndRefusedAlike() {
+        assertThat(converted(STORED)).containsExactlyInAnyOrder("Bytes to Shorts", "Bytes to Ints", "Bytes to Longs",
                 "Bytes to Floats", "Bytes to Doubles", "Bytes to Renamed", "Bytes to Grown", "Shorts to Ints",
                 "Shorts to Longs", "Shorts to Floats", "Shorts to Doubles", "Shorts to Renamed", "Shorts to Grown",
                 "Ints to Longs", "Ints to Doubles", "Ints to Renamed", "Ints to Grown", "Longs to Renamed",
@@ -202,6 +259,10 @@ class ChangedRecordsTests {
                 "ByteArray to LongList", "ByteArray to IntArray", "ByteList to ByteArray", "ByteList to IntList",
                 "ByteList to LongList", "ByteList to IntArray", "CharArray to CharList", "CharList to CharArray",
                 "MaybeInt to MaybeLong", "IntMap to LongMap", "Nested to NestedWide", "Grown to Ints", "Grown to Longs",
-                "Grown to Doubles", "Grown to Renamed");
+                "Grown to Doubles", "Grown to Renamed", "Bytes to MaybeInt", "Bytes to MaybeLong", "Shorts to MaybeInt",
+                "Shorts to MaybeLong", "Ints to MaybeInt", "Ints to MaybeLong", "Longs to MaybeLong",
+                "Grown to MaybeInt", "Grown to MaybeLong", "MaybeInt to Ints", "MaybeInt to Longs",
+                "MaybeInt to Doubles", "MaybeInt to Renamed", "MaybeInt to Grown", "MaybeLong to Longs",
+                "MaybeLong to Renamed");
     }
 }

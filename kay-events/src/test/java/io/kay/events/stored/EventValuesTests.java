@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.upgrade.Backfill;
 import io.kay.value.ConvertedBy;
 
 /** Absent values, the JDK's classes, ordinary classes and converted values in stored JSON. */
@@ -70,7 +71,7 @@ class EventValuesTests {
             BigDecimal price, Duration lasts, Map<Instant, DayOfWeek> days, Map<DayOfWeek, LocalDate> dates,
             Map<Id<?>, UUID> ids, List<Released> inner) {}
 
-    record Grown(@Nullable Long last, @Nullable String note, YearMonth month, Set<String> tags) {}
+    record Grown(@Nullable Long last, @Nullable String note, @Backfill("2030-01") YearMonth month, Set<String> tags) {}
 
     record Last(int last) {}
 
@@ -123,7 +124,7 @@ class EventValuesTests {
     @Test
     void aNewComponentThatMayBeNullIsNull() {
         assertThat(read(Grown.class, json.write(new Last(7))))
-                .isEqualTo(new Grown(7L, null, null, Set.of()));
+                .isEqualTo(new Grown(7L, null, YearMonth.of(2030, 1), Set.of()));
     }
 
     @Test

@@ -364,7 +364,11 @@ class ChangedValuesTest {
         @Backfill("10:30") private LocalTime time;
         @Backfill("EUR") private Currency currency;
         @Backfill("7") private Code other;
+        private OffsetDateTime since = OffsetDateTime.parse("2030-01-02T03:04+01:00");
+        private Optional<Locale> locale = Optional.of(Locale.GERMANY);
+        private int[] marks = new int[2];
 
+        public String initialized() { return text(since, locale, marks); }
         public String show() { return text(code, none, zero, point, never, empty, time, currency, other); }
     }
 
@@ -387,6 +391,8 @@ class ChangedValuesTest {
                 "Box: zero is new and starts as 0", "Box: time is new and starts as 10:30");
         run(Grown.class, box -> assertThat(box.show())
                 .isEqualTo("[Code[number=12], null, 0, null, null, Optional[], 10:30, EUR, Code[number=7]]"));
+        run(Grown.class,
+                box -> assertThat(box.initialized()).isEqualTo("[2030-01-02T03:04+01:00, Optional[de_DE], [0, 0]]"));
         assertThat(formats()).contains("kay-snapshot 7");
     }
 

@@ -20,7 +20,7 @@ import io.kay.state.StateField;
  * Maps each field of the new layout to its old field, in a row or in an element. A {@link FieldStep} converts a value,
  * and the {@link FlagMigration} says which values are present. One thread.
  */
-public final class FieldMigration {
+final class FieldMigration {
 
     private final String where;
     private final String whole;
@@ -64,11 +64,6 @@ public final class FieldMigration {
         if (holder == null && findings.problems().isEmpty()) {
             flags.findUnsetRecords(added);
         }
-    }
-
-    /** Whether another kind of number holds all values of one exactly. */
-    public static boolean widens(FieldKind from, FieldKind to) {
-        return Conversions.widens(from, to);
     }
 
     /** Leaves out flags and rests, which go with their values. */

@@ -59,7 +59,7 @@ class TableValuesTest extends StoreFixture {
     @ActorType
     @SuppressWarnings({"UnusedVariable", "JavaUtilDate"}) // the tables read the fields
     public static class Stay {
-        @Key private String code;
+        @Key private String id;
         private @Nullable Integer stars;
         private LocalDateTime arrival;
         private ZonedDateTime zoned;
@@ -130,7 +130,7 @@ class TableValuesTest extends StoreFixture {
 
         assertThat(write()).isEqualTo(new Tables.Report(1, 1, 2));
         require("stay", """
-                code = 'a' and stars = 0 and arrival::text = '2030-01-31 23:59:59.999999'
+                id = 'a' and stars = 0 and arrival::text = '2030-01-31 23:59:59.999999'
                 zoned = '2030-01-31 22:59:59.999999Z' and pg_typeof(zoned) = 'timestamptz'::regtype and seen = 'epoch'
                 built = 2030 and billed = date '2030-01-01' and birthday = '--01-31'
                 guest_name is null and guest_meals = '["12:00"]'::jsonb and grid = '[[1, 2]]'::jsonb

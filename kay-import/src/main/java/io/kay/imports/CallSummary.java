@@ -8,12 +8,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.guard.HiddenComponents;
 import io.kay.guard.Text;
 import io.kay.imports.read.Shown;
@@ -32,17 +32,19 @@ final class CallSummary {
     record Sample(long line, String recipient, Map<String, String> values) {}
 
     private final @Nullable String requestIdName;
+    private final ValueType message;
     private final List<Sample> sample = new ArrayList<>();
     private final Map<String, BigDecimal> sums = new LinkedHashMap<>();
     private int count;
 
     CallSummary(CorrectingHandler handler) {
         this.requestIdName = handler.codec().requestIdName();
+        this.message = ValueTypes.of(handler.codec().type(), handler.actors().type());
     }
 
     void add(PlannedCall call) {
         Map<String, Object> values = new LinkedHashMap<>();
-        flatten("", call.message(), values);
+        flatten("", message, call.message(), values);
         values.remove(requestIdName);
         values.forEach((name, value) -> {
             if (value instanceof Number number
@@ -67,18 +69,29 @@ final class CallSummary {
         return texts(sums);
     }
 
-    private static void flatten(String name, @Nullable Object value, Map<String, Object> into) {
-        switch (value) {
-            case null -> { /* An empty value has no cell. */ }
-            case Optional<?> optional -> flatten(name, optional.orElse(null), into);
-            case KeyAddress<?> address -> into.put(name, address.key().toString());
-            case Record record when !(record instanceof Id<?>) -> {
-                for (HiddenComponents.Part part : HiddenComponents.partsOf(record.getClass())) {
-                    flatten((name.isEmpty() ? "" : name + ".") + part.name(),
-                            part.isHidden() ? HiddenComponents.MASK : part.of(record), into);
+    /** An absent value has no cell, and adds nothing to a sum. A converted value counts as it is stored. */
+    private static void flatten(String name, ValueType type, @Nullable Object value, Map<String, Object> into) {
+        if (value == null) {
+            return;
+        }
+        switch (type) {
+            case ValueType.Option option -> flatten(name, option.element(), option.unwrap(value), into);
+            case ValueType.Converted _ when HiddenComponents.mayHide(type.type()) ->
+                into.put(name, HiddenComponents.MASK);
+            case ValueType.Converted converted when !converted.form().isShownAsItself() ->
+                flatten(name, converted.stored(), converted.form().toStored(value), into);
+            case ValueType.Composite composite -> {
+                for (ValueType.Component component : composite.components()) {
+                    String path = (name.isEmpty() ? "" : name + ".") + component.name();
+                    HiddenComponents.Part part = HiddenComponents.partOf(type.type(), component.field());
+                    if (part.isHidden()) {
+                        into.put(path, HiddenComponents.MASK);
+                    } else {
+                        flatten(path, component.type(), part.of(value), into);
+                    }
                 }
             }
-            default -> into.put(name, value);
+            default -> into.put(name, value instanceof KeyAddress<?> address ? address.key().toString() : value);
         }
     }
 

@@ -34,18 +34,20 @@ import io.kay.imports.read.Shown;
  *     {@code sep=} line names. There may be a title, empty rows and empty last columns. So the output of PostgreSQL's
  *     {@code COPY} with {@code CSV HEADER} fits.
  * <li>Columns named {@code unitPrice}, {@code Unit price} or {@code UNIT_PRICE}, and {@code position.x} for a nested
- *     record.
+ *     record or class.
  * <li>Numbers as {@code 1234.5}, {@code 1.234,5} or {@code 1 234,5}. None is rounded.
  * <li>Times as {@code 2030-01-31}, {@code 31.01.2030}, {@code 31 Jan 2030} or {@code 2030-01-31 12:00:00+01}, and
  *     durations as {@code PT90M}, {@code 01:30:00} or {@code 90m}.
- * <li>Booleans such as {@code true}, {@code t}, {@code yes} or {@code 1}, enums in any case, bytes as Base64, lists and
- *     maps as JSON, and a {@code KeyAddress} as its key.
+ * <li>Booleans such as {@code true}, {@code t}, {@code yes} or {@code 1}, enums in any case, bytes as Base64, arrays,
+ *     collections and maps as JSON, a {@code KeyAddress} as its key, and a class with a converter as its stored value.
  * </ul>
  *
  * <p>Cells without quotes lose their padding, unless you {@link #keepBlanks}.
- * An empty cell is an empty text, list or {@code Optional}, or
- * {@code Id.none()}. Only an {@code Optional} may lack its column. The result names unused columns; one that resembles
- * a missing column is a problem.
+ * An empty cell is null where that is allowed, and otherwise an empty text, list or {@code Optional}, or
+ * {@code Id.none()}. For a {@code String} that may be null, {@code ""} is an empty text, and so is an empty cell of a
+ * dump. What may be null and an {@code Optional} need no column. Nor do the fields of a class with a constructor
+ * without parameters, which then keep their initial values. The result names unused columns; one that resembles a
+ * missing column is a problem.
  *
  * <p>What is ambiguous is a problem that names its option. {@code 1,234} needs {@link #decimalSign}, and so does
  * {@code 1.234}, except for a fractional component in JSON or between commas. Totals rows, rows with too many or too

@@ -3,13 +3,16 @@ package com.example.correction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Year;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +84,11 @@ class CorrectionTests {
 
     public record Payment(BigDecimal amount, double rate, @Hidden long card) {}
 
+    public static class Fee {
+        public BigInteger points;
+        @Hidden public long card;
+    }
+
     @ActorType
     @SuppressWarnings("UnusedVariable")
     public static class Wallet {
@@ -105,6 +113,11 @@ class CorrectionTests {
         @Correction
         public void refund(@RequestId String request, Payment payment, List<Payment> earlier) {
             throw new IllegalStateException("A bug");
+        }
+
+        @Correction
+        public void charge(@RequestId String request, @Nullable Long cents, Year year, Fee fee) {
+            balance -= cents == null ? 1 : cents;
         }
 
         public Fate close() {
@@ -212,6 +225,19 @@ class CorrectionTests {
         assertThat(post(refund + "&dryRun=true", file)).doesNotContain("4711")
                 .contains("payment.card:******", "sums:{payment.amount:20.00,payment.rate:0.3}");
         assertThat(post(refund, file)).contains("failed:2,unknown:0,applied:0,repeated:0,refused:0");
+    }
+
+    @Test
+    void anAbsentValueIsInNoSampleAndNoSum() {
+        deposit(10, "lea", "max");
+        String charge = "Wallet/correct?handler=charge&reason=r&name=";
+        String file = "customer,cents,year,fee.points,fee.card\nlea,,,,\nmax,5,2030,7,4711\n";
+
+        assertThat(post(charge + "f&dryRun=true", file)).contains("recipient:lea,values:{}",
+                "values:{cents:5,year:2030,fee.points:7,fee.card:******}", "sums:{cents:5,fee.points:7}");
+        assertThat(post(charge + "f", file)).contains("applied:2");
+        assertThat(post(charge + "g&key=max&value=cents=", "")).contains("applied:1");
+        assertThat(deposit(0, "lea", "max")).containsExactly(9L, 4L);
     }
 
     @Test

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Binding {
 
+    /** A cell that states an empty text and not a missing value, as {@code ""} does in CSV. */
+    enum Cell {
+        EMPTY_TEXT
+    }
+
     private static final int LISTED_COLUMNS = 10;
 
     /** A component. It has one column, or parts that have columns, or nothing. */
@@ -19,19 +24,22 @@ final class Binding {
 
         final Shape shape;
         final String path;
+        final boolean hasInitialValue;
         int column = -1;
         Node @Nullable [] parts;
 
-        Node(Shape shape, String path) {
+        Node(Shape shape, String path, boolean hasInitialValue) {
             this.shape = shape;
             this.path = path;
+            this.hasInitialValue = hasInitialValue;
         }
 
         /** The parts of a record, made when a column first names one. */
         Node[] parts(RecordShape record) {
             if (parts == null) {
                 parts = record.components.stream()
-                        .map(part -> new Node(part.shape(), path.isEmpty() ? part.name() : path + "." + part.name()))
+                        .map(part -> new Node(part.shape(), path.isEmpty() ? part.name() : path + "." + part.name(),
+                                record.hasInitialValues))
                         .toArray(Node[]::new);
             }
             return parts;
@@ -52,7 +60,7 @@ final class Binding {
     Binding(RecordShape record, List<String> names) {
         this.record = record;
         this.names = names;
-        this.root = new Node(record, "");
+        this.root = new Node(record, "", false);
         this.shapes = new Shape[names.size()];
         root.parts(record);
         for (int column = 0; column < names.size(); column++) {
@@ -100,17 +108,24 @@ final class Binding {
             String similar = record.hidden ? null
                     : unknown.stream()
                             .filter(name -> name.length() < Limits.VALUE_CHARS)
-                            .filter(name -> resembles(name, node))
+                            .filter(name -> resembles(name, node) || lacksPrefix(name, node))
                             .findFirst()
                             .orElse(null);
             RecordShape inner = RecordShape.inside(node.shape);
-            if (inner != null && !isOptional(node.shape) && (similar == null || !Names.resembles(similar, node.path))) {
+            if (inner != null && !isOptional(node) && (similar == null || !Names.resembles(similar, node.path))) {
                 node.parts(inner);
                 requireColumns(node);
+            } else if (similar != null && lacksPrefix(similar, node)) {
+                flaws.add(new Flaw(node.path, "is missing, and the column " + Shown.text(similar) + " is part of it",
+                        "begin its name with \"" + node.path + ".\", or name it in the option rename or ignore"));
             } else if (similar != null) {
                 flaws.add(new Flaw(node.path, "is missing, and the column " + Shown.text(similar) + " resembles it",
                         "correct its name, or name it in the option rename or ignore"));
-            } else if (!isOptional(node.shape)) {
+            } else if (node.path.equals(record.generatedKey)) {
+                flaws.add(new Flaw(node.path, "is missing, and an import generates no keys",
+                        "give each row a key, by which a repeated import knows it, or call Actors.create for each"
+                                + spare()));
+            } else if (!isOptional(node)) {
                 flaws.add(new Flaw(node.path, "is missing",
                         "add it, or give it a column by the option rename" + spare()));
             }
@@ -123,6 +138,14 @@ final class Binding {
                 || inner.components.stream().anyMatch(part -> Names.resembles(name, node.path + part.name()))));
     }
 
+    /** Without this check, a file with {@code city} in place of {@code address.city} would make each address null. */
+    private static boolean lacksPrefix(String name, Node node) {
+        RecordShape inner = RecordShape.inside(node.shape);
+        return inner != null && node.shape instanceof Shape.Wrapper wrapper && wrapper.isNullable()
+                && !name.equals("id") // each export begins with this column
+                && inner.components.stream().anyMatch(part -> part.plain().equals(Names.plain(name)));
+    }
+
     /** A line that was taken for the header may be a row, so its cells are not listed if one may be hidden. */
     private String spare() {
         return unknown.isEmpty() || record.secret ? ""
@@ -133,8 +156,8 @@ final class Binding {
                                 " (unused: ", unknown.size() > LISTED_COLUMNS ? ", …)" : ")"));
     }
 
-    private static boolean isOptional(Shape shape) {
-        return shape instanceof Shape.Wrapper wrapper && wrapper.empty != null;
+    private static boolean isOptional(Node node) {
+        return node.hasInitialValue || (node.shape instanceof Shape.Wrapper wrapper && wrapper.empty != null);
     }
 
     /** The shape that reads a column; null if none does. */
@@ -151,7 +174,7 @@ final class Binding {
     /**
      * Makes the record.
      *
-     * @param cells a {@code String} or a {@link Json} for each column
+     * @param cells a {@code String}, a {@link Cell} or a {@link Json} for each column
      * @return null if it has added failures
      */
     @Nullable
@@ -167,10 +190,16 @@ final class Binding {
         try {
             if (node.column >= 0) {
                 Object cell = cells.get(node.column);
+                if (cell == Cell.EMPTY_TEXT) {
+                    return shape.ofJson(new Json.Text(""));
+                }
                 return cell instanceof String text ? shape.ofCell(text) : shape.ofJson((Json) cell);
             }
+            if (node.hasInitialValue && node.parts == null) {
+                return Shape.Absent.UNSET;
+            }
             if (shape instanceof Shape.Wrapper wrapper) {
-                if (wrapper.empty != null && isEmpty(node, cells)) {
+                if (wrapper.empty != null && isEmpty(node, cells, wrapper.isNullable())) {
                     return wrapper.empty;
                 }
                 Object inner = read(node, wrapper.inner, cells, failures);
@@ -192,13 +221,13 @@ final class Binding {
         }
     }
 
-    private static boolean isEmpty(Node node, List<?> cells) {
+    private static boolean isEmpty(Node node, List<?> cells, boolean emptyTextCounts) {
         if (node.column >= 0) {
             Object cell = cells.get(node.column);
-            return cell.equals("") || cell == Json.Literal.NULL;
+            return cell.equals("") || cell == Json.Literal.NULL || (cell == Cell.EMPTY_TEXT && !emptyTextCounts);
         }
         for (int i = 0; node.parts != null && i < node.parts.length; i++) {
-            if (!isEmpty(node.parts[i], cells)) {
+            if (!isEmpty(node.parts[i], cells, emptyTextCounts)) {
                 return false;
             }
         }

@@ -35,7 +35,8 @@ public final class CallReader {
         this.options = options;
         ReadOptions ofValues = new ReadOptions(null, null, options.decimalSign(), options.dateOrder(), options.zone(),
                 null, Set.of(), Map.of(), CellOptions.NONE);
-        this.message = new Births<>(codec.type(), ofValues).shape;
+        this.message =
+                new Births<>(codec.type(), ofValues, shapes -> shapes.ofMessage(codec.type(), actor.type())).shape;
         this.requestIdName = Objects.requireNonNull(codec.requestIdName());
         given.put(requestIdName, requestId);
     }
@@ -109,7 +110,7 @@ public final class CallReader {
     public RowReader<Call> rows(InputStream file) throws IOException {
         String column = recipientColumn();
         return Formats.open(file, new Births<>(Call.class, options, shapes -> {
-            RecordShape whole = shapes.ofBirth(message.type);
+            RecordShape whole = shapes.ofMessage(message.type, actor.type());
             RecordShape row =
                     new RecordShape(whole, cells -> new Call(Objects.requireNonNull(cells[0]), create(cells, 1)));
             row.components.add(new RecordShape.Component(column, Names.plain(column), shapes.ofAddress(actor, column)));

@@ -18,6 +18,7 @@ final class Cells extends CsvCallbackHandler<Cells> {
     /** The same with their padding. */
     final List<String> padded = new ArrayList<>();
     private final BitSet quoted = new BitSet();
+    private final BitSet emptyTexts = new BitSet();
     private final long linesAbove;
     private long line;
     private int chars;
@@ -52,6 +53,11 @@ final class Cells extends CsvCallbackHandler<Cells> {
         return quoted.get(column);
     }
 
+    /** Returns the first cell from this column on that is an empty text and not a missing value, or -1. */
+    int nextEmptyText(int column) {
+        return emptyTexts.nextSetBit(column);
+    }
+
     /** The number of cells up to the last that is not empty. */
     int filled() {
         int count = texts.size();
@@ -67,15 +73,16 @@ final class Cells extends CsvCallbackHandler<Cells> {
         texts.clear();
         padded.clear();
         quoted.clear();
+        emptyTexts.clear();
         chars = 0;
     }
 
     @Override
     protected void addField(char[] buffer, int offset, int length, boolean inQuotes) {
-        add(new String(buffer, offset, length), inQuotes);
+        add(new String(buffer, offset, length), inQuotes, inQuotes && length == 0);
     }
 
-    void add(String text, boolean inQuotes) {
+    void add(String text, boolean inQuotes, boolean emptyText) {
         chars += text.length();
         if (chars > Limits.ROW_CHARS) {
             throw Limits.rowTooLong(line);
@@ -86,6 +93,9 @@ final class Cells extends CsvCallbackHandler<Cells> {
         padded.add(text);
         if (inQuotes) {
             quoted.set(texts.size());
+        }
+        if (emptyText) {
+            emptyTexts.set(texts.size());
         }
         texts.add(inQuotes ? text : Names.trim(text));
     }

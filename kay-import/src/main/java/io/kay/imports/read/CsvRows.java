@@ -124,8 +124,7 @@ final class CsvRows<B> implements RowReader<B> {
 
     private boolean isA(int column, Class<?> type) {
         Shape shape = binding.shapeOf(column);
-        return (shape instanceof Shape.Wrapper wrapper ? wrapper.inner : shape) instanceof Shape.Word word
-                && word.type == type;
+        return shape != null && shape.innermost() instanceof Shape.Word word && word.type == type;
     }
 
     private boolean advance() throws IOException {
@@ -207,7 +206,18 @@ final class CsvRows<B> implements RowReader<B> {
             }
         }
         births.numbers.usualSign(separator == ',' ? '.' : exported && separator == ';' ? ',' : Numbers.NO_SIGN);
-        return births.row(cells.line(), binding, cells.texts);
+        return births.row(cells.line(), binding, cells.nextEmptyText(0) < 0 ? cells.texts : withEmptyTexts());
+    }
+
+    private List<Object> withEmptyTexts() {
+        List<Object> row = new ArrayList<>(cells.texts);
+        for (int column = cells.nextEmptyText(0); column >= 0; column = cells.nextEmptyText(column + 1)) {
+            Shape shape = binding.shapeOf(column);
+            if (shape != null && shape.hasEmptyText()) {
+                row.set(column, Binding.Cell.EMPTY_TEXT);
+            }
+        }
+        return row;
     }
 
     /** It concerns the whole file, as other rows of a dump are misread without a sign. */
@@ -225,7 +235,7 @@ final class CsvRows<B> implements RowReader<B> {
 
     private void applyOptions(int column, Shape shape) {
         String cell = cells.texts.get(column);
-        Shape inner = shape instanceof Shape.Wrapper wrapper ? wrapper.inner : shape;
+        Shape inner = shape.innermost();
         if (cells.isQuoted(column) && !isNeverAWord(inner)) {
             return;
         }
@@ -304,7 +314,7 @@ final class CsvRows<B> implements RowReader<B> {
             Boolean option = births.options.dropApostrophes();
             if ((option == null ? exported : option) && cell.indexOf('\'') >= 0) {
                 String original = Exports.unprotected(cell, separator);
-                if (option != null || cells.isQuoted(0) || shape instanceof Shape.Word) {
+                if (option != null || cells.isQuoted(0) || shape.innermost() instanceof Shape.Word) {
                     cells.texts.set(column, original);
                 } else if (!original.equals(cell) && !isRaw()) {
                     throw new BadValue("is ambiguous: its apostrophe may be part of the text, or an export's protection"

@@ -58,6 +58,7 @@ final class DumpRows {
         cell.setLength(0);
         boolean quoted = enclosing && skip('"');
         boolean open = quoted;
+        boolean escaped = peek() == '\\'; // if such a cell ends up empty, it was \N
         int c = text.read();
         for (; c >= 0 && (open || (c != separator && c != '\n')); c = text.read()) {
             if (c == '\\') {
@@ -72,7 +73,7 @@ final class DumpRows {
             throw new UnreadableFileException(cells.line(), "a quote is not closed",
                     "if the file is cut off, fetch it again");
         }
-        cells.add(cell.toString(), quoted);
+        cells.add(cell.toString(), quoted, cell.isEmpty() && !escaped);
         return c;
     }
 

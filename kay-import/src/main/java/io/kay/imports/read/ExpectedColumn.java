@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.kay.form.Form;
+
 /**
  * A column that a file has for a birth, for somebody who prepares one.
  *
@@ -28,7 +30,8 @@ public record ExpectedColumn(String name, String kind, boolean required) {
     private static void add(RecordShape record, String prefix, boolean required, List<ExpectedColumn> columns) {
         for (RecordShape.Component component : record.components) {
             String name = prefix + component.name();
-            boolean needed = required && !(component.shape() instanceof Shape.Wrapper wrapper && wrapper.empty != null);
+            boolean needed = required && !record.hasInitialValues
+                    && !(component.shape() instanceof Shape.Wrapper wrapper && wrapper.empty != null);
             RecordShape inner = RecordShape.inside(component.shape());
             // A record that contains itself has the prefix of its first place.
             if (inner != null && inner.prefix.equals(name + ".")) {
@@ -47,7 +50,8 @@ public record ExpectedColumn(String name, String kind, boolean required) {
             case Shape.Word word when word.type.isEnum() -> Arrays.stream(word.type.getEnumConstants())
                     .map(constant -> ((Enum<?>) constant).name())
                     .collect(Collectors.joining(", ", "one of ", ""));
-            case Shape.Word word -> kindOf(word.type.getSimpleName());
+            case Shape.Word word ->
+                Form.ofJdk(word.type).map(JdkWords::kindOf).orElseGet(() -> kindOf(word.type.getSimpleName()));
             default -> "JSON object, as {\"a\": 1}";
         };
     }

@@ -2,7 +2,6 @@ package io.kay.imports.read;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -12,13 +11,14 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
-/** A record: the birth, or one inside it. */
+import io.kay.form.ValueType;
+
+/** The birth, or a record or an ordinary class inside it. */
 final class RecordShape extends Shape {
 
     /** Objects that leave out other members each need a binding; a file has few such forms, as a rule. */
     private static final int KEPT_BINDINGS = 64;
     private static final int KEPT_NAME_CHARS = 10_000;
-    private static final int MESSAGE_CHARS = 200;
 
     /** A component, with its name also in the {@linkplain Names#plain plain} form. */
     record Component(String name, String plain, Shape shape) {}
@@ -33,20 +33,32 @@ final class RecordShape extends Shape {
     final List<Component> components = new ArrayList<>();
     /** The components that have their values from a form, so that no column may name them. */
     @Nullable RecordShape given;
+    /** The name of the component that is a {@code @GeneratedKey}. */
+    @Nullable String generatedKey;
+    /** Whether it is a class with a constructor without parameters, whose fields therefore need no columns. */
+    final boolean hasInitialValues;
 
     /** Makes its value from those of the components. */
     private final Function<@Nullable Object[], Object> creator;
     private final Map<List<String>, Binding> bindings = new HashMap<>();
     private @Nullable Binding last;
 
-    RecordShape(Class<?> type, String prefix, boolean hidden, boolean secret, Columns columns) {
+    RecordShape(ValueType.Composite composite, String prefix, boolean hidden, boolean secret, Columns columns) {
         super(secret);
-        this.type = type;
+        this.type = composite.type();
         this.prefix = prefix;
         this.hidden = hidden;
         this.columns = columns;
-        Constructor<?> constructor = constructorOf(type);
-        this.creator = values -> construct(constructor, values);
+        this.hasInitialValues = !type.isRecord()
+                && Arrays.stream(type.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() == 0);
+        if (type.isRecord()) {
+            Constructor<?> canonical = constructorOf(type,
+                    composite.components().stream().map(part -> part.field().getType()).toArray(Class<?>[]::new));
+            this.creator = values -> construct(canonical, values);
+        } else {
+            Constructor<?> blank = hasInitialValues ? constructorOf(type) : null;
+            this.creator = values -> fill(composite, blank, values);
+        }
     }
 
     /** A row that has other components than the record that it is about. */
@@ -56,14 +68,14 @@ final class RecordShape extends Shape {
         this.prefix = about.prefix;
         this.hidden = about.hidden;
         this.columns = about.columns;
+        this.hasInitialValues = false;
         this.creator = creator;
     }
 
-    private static Constructor<?> constructorOf(Class<?> type) {
+    private static Constructor<?> constructorOf(Class<?> type, Class<?>... parameters) {
         Constructor<?> constructor;
         try {
-            constructor = type.getDeclaredConstructor(
-                    Arrays.stream(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new));
+            constructor = type.getDeclaredConstructor(parameters);
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(type + " has no canonical constructor", e);
         }
@@ -86,28 +98,31 @@ final class RecordShape extends Shape {
     }
 
     Object create(@Nullable Object[] values) {
+        for (int i = 0; i < values.length; i++) {
+            values[i] = orNull(values[i]);
+        }
         return creator.apply(values);
+    }
+
+    private Object fill(ValueType.Composite composite, @Nullable Constructor<?> blank, @Nullable Object[] values) {
+        Object initial = blank == null ? null : construct(blank, new Object[0]);
+        List<@Nullable Object> fields = new ArrayList<>();
+        for (int i = 0; i < values.length; i++) {
+            fields.add(initial != null && values[i] == Absent.UNSET
+                    ? composite.get(initial, composite.components().get(i))
+                    : values[i]);
+        }
+        return composite.create(fields);
     }
 
     private Object construct(Constructor<?> constructor, @Nullable Object[] values) {
         try {
             return constructor.newInstance(values);
         } catch (InvocationTargetException e) {
-            throw refused(e.getTargetException());
+            throw refused("the constructor of " + type.getSimpleName(), e.getTargetException());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(constructor + " cannot be called", e);
         }
-    }
-
-    private BadValue refused(Throwable thrown) {
-        if (thrown instanceof OutOfMemoryError error) { // no fault of the row
-            throw error;
-        }
-        String message = secret ? null : io.kay.guard.Text.message(thrown);
-        return new BadValue("the constructor of " + type.getSimpleName() + " threw " + thrown.getClass().getSimpleName()
-                + (secret ? ", whose message may hold a hidden value"
-                        : message == null ? "" : ": " + Shown.text(message, MESSAGE_CHARS)),
-                "correct the values");
     }
 
     Binding bindingOf(List<String> names) {

@@ -1,12 +1,11 @@
 package io.kay.imports.read;
 
-import java.lang.reflect.Array;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -15,11 +14,23 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.form.Form;
+import io.kay.form.ValueType;
+
 /** Makes the values of one component, of a cell or of JSON. {@link Shapes} finds it for a type. */
 abstract class Shape {
 
     /** What an export has in place of a value that its reader may not see. */
     private static final String MASK = "******";
+    private static final String FILL_IN = "fill it in, or declare the component as Optional or @Nullable";
+    private static final int MESSAGE_CHARS = 200;
+
+    /** Stands for no value until its record or collection is made, since null means a failure until then. */
+    enum Absent {
+        NULL,
+        /** The file has no column for this field of a class, so the field keeps its initial value. */
+        UNSET
+    }
 
     /** Whether its text may hold a hidden value, and so must not be shown. */
     final boolean secret;
@@ -35,6 +46,32 @@ abstract class Shape {
     /** Whether an empty cell is a value. */
     boolean mayBeEmpty() {
         return false;
+    }
+
+    /** Returns the shape inside all wrappers, which reads the cell. */
+    final Shape innermost() {
+        return this instanceof Wrapper wrapper ? wrapper.inner.innermost() : this;
+    }
+
+    /** Whether {@code ""} is a value that differs from null. */
+    boolean hasEmptyText() {
+        return false;
+    }
+
+    static @Nullable Object orNull(@Nullable Object value) {
+        return value == Absent.NULL ? null : value;
+    }
+
+    /** Makes a problem of what a constructor or a converter of the user has thrown. */
+    final BadValue refused(String thrower, Throwable thrown) {
+        if (thrown instanceof OutOfMemoryError error) { // no fault of the row
+            throw error;
+        }
+        String message = secret ? null : io.kay.guard.Text.message(thrown);
+        return new BadValue(thrower + " threw " + thrown.getClass().getSimpleName()
+                + (secret ? ", whose message may hold a hidden value"
+                        : message == null ? "" : ": " + Shown.text(message, MESSAGE_CHARS)),
+                "correct the values");
     }
 
     final Object ofCell(String cell) {
@@ -62,7 +99,7 @@ abstract class Shape {
     }
 
     static BadValue unexpected(Json json, String expected) {
-        return json == Json.Literal.NULL ? new BadValue("is null", "fill it in, or declare the component as Optional")
+        return json == Json.Literal.NULL ? new BadValue("is null", FILL_IN)
                 : new BadValue("is " + switch (json) {
                     case Json.Text _ -> "a text";
                     case Json.Digits _ -> "a number";
@@ -99,6 +136,11 @@ abstract class Shape {
 
         @Override
         boolean mayBeEmpty() {
+            return !single;
+        }
+
+        @Override
+        boolean hasEmptyText() {
             return !single;
         }
 
@@ -148,20 +190,30 @@ abstract class Shape {
         }
 
         @Override
+        boolean hasEmptyText() {
+            return type == byte[].class;
+        }
+
+        private boolean mayBeLong() {
+            return type == byte[].class
+                    || Form.ofJdk(type).filter(form -> form.storedClass() == String.class).isPresent();
+        }
+
+        @Override
         Object readCell(String cell) {
             String text = Names.trim(cell);
             if (!text.isEmpty()) {
                 return read(ofText, text);
             }
             if (empty == null) {
-                throw new BadValue("is empty", "fill it in, or declare the component as Optional");
+                throw new BadValue("is empty", FILL_IN);
             }
             return empty;
         }
 
         private Object read(Function<String, Object> reading, String text) {
             try {
-                if (text.length() > Limits.VALUE_CHARS && type != byte[].class) {
+                if (text.length() > Limits.VALUE_CHARS && !mayBeLong()) {
                     throw new BadValue("has more than 1,000 characters", "shorten it");
                 }
                 return reading.apply(text);
@@ -195,7 +247,7 @@ abstract class Shape {
         }
     }
 
-    /** An {@code Optional} or a {@code KeyAddress}, which a file writes as what is inside. */
+    /** A value that may be absent, a converted value or a {@code KeyAddress}. A file has what is inside. */
     static final class Wrapper extends Shape {
 
         final Shape inner;
@@ -214,6 +266,30 @@ abstract class Shape {
             return new Wrapper(inner, Optional::of, Optional.empty());
         }
 
+        static Wrapper nullable(Shape inner) {
+            return new Wrapper(inner, UnaryOperator.identity(), Absent.NULL);
+        }
+
+        static Wrapper converted(Shape stored, Form form) {
+            return new Wrapper(stored, value -> {
+                try {
+                    return Objects.requireNonNull(form.fromStored(value), "it returned null");
+                } catch (RuntimeException | AssertionError e) {
+                    throw stored.refused(form.converter().getSimpleName() + ".fromStored", e);
+                }
+            }, null);
+        }
+
+        boolean isNullable() {
+            return empty == Absent.NULL;
+        }
+
+        /** An {@code Optional} stays empty for it: the records of earlier imports hold the hashes of such rows. */
+        @Override
+        boolean hasEmptyText() {
+            return isNullable() && inner.hasEmptyText();
+        }
+
         @Override
         boolean mayBeEmpty() {
             return empty != null || inner.mayBeEmpty();
@@ -227,12 +303,13 @@ abstract class Shape {
         @Override
         Object readJson(Json json) {
             boolean none = json == Json.Literal.NULL
-                    || (json instanceof Json.Text(String text) && text.isEmpty() && !(inner instanceof Text));
+                    || (json instanceof Json.Text(String text) && text.isEmpty()
+                            && !(isNullable() ? hasEmptyText() : inner instanceof Text));
             return empty != null && none ? empty : wrap.apply(inner.readJson(json));
         }
     }
 
-    /** A {@code List} or an array. */
+    /** A list, a set or an array. */
     static final class Sequence extends Shape {
 
         /** An element of an array of PostgreSQL, such as {@code {a,"b c"}}, with the sign after it. */
@@ -240,12 +317,12 @@ abstract class Shape {
                 Pattern.compile("(?s)\\G(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^\"\\\\{},]++))(?:,(?=.)|}\\z)");
 
         private final Shape element;
-        private final @Nullable Class<?> arrayOf;
+        private final ValueType.Sequence type;
 
-        Sequence(Shape element, @Nullable Class<?> arrayOf) {
+        Sequence(Shape element, ValueType.Sequence type) {
             super(element.secret);
             this.element = element;
-            this.arrayOf = arrayOf;
+            this.type = type;
         }
 
         @Override
@@ -281,22 +358,15 @@ abstract class Shape {
             if (!(json instanceof Json.Elements(List<Json> values))) {
                 throw unexpected(json, "a list, as [1, 2]");
             }
-            List<Object> list = new ArrayList<>(values.size());
+            List<@Nullable Object> list = new ArrayList<>(values.size());
             for (Json value : values) {
                 try {
-                    list.add(element.ofJson(value));
+                    list.add(orNull(element.ofJson(value)));
                 } catch (BadValue bad) {
                     throw bad.in("[" + list.size() + "]");
                 }
             }
-            if (arrayOf == null) {
-                return List.copyOf(list);
-            }
-            Object array = Array.newInstance(arrayOf, list.size());
-            for (int i = 0; i < list.size(); i++) {
-                Array.set(array, i, list.get(i));
-            }
-            return array;
+            return type.create(list);
         }
     }
 
@@ -319,7 +389,7 @@ abstract class Shape {
 
         @Override
         Object readCell(String cell) {
-            return cell.isEmpty() ? Map.of() : readJson(parsed(cell, "{\"a\": 1}"));
+            return cell.isEmpty() ? new LinkedHashMap<>() : readJson(parsed(cell, "{\"a\": 1}"));
         }
 
         @Override
@@ -327,17 +397,18 @@ abstract class Shape {
             if (!(json instanceof Json.Members(List<String> names, List<Json> values))) {
                 throw unexpected(json, "an object, as {\"a\": 1}");
             }
-            Map<Object, Object> map = new LinkedHashMap<>();
+            Map<Object, @Nullable Object> map = new LinkedHashMap<>();
             for (int i = 0; i < names.size(); i++) {
                 try {
-                    if (map.put(key.ofCell(names.get(i)), value.ofJson(values.get(i))) != null) {
+                    map.put(key.ofCell(names.get(i)), orNull(value.ofJson(values.get(i))));
+                    if (map.size() <= i) {
                         throw about(names.get(i), new BadValue("is a key that the map has twice", "delete one"));
                     }
                 } catch (BadValue bad) {
                     throw bad.in("[" + i + "]");
                 }
             }
-            return Collections.unmodifiableMap(map);
+            return map;
         }
     }
 }

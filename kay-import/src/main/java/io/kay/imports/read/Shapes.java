@@ -1,41 +1,61 @@
 package io.kay.imports.read;
 
 import java.lang.invoke.MethodType;
-import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JavaType;
-import tools.jackson.databind.type.TypeFactory;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ReflectionUtils;
 
 import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.KeyedSpawning;
 import io.kay.LimitExceededException;
+import io.kay.Spawning;
 import io.kay.annotation.MaxLength;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.form.Form;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.guard.HiddenComponents;
 import io.kay.state.KeyFormat;
+import io.kay.value.GeneratedKey;
 
 /** Finds the shapes of a birth and of all that is in it, once for each file. */
 final class Shapes {
 
-    private static final TypeFactory TYPES = TypeFactory.createDefaultInstance();
     private static final Map<Class<?>, Object> EMPTY =
             Map.of(Id.class, Id.none(), Answer.class, Answer.none(), byte[].class, new byte[0]);
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "+Infinity", "-Infinity");
 
-    private record Enclosing(JavaType type, boolean hidden) {}
+    private record Enclosing(ValueType type, boolean hidden) {}
+
+    /**
+     * Where a value stands.
+     *
+     * @param declared tells the actor type of a {@code KeyAddress<A>} in a generic record
+     */
+    private record Place(ResolvableType declared, String prefix, boolean hidden, int maxLength) {
+
+        Place holding(ResolvableType content) {
+            return new Place(content, prefix, hidden, maxLength);
+        }
+
+        Place element(int argument) {
+            return new Place(declared.isArray() ? declared.getComponentType() : declared.getGeneric(argument), prefix,
+                    hidden, Integer.MAX_VALUE);
+        }
+    }
 
     private final Numbers numbers;
     private final Times times;
@@ -52,7 +72,18 @@ final class Shapes {
         if (!birth.isRecord()) {
             throw new IllegalArgumentException(birth.getName() + " is not a record; give the record of a birth");
         }
-        return record(TYPES.constructType(birth), "", false);
+        Class<?> kind = KeyedSpawning.class.isAssignableFrom(birth) ? KeyedSpawning.class : Spawning.class;
+        Class<?> actor = ResolvableType.forClass(birth).as(kind).getGeneric(0).toClass();
+        RecordShape shape = ofMessage(birth, actor);
+        ReflectionUtils.doWithFields(actor, field -> shape.generatedKey = field.getName(),
+                field -> field.isAnnotationPresent(GeneratedKey.class));
+        return shape;
+    }
+
+    /** The actor type may name converters. */
+    RecordShape ofMessage(Class<?> message, Class<?> actor) {
+        return record((ValueType.Composite) ValueTypes.of(message, actor),
+                new Place(ResolvableType.forClass(message), "", false, Integer.MAX_VALUE));
     }
 
     /** The keys of an actor type. */
@@ -78,30 +109,49 @@ final class Shapes {
         }
     }
 
-    private Shape of(JavaType type, String prefix, boolean hidden, int maxLength) {
-        Class<?> raw = MethodType.methodType(type.getRawClass()).wrap().returnType();
-        Shape word = word(raw, hidden);
-        if (word != null) {
-            return word;
-        } else if (raw == String.class || raw == Character.class) {
-            return new Shape.Text(hidden, maxLength, raw == Character.class);
-        } else if (raw == Optional.class) {
-            return Shape.Wrapper.optional(of(type.containedTypeOrUnknown(0), prefix, hidden, maxLength));
+    private Shape of(ValueType type, Place place) {
+        return switch (type) {
+            case ValueType.Simple simple -> simple(simple, place);
+            case ValueType.Option option when option.type() == Optional.class ->
+                Shape.Wrapper.optional(of(option.element(), place.holding(place.declared.getGeneric(0))));
+            case ValueType.Option option -> Shape.Wrapper.nullable(of(option.element(), place));
+            case ValueType.Converted converted -> converted(converted, place);
+            case ValueType.Sequence sequence -> new Shape.Sequence(of(sequence.element(), place.element(0)), sequence);
+            case ValueType.Mapping map ->
+                new Shape.Mapping(of(map.key(), place.element(0)), of(map.value(), place.element(1)));
+            case ValueType.Composite composite -> record(composite, place);
+            case ValueType.Unsupported _ ->
+                throw new IllegalArgumentException(place.prefix.substring(0, place.prefix.length() - 1) + " is a "
+                        + type.type().getName() + ", which no message carries; give the record of a birth");
+        };
+    }
+
+    private Shape simple(ValueType.Simple type, Place place) {
+        Class<?> raw = MethodType.methodType(type.type()).wrap().returnType();
+        if (raw == String.class || raw == Character.class) {
+            return new Shape.Text(place.hidden, place.maxLength, raw == Character.class);
         } else if (raw == KeyAddress.class) {
-            Keys keys = Keys.of(type.containedTypeOrUnknown(0).getRawClass());
-            return new Shape.Wrapper(of(TYPES.constructType(keys.key.type()), prefix, hidden, Integer.MAX_VALUE),
-                    key -> new KeyAddress<>(keys.actor, keys.checked(key)), null);
-        } else if (raw == List.class || raw.isArray()) {
-            return new Shape.Sequence(of(type.getContentType(), prefix, hidden, Integer.MAX_VALUE),
-                    raw.getComponentType());
-        } else if (raw == Map.class) {
-            return new Shape.Mapping(of(type.getKeyType(), prefix, hidden, Integer.MAX_VALUE),
-                    of(type.getContentType(), prefix, hidden, Integer.MAX_VALUE));
-        } else if (raw.isRecord()) {
-            return record(type, prefix, hidden);
+            Class<?> written = ResolvableType.forType(type.generic()).getGeneric(0).toClass();
+            return address(Keys.of(place.declared.getGeneric(0).resolve(written)), place.prefix, place.hidden);
         }
-        throw new IllegalArgumentException(prefix.substring(0, prefix.length() - 1) + " is a " + raw.getName()
-                + ", which no message carries; give the record of a birth");
+        return Objects.requireNonNull(word(raw, place.hidden));
+    }
+
+    private Shape address(Keys keys, String prefix, boolean hidden) {
+        Class<?> type = keys.key.type();
+        Place place = new Place(ResolvableType.forClass(type), prefix, hidden, Integer.MAX_VALUE);
+        return new Shape.Wrapper(of(ValueTypes.of(type, keys.actor), place),
+                key -> new KeyAddress<>(keys.actor, keys.checked(key)), null);
+    }
+
+    private Shape converted(ValueType.Converted type, Place place) {
+        Form form = type.form();
+        if (form.isOfJdk()) {
+            return new JdkWords(numbers, times).shapeOf(form, place.hidden);
+        }
+        Place stored = new Place(ResolvableType.forClass(form.storedClass()), place.prefix,
+                place.hidden || HiddenComponents.mayHide(type.type()), place.maxLength);
+        return Shape.Wrapper.converted(of(type.stored(), stored), form);
     }
 
     private @Nullable Shape word(Class<?> type, boolean hidden) {
@@ -120,51 +170,48 @@ final class Shapes {
         return word == null ? null : new Shape.Word(hidden, type, word, word, EMPTY.get(type));
     }
 
-    private RecordShape record(JavaType type, String prefix, boolean hidden) {
-        Enclosing place = new Enclosing(type, hidden);
-        RecordShape outer = enclosing.get(place);
+    private RecordShape record(ValueType.Composite type, Place place) {
+        Enclosing around = new Enclosing(type, place.hidden);
+        RecordShape outer = enclosing.get(around);
         if (outer != null) {
             return outer;
         }
-        RecordShape record = new RecordShape(type.getRawClass(), prefix, hidden,
-                hidden || holdsHidden(type, new HashSet<>()), columns);
-        enclosing.put(place, record);
-        for (RecordComponent component : type.getRawClass().getRecordComponents()) {
-            MaxLength limit = component.getAnnotation(MaxLength.class);
-            String name = component.getName();
-            record.components.add(new RecordShape.Component(name, Names.plain(name), of(typeOf(component, type),
-                    prefix + name + ".", hidden || HiddenComponents.isHidden(component),
-                    limit == null ? Integer.MAX_VALUE : limit.value())));
+        RecordShape record = new RecordShape(type, place.prefix, place.hidden,
+                place.hidden || holdsHidden(type, new HashSet<>()), columns);
+        enclosing.put(around, record);
+        for (ValueType.Component component : type.components()) {
+            MaxLength limit = component.field().getAnnotation(MaxLength.class);
+            String name = component.name();
+            Place inner = new Place(ResolvableType.forField(component.field(), place.declared),
+                    place.prefix + name + ".", place.hidden || isHidden(type, component),
+                    limit == null ? Integer.MAX_VALUE : limit.value());
+            record.components.add(new RecordShape.Component(name, Names.plain(name), of(component.type(), inner)));
         }
-        enclosing.remove(place);
+        enclosing.remove(around);
         return record;
     }
 
-    private static JavaType typeOf(RecordComponent component, JavaType record) {
-        return TYPES.resolveMemberType(component.getGenericType(), record.getBindings());
+    private static boolean isHidden(ValueType owner, ValueType.Component component) {
+        return HiddenComponents.partOf(owner.type(), component.field()).isHidden();
     }
 
-    private static boolean holdsHidden(JavaType type, Set<JavaType> seen) {
-        if (!seen.add(type)) {
-            return false;
-        }
-        List<JavaType> parts = new ArrayList<>(type.getBindings().getTypeParameters());
-        if (type.isArrayType()) {
-            parts.add(type.getContentType());
-        } else if (type.isRecordType()) {
-            for (RecordComponent component : type.getRawClass().getRecordComponents()) {
-                if (HiddenComponents.isHidden(component)) {
-                    return true;
-                }
-                parts.add(typeOf(component, type));
-            }
-        }
-        return parts.stream().anyMatch(part -> holdsHidden(part, seen));
+    private static boolean holdsHidden(ValueType type, Set<ValueType> seen) {
+        return seen.add(type) && switch (type) {
+            case ValueType.Simple _, ValueType.Unsupported _ -> false;
+            case ValueType.Option option -> holdsHidden(option.element(), seen);
+            case ValueType.Sequence sequence -> holdsHidden(sequence.element(), seen);
+            case ValueType.Mapping map -> holdsHidden(map.key(), seen) || holdsHidden(map.value(), seen);
+            case ValueType.Converted converted -> !converted.form().isOfJdk()
+                    && (HiddenComponents.mayHide(type.type()) || holdsHidden(converted.stored(), seen));
+            case ValueType.Composite composite -> composite.components()
+                    .stream()
+                    .anyMatch(part -> isHidden(type, part) || holdsHidden(part.type(), seen));
+        };
     }
 
     /** That of the key of an actor type, or without a key that of an id. */
     Shape ofAddress(ActorTypeDefinition<?> actor, String column) {
-        return of(TYPES.constructParametricType(actor.key() == null ? Id.class : KeyAddress.class, actor.type()),
-                column + ".", false, Integer.MAX_VALUE);
+        return actor.key() == null ? Objects.requireNonNull(word(Id.class, false))
+                : address(Keys.of(actor.type()), column + ".", false);
     }
 }

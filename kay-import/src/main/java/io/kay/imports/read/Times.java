@@ -7,10 +7,15 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.Month;
+import java.time.OffsetTime;
+import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,6 +39,8 @@ record Times(@Nullable DateOrder order, @Nullable ZoneId zone) {
     private static final Pattern INTERVAL =
             Pattern.compile("(?:([-+]?\\d++) days?,? ?)?(?:([-+]?)(\\d++):([0-5]\\d):([0-5]\\d(?:[.,]\\d++)?))?");
     private static final Pattern WITH_UNIT = Pattern.compile("(-?\\d++) ?(ms|s|min|m|h|d)");
+    private static final Pattern PERIOD = Pattern.compile(
+            "(?:([-+]?\\d++) years? ?)?(?:([-+]?\\d++) mon(?:th)?s? ?)?(?:([-+]?\\d++) days?)?|00:00:00");
     private static final Pattern SERIAL = Pattern.compile("\\d++(?:[.,]\\d++)?");
     private static final int ISO_DATE_CHARS = "2030-01-31".length();
     private static final int NANO_DIGITS = 9;
@@ -68,6 +75,71 @@ record Times(@Nullable DateOrder order, @Nullable ZoneId zone) {
         } catch (DateTimeException _) {
             throw impossible();
         }
+    }
+
+    /** A text with a zone or an offset is converted to the zone of the option, and refused without that. */
+    LocalDateTime local(String text) {
+        if (hasSignedYear(text)) {
+            return LocalDateTime.parse(text);
+        }
+        Stated stated = stated(text);
+        if (stated.offset == null && !text.endsWith("]")) {
+            return stated.date.atTime(stated.time);
+        } else if (zone == null) {
+            throw new BadValue("has a time zone, which a LocalDateTime would lose",
+                    "delete it, or set the option zone to get the local time there");
+        }
+        return zoned(text).withZoneSameInstant(zone).toLocalDateTime();
+    }
+
+    /** The result has the zone in brackets, or else the offset of the text, or else the zone of the option. */
+    ZonedDateTime zoned(String text) {
+        if (hasSignedYear(text)) {
+            return ZonedDateTime.parse(text);
+        }
+        int bracket = text.indexOf('[');
+        if (bracket > 0 && text.endsWith("]")) {
+            ZoneId named = ZoneId.of(text.substring(bracket + 1, text.length() - 1));
+            return new Times(order, named).instant(text.substring(0, bracket)).atZone(named);
+        }
+        Stated stated = stated(text);
+        LocalDateTime local = stated.date.atTime(stated.time);
+        return stated.offset != null ? local.atZone(stated.offset)
+                : ZonedDateTime.ofStrict(local, offsetAt(local), Objects.requireNonNull(zone));
+    }
+
+    static LocalTime timeOfDay(String text) {
+        Stated stated = withoutDate(text);
+        if (stated.offset != null) {
+            throw new BadValue("has an offset, which a LocalTime would lose",
+                    "delete it, or declare the component as OffsetTime");
+        }
+        return stated.time;
+    }
+
+    /** The option zone cannot help here, as the offset of a zone depends on the date. */
+    static OffsetTime timeWithOffset(String text) {
+        Stated stated = withoutDate(text);
+        if (stated.offset == null) {
+            throw new BadValue("has no offset", "add one, such as Z or +01:00");
+        }
+        return stated.time.atOffset(stated.offset);
+    }
+
+    private static Stated withoutDate(String text) {
+        String time = "T" + text;
+        if (!TIME.matcher(time).lookingAt() || text.endsWith("]")) {
+            throw new BadValue("is not a time of day", "write it as 12:00:00");
+        }
+        return withTime(LocalDate.EPOCH, time, 0);
+    }
+
+    /** Also reads an interval of PostgreSQL, such as {@code 1 year 2 mons}. */
+    static Period period(String text) {
+        Matcher found = PERIOD.matcher(text);
+        IntUnaryOperator part = group -> found.group(group) == null ? 0 : number(found, group);
+        return found.matches() ? Period.of(part.applyAsInt(1), part.applyAsInt(2), part.applyAsInt(3))
+                : Period.parse(text);
     }
 
     /** Years before 0 and after 9999, as in {@code Instant.MAX}. */

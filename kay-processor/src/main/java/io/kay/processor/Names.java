@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
 
 import com.palantir.javapoet.AnnotationSpec;
@@ -169,6 +170,12 @@ final class Names {
 
     /** The class names from the outermost class inwards, as a person would write them: {@code Outer.Car}. */
     static String display(TypeElement type) {
+        // ClassName throws for a class inside a method, which the checks of method bodies meet.
+        for (Element around = type; around instanceof TypeElement each; around = each.getEnclosingElement()) {
+            if (each.getNestingKind() == NestingKind.LOCAL || each.getNestingKind() == NestingKind.ANONYMOUS) {
+                return type.getSimpleName().toString();
+            }
+        }
         String name = String.join(".", ClassName.get(type).simpleNames());
         return isOfPlain(type) ? name.replace(PLAIN, "").replace('$', '.') : name;
     }

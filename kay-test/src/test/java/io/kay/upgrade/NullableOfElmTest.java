@@ -71,6 +71,7 @@ class NullableOfElmTest {
         private Map<String, @Nullable Line> lines;
         private Map<Long, @Nullable String> names;
 
+        @SuppressWarnings("kay") // Elm took this mark on a request id
         public @Nullable Line fill(@RequestId @Nullable String request, @Nullable Line line) {
             title = "Tea";
             code = "t€";

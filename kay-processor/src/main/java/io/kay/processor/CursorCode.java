@@ -6,11 +6,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 import com.palantir.javapoet.ArrayTypeName;
-import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 import com.palantir.javapoet.ParameterizedTypeName;
@@ -352,7 +350,7 @@ final class CursorCode {
     }
 
     // bound = Block.boundSum(bound, Block.boundProduct(4, stock.size()));
-    // for (Map.Entry<String, Integer> stockEntry : stock.entrySet()) {
+    // for (var stockEntry : stock.entrySet()) {
     //     bound = Block.boundSum(bound, Block.stringBound(present(stockEntry.getKey(), "Goods.stock.key")));
     // }
     private void boundMapping(Shape.Mapping mapping, String local, String path, String name) {
@@ -390,12 +388,12 @@ final class CursorCode {
         code.endControlFlow();
     }
 
-    // for (Map.Entry<String, Integer> stockEntry : stock.entrySet()) { … }
+    // for (var stockEntry : stock.entrySet()) { … }
     private void forEachEntry(Shape.Mapping mapping, String local, String path, String name, ElementStatements key,
             ElementStatements value) {
         String entry = names.newName(name + "Entry");
-        code.beginControlFlow("for ($T $L : $L.entrySet())", ParameterizedTypeName.get(ClassName.get(Map.Entry.class),
-                mapping.key().type(), mapping.value().type()), entry, local);
+        // Naming Map.Entry would import Map, which the message of a handler called map hides in the row's class.
+        code.beginControlFlow("for (var $L : $L.entrySet())", entry, local);
         key.add(mapping.key(), CodeBlock.of("$L.getKey()", entry), path + ".key", name + "Key");
         value.add(mapping.value(), CodeBlock.of("$L.getValue()", entry), path + ".value", name + "Value");
         code.endControlFlow();

@@ -63,7 +63,9 @@ final class TypeQualifier {
 
     /** A class name without a package is printed as it is: here, with its package. */
     ClassName name(ClassName type) {
-        return type.packageName().equals(packageName) && hidden.contains(type.topLevelClassName().simpleName())
+        // For a nested class, JavaPoet imports the class around it, even if that name is hidden.
+        boolean unqualified = type.packageName().equals(packageName) || type.enclosingClassName() != null;
+        return unqualified && hidden.contains(type.topLevelClassName().simpleName())
                 ? ClassName.get("", type.canonicalName())
                 : type;
     }

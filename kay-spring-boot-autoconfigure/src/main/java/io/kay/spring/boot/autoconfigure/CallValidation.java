@@ -27,6 +27,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.BridgeMethodResolver;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -66,7 +67,14 @@ record CallValidation(ExecutableValidator validator, Object reference, Method me
     /** Without Boot's starter no validator is primary. The application's own comes before that of Spring MVC. */
     private static Optional<Validator> validator(BeanFactory beans) {
         ObjectProvider<Validator> all = beans.getBeanProvider(Validator.class);
-        return Optional.ofNullable(all.getIfUnique()).or(() -> all.orderedStream().findFirst());
+        return Optional.ofNullable(all.getIfUnique())
+                .filter(CallValidation::hasProvider)
+                .or(() -> all.orderedStream().filter(CallValidation::hasProvider).findFirst());
+    }
+
+    /** Spring MVC has a validator also if only the API is on the class path. That one throws at each use. */
+    private static boolean hasProvider(Validator validator) {
+        return !(validator instanceof SpringValidatorAdapter adapter) || adapter.supports(Object.class);
     }
 
     /** In a simulation, {@code @Future} must agree with {@code world.now()}. */

@@ -40,6 +40,7 @@ public class Loan {
         this.guarantor = guarantor;
     }
 
+    @SuppressWarnings("kay") // the history must have the argument as it was sent
     public void file(Date on, int year) {
         on.setTime(5);
         parts = new int[] {1, year};

@@ -2,12 +2,15 @@ package io.kay.events.stored;
 
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -92,6 +95,9 @@ final class JsonValues {
             case Integer number -> json.writeNumber(number);
             case BigDecimal number -> json.writeNumber(number);
             case Instant time -> json.writeString(time.toString());
+            case Boolean flag -> json.writeBoolean(flag);
+            case Double number -> json.writeNumber(number);
+            case UUID _,LocalDate _,Duration _ -> json.writeString(value.toString());
             case KeyAddress<?> address -> write(address.key(), Storable.key(type), json);
             case Enum<?> constant -> json.writeString(constant.name());
             case Id<?> id -> json.writeString(id.toString());
@@ -118,10 +124,20 @@ final class JsonValues {
             case ValueType.Composite composite -> components(composite, json);
             case ValueType.Simple address when type.type() == KeyAddress.class ->
                 new KeyAddress<>(Storable.actor(address), Objects.requireNonNull(read(Storable.key(address), json)));
-            case ValueType.Simple _ when type.type() == String.class && json.hasToken(JsonToken.VALUE_STRING) ->
-                json.getString();
-            default -> type.type() == Id.class ? Id.parse(json.getString()) : json.readValueAs(type.type());
+            default -> readSimple(type.type(), json);
         };
+    }
+
+    /** Jackson looks for a deserializer for each single value, so the most common ones are read without it. */
+    private static @Nullable Object readSimple(Class<?> type, JsonParser json) {
+        if (type == String.class && json.hasToken(JsonToken.VALUE_STRING)) {
+            return json.getString();
+        } else if (type == long.class && json.hasToken(JsonToken.VALUE_NUMBER_INT)) {
+            return json.getLongValue();
+        } else if (type == int.class && json.hasToken(JsonToken.VALUE_NUMBER_INT)) {
+            return json.getIntValue();
+        }
+        return type == Id.class ? Id.parse(json.getString()) : json.readValueAs(type);
     }
 
     private static Object elements(ValueType.Sequence type, JsonParser json) {

@@ -36,7 +36,7 @@ import io.kay.convert.KeyConversion;
  * <p>Messages that could not be sent, because a value is missing for example, are refused too: the cause is an
  * {@link InvalidMessageException} that names the value.
  *
- * <p>Clients may leave out an {@code Optional}, and whatever the constructor of the record replaces. A text above the
+ * <p>Clients may leave out what may be absent, and whatever the constructor of the record replaces. A text above the
  * {@code @MaxLength} of its component is refused, and so are records that are nested more than 256 deep. A null that
  * the application's own code puts into a message is no mistake of the client: the status is 500, and the log says where
  * it happened.

@@ -84,7 +84,7 @@ record KeyAddresses(KeyConversion keys) {
     private static @Nullable Object record(Class<?> key, JsonParser json, DeserializationContext context) {
         try {
             Object record = context.readValue(json, key);
-            MessageCheck.requireValues(record);
+            MessageCheck.requireKeyParts(record);
             return record;
         } catch (MismatchedInputException _) { // its text quotes the value
             return null;

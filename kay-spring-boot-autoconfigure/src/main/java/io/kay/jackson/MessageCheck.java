@@ -1,22 +1,28 @@
 package io.kay.jackson;
 
 import java.lang.SuppressWarnings;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.AnnotatedElement;
 import java.math.BigDecimal;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
+import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.RequestId;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.form.Form;
+import io.kay.form.ValueClass;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.message.BlockCheck;
 import io.kay.message.Decimals;
 import io.kay.state.KeyFormat;
@@ -26,14 +32,46 @@ import io.kay.state.KeyFormat;
 @SuppressWarnings("doclint:missing")
 public final class MessageCheck {
 
-    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+    private static final ClassValue<ValueType> TYPES = new ClassValue<>() {
         @Override
-        protected RecordComponent[] computeValue(Class<?> record) {
-            return record.getRecordComponents();
+        protected ValueType computeValue(Class<?> record) {
+            return ValueTypes.of(record);
         }
     };
 
-    private MessageCheck() {}
+    /** By the name of a component. It lacks those of a module that opens its records to Jackson only. */
+    private static final ClassValue<Map<String, Marks>> MARKS = new ClassValue<>() {
+        @Override
+        protected Map<String, Marks> computeValue(Class<?> type) {
+            Map<String, Marks> marks = new HashMap<>();
+            if (type.isRecord()) {
+                Stream.of(type.getRecordComponents())
+                        .filter(component -> component.getAccessor().trySetAccessible())
+                        .forEach(component -> marks.put(component.getName(), new Marks(component)));
+            } else {
+                ValueClass.fieldsOf(type).forEach(field -> marks.put(field.getName(), new Marks(field)));
+            }
+            return marks;
+        }
+    };
+
+    private record Marks(boolean isKey, boolean isRequestId, @Nullable MaxLength limit) {
+
+        Marks(AnnotatedElement component) {
+            this(component.isAnnotationPresent(Key.class), component.isAnnotationPresent(RequestId.class),
+                    component.getAnnotation(MaxLength.class));
+        }
+    }
+
+    private static final MessageCheck OF_VALUES = new MessageCheck(true);
+    /** No part of a key may be null, whatever its type and its marks are. */
+    private static final MessageCheck OF_KEYS = new MessageCheck(false);
+
+    private final boolean allowsNull;
+
+    private MessageCheck(boolean allowsNull) {
+        this.allowsNull = allowsNull;
+    }
 
     /**
      * Refuses a record with values that no message carries.
@@ -41,40 +79,64 @@ public final class MessageCheck {
      * @throws InvalidMessageException if there is one
      */
     public static void requireValues(Object message) {
-        require("", message, 0);
+        OF_VALUES.require("", message, TYPES.get(message.getClass()), 0);
     }
 
-    /** The depth is the number of records around the value. */
-    private static void require(String path, @Nullable Object value, int depth) {
-        switch (value) {
-            case null -> throw new InvalidMessageException(path + " is missing");
-            case Record group -> requireComponents(path, group, depth + 1);
-            case Optional<?> optional -> optional.ifPresent(content -> require(path, content, depth));
-            case Collection<?> items -> requireAll(path, items.toArray(), depth);
-            case Object[] items -> requireAll(path, items, depth);
-            case Map<?, ?> entries -> entries.values().forEach(entry -> require(entry(path), entry, depth));
-            case BigDecimal number -> requireDigits(path, number);
+    /** As {@link #requireValues}, for a record that is a key. */
+    static void requireKeyParts(Object key) {
+        OF_KEYS.require("", key, TYPES.get(key.getClass()), 0);
+    }
+
+    /** The depth is the number of records and classes around the value. */
+    private void require(String path, @Nullable Object value, ValueType type, int depth) {
+        if (value == null) {
+            if (allowsNull && type instanceof ValueType.Option && type.type() != Optional.class) {
+                return;
+            }
+            throw new InvalidMessageException(path + " is missing");
+        }
+        switch (type) {
+            case ValueType.Option option -> {
+                Object content = option.unwrap(value);
+                if (content != null) {
+                    require(path, content, option.element(), depth);
+                }
+            }
+            case ValueType.Composite group -> requireComponents(path, value, group, depth + 1);
+            case ValueType.Sequence items -> requireAll(path, value, items, depth);
+            case ValueType.Mapping entries -> ((Map<?, ?>) value).forEach((key, each) -> {
+                require(entry(path), key, entries.key(), depth);
+                require(entry(path), each, entries.value(), depth);
+            });
+            case ValueType.Converted converted ->
+                require(path, stored(path, value, converted.form()), converted.stored(), depth);
+            case ValueType.Simple _ when value instanceof BigDecimal number -> requireDigits(path, number);
+            case ValueType.Simple _ when value instanceof KeyAddress<?> address ->
+                OF_KEYS.require(part(path, "key"), address.key(), TYPES.get(address.key().getClass()), depth + 1);
             default -> { /* all others can be sent */ }
         }
     }
 
-    private static void requireComponents(String path, Record group, int depth) {
+    private void requireComponents(String path, Object group, ValueType.Composite type, int depth) {
         if (depth > BlockCheck.MAX_DEPTH) { // another machine would close its link
-            throw new InvalidMessageException("Records are nested more than " + BlockCheck.MAX_DEPTH + " levels deep");
+            throw new InvalidMessageException(group instanceof Record
+                    ? "Records are nested more than " + BlockCheck.MAX_DEPTH + " levels deep"
+                    : "A " + type.type().getSimpleName() + " refers back to itself, or has more than "
+                            + BlockCheck.MAX_DEPTH + " levels; make a field that points back transient");
         }
-        for (RecordComponent component : COMPONENTS.get(group.getClass())) {
-            Method accessor = component.getAccessor();
-            if (accessor.trySetAccessible()) { // a module may open its records to Jackson only
-                String part = part(path, component.getName());
-                Object value = valueOf(accessor, group);
-                require(part, value, depth);
-                if (value instanceof String id && id.isBlank() && component.isAnnotationPresent(RequestId.class)) {
+        Map<String, Marks> readable = MARKS.get(type.type());
+        for (ValueType.Component component : type.components()) {
+            Marks marks = readable.get(component.name());
+            if (marks != null) {
+                String part = part(path, component.name());
+                Object value = type.get(group, component);
+                (marks.isKey ? OF_KEYS : this).require(part, value, component.type(), depth);
+                if (marks.isRequestId && value instanceof String id && id.isBlank()) {
                     throw new InvalidMessageException(part + " is empty or blank, so a retry could take effect twice."
                             + " Give each request an id of its own, and repeat that id with every retry");
                 }
-                MaxLength limit = component.getAnnotation(MaxLength.class);
-                if (limit != null) {
-                    requireLength(part, value, limit.value());
+                if (marks.limit != null) {
+                    requireLength(part, value, marks.limit.value());
                 }
             }
         }
@@ -89,17 +151,22 @@ public final class MessageCheck {
         }
     }
 
-    private static void requireAll(String path, @Nullable Object[] items, int depth) {
-        for (int i = 0; i < items.length; i++) {
-            require(item(path, i), items[i], depth);
+    private void requireAll(String path, Object items, ValueType.Sequence type, int depth) {
+        if (!type.element().type().isPrimitive()) {
+            int index = 0;
+            for (Object each : type.elements(items)) {
+                require(item(path, index++), each, type.element(), depth);
+            }
         }
     }
 
-    private static @Nullable Object valueOf(Method accessor, Object group) {
+    /** Jackson accepts some values that kay cannot store, such as an ill-formed locale. */
+    private static Object stored(String path, Object value, Form form) {
         try {
-            return accessor.invoke(group);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(accessor + " cannot be read", e);
+            return form.toStored(value);
+        } catch (IllegalArgumentException e) { // its text quotes the value
+            throw form.isOfJdk() ? new InvalidMessageException(path + " is no valid " + form.type().getSimpleName())
+                    : e;
         }
     }
 

@@ -2,16 +2,26 @@ package org.example.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
+import java.time.DayOfWeek;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import graphql.execution.DataFetcherResult;
 import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -41,6 +51,7 @@ import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.failure.Refusal;
@@ -119,12 +130,47 @@ class ApiTests {
 
     public record Filter(Id<Till> till, KeyAddress<Door> exit) {}
 
+    public record Tag(String name, @Nullable String colour) {}
+
+    public static class Address {
+        public @MaxLength(5) String city;
+        public Set<Tag> tags;
+        public Address next;
+        public Optional<String> floor = Optional.empty();
+    }
+
+    public record Profile(String name, @Nullable String nick, Address address, @Nullable Tag best, YearMonth since,
+            Locale locale, BigInteger points, @Nullable DayOfWeek day, @Nullable List<@Nullable Year> years,
+            @JsonProperty("zone_id") ZoneId zone,
+            @Schema(requiredMode = Schema.RequiredMode.NOT_REQUIRED) String title) {
+
+        public Profile {
+            title = Objects.requireNonNullElse(title, "");
+        }
+    }
+
+    @ActorType
+    public static class Member {
+
+        @Key private long id;
+
+        public @Nullable Profile echo(Profile profile) {
+            return profile.name().isEmpty() ? null : profile;
+        }
+    }
+
     @SpringBootApplication
     @RestController
     static class Application {
 
         @Autowired private Actors<Till> tills;
+        @Autowired private Actors<Member> members;
         @Autowired private ActorSystem system;
+
+        @PostMapping("/profile")
+        CompletableFuture<@Nullable Profile> profile(@RequestBody Profile profile) {
+            return members.ask(1L, member -> member.echo(profile));
+        }
 
         @PostMapping("/take/{till}")
         CompletableFuture<Long> post(@PathVariable KeyAddress<Till> till, @IdempotencyKey String request) {
@@ -231,6 +277,50 @@ class ApiTests {
         assertThat(describe(api, "/plan/{door}")).startsWith("path door string true", "query more array true",
                 "query till string false", "query exit string false");
         assertThat(api.at("/paths/~1plan~1{door}/post/parameters/1/schema/items/type").asString()).isEqualTo("string");
+    }
+
+    private String postProfile(String json) {
+        return client().post()
+                .uri("/profile")
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(json.replace('\'', '"'))
+                .exchange((_, response) -> response.getStatusCode().value() + " " + response.bodyTo(String.class))
+                .replace("\"", "");
+    }
+
+    @Test
+    void whatMayBeNullMayBeLeftOutAndAnswered() {
+        assertThat(postProfile("{'name':'Ann','nick':null,'years':[null,2020],'address':{'tags':[{'name':'a'}]}}"))
+                .startsWith("200")
+                .contains("nick:null", "since:null", "years:[null,2020]", "city:null", "{name:a,colour:null}");
+        assertThat(postProfile("{'name':''}")).isEqualTo("200 null");
+    }
+
+    @Test
+    void otherMissingValuesAndLimitsAreRefusedByName() {
+        assertThat(postProfile("{}")).startsWith("400").contains("profile.name is missing");
+        Map.of("'address':{'tags':[{}]}", "profile.address.tags[0].name is missing",
+                "'address':{'tags':[null]}", "profile.address.tags[0] is missing",
+                "'address':{'next':{'city':'Trondheim'}}", "profile.address.next.city is too long",
+                "'address':" + "{'next':".repeat(300) + "null" + "}".repeat(300), "more than 256 levels",
+                "'locale':'no such'", "profile.locale is no valid Locale",
+                "'points':" + "9".repeat(700), "profile.points has 700 digits")
+                .forEach((part, refusal) -> assertThat(postProfile("{'name':'Ann'," + part + "}")).startsWith("400")
+                        .contains(refusal));
+    }
+
+    @Test
+    void theDescriptionSaysWhatIsRequiredAndWhatMayBeNull() {
+        JsonNode models = client().get().uri("/v3/api-docs").retrieve().body(JsonNode.class).at("/components/schemas");
+
+        assertThat(List.of("Profile", "Tag", "Address", "Count", "Link"))
+                .map(name -> models.get(name).path("required").toString().replace("\"", ""))
+                .containsExactly("[name]", "[name]", "", "", "");
+        assertThat(models.get("Profile").toString().replace("\"", "")).contains("name:{type:string}",
+                "nick:{type:[string,null]}", "since:{type:[string,null]}", "zone_id:{type:[string,null]}",
+                "SUNDAY,null]", "years:{type:[array,null],items:{type:[integer,null]",
+                "address:{anyOf:[{$ref:#/components/schemas/Address},{type:null}]}",
+                "best:{anyOf:[{$ref:#/components/schemas/Tag},{type:null}]}");
     }
 
     private static List<String> describe(JsonNode api, String path) {

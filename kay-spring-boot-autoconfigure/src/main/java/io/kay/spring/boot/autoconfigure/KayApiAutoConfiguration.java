@@ -18,6 +18,7 @@ import io.kay.web.IdConverter;
 import io.kay.web.KeyAddressConverter;
 import io.kay.web.OpenApiKeys;
 import io.kay.web.OpenApiOperations;
+import io.kay.web.OpenApiValues;
 
 /** Auto-configuration for springdoc and Spring for GraphQL. */
 @AutoConfiguration
@@ -35,6 +36,11 @@ public final class KayApiAutoConfiguration {
         OpenApiOperations kayOpenApiOperations(ObjectProvider<ActorTypeClasses> types, Environment environment) {
             return new OpenApiOperations(() -> types.stream().flatMap(some -> some.list().stream()).toList(),
                     environment.getProperty(PROBLEMS, Boolean.class, true));
+        }
+
+        @Bean
+        OpenApiValues kayOpenApiValues(ObjectProvider<ActorTypeClasses> types) {
+            return new OpenApiValues(() -> types.stream().flatMap(some -> some.list().stream()).toList());
         }
 
         @Bean

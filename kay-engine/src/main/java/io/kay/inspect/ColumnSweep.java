@@ -35,6 +35,8 @@ public final class ColumnSweep {
     private final @Nullable RowFilter filter;
     /** Where the nanoseconds of a time are. */
     private final long nanosDistance;
+    /** What an absent value counts as: no number in a range, and else one more constant. */
+    private final double absent;
     private final double from;
     private final double scale;
     private byte[][] blocks = new byte[0][];
@@ -48,8 +50,9 @@ public final class ColumnSweep {
     ColumnSweep(StateLayout layout, @Nullable StateField shown, @Nullable RowFilter filter, double from, double to) {
         this.filter = filter;
         boolean ranged = shown != null && hasRange(shown);
-        this.field = shown == null ? null
-                : new NumericField(shown.name(), shown.kind(), shown.offset(), layout.distance(shown.offset()));
+        this.field = shown == null ? null : new NumericField(layout, shown);
+        this.absent = shown == null || ranged ? Double.NaN
+                : shown.kind() == FieldKind.BOOLEAN ? 2 : shown.constants().size();
         this.nanosDistance = shown == null ? 0 : layout.distance(shown.offset() + Long.BYTES);
         this.sample = ranged ? new ValueSample() : null;
         this.from = ranged ? from : 0;
@@ -64,7 +67,7 @@ public final class ColumnSweep {
     /** Whether the bytes of a field divide a range of values. */
     public static boolean hasRange(StateField field) {
         return switch (field.kind()) {
-            case INSTANT, DURATION, LOCAL_DATE, ALARM -> true;
+            case INSTANT, DURATION, LOCAL_DATE, ALARM -> FieldTypes.isMeasuredAsStored(field);
             default -> isNumeric(field);
         };
     }
@@ -93,6 +96,9 @@ public final class ColumnSweep {
     }
 
     private double read(NumericField shown, MemorySegment chunk, long row, Tails tails) {
+        if (shown.isAbsent(chunk, row)) {
+            return absent;
+        }
         long at = row + shown.distance();
         return switch (shown.kind()) {
             case BOOLEAN -> RowAccess.getBoolean(chunk, at) ? 1 : 0;
@@ -139,7 +145,7 @@ public final class ColumnSweep {
         return highest;
     }
 
-    /** The instances with NaN or with an alarm that is not set. */
+    /** The instances with NaN, an absent number or time, or an alarm that is not set. */
     public long unset() {
         return unset;
     }

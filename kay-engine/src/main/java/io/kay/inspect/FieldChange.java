@@ -6,6 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.Excerpt;
 
@@ -13,10 +16,10 @@ import io.kay.Excerpt;
  * A field whose value has changed.
  *
  * @param field the accessor's name; components of a record follow after dots: {@code position.x}
- * @param before the old value, as in {@link io.kay.Instance#state()}
- * @param after the new value
+ * @param before the old value, as in {@link io.kay.Instance#state()}; null if it was absent
+ * @param after the new value; null if it is absent
  */
-public record FieldChange(String field, Object before, Object after) {
+public record FieldChange(String field, @Nullable Object before, @Nullable Object after) {
 
     /**
      * The fields that differ between two states of an instance.
@@ -32,18 +35,32 @@ public record FieldChange(String field, Object before, Object after) {
     private static void collect(String prefix, Map<?, ?> before, Map<?, ?> after, Set<String> written,
             List<FieldChange> changes) {
         before.forEach((name, was) -> {
-            Object is = Objects.requireNonNull(after.get(name));
-            if (isRecord(was) && isRecord(is)) {
-                collect(prefix + name + ".", (Map<?, ?>) was, (Map<?, ?>) is, written, changes);
-            } else if (!Objects.deepEquals(was, is) || (is instanceof Excerpt && written.contains(prefix + name))) {
+            Object is = after.get(name);
+            if (was instanceof Map<?, ?> old && is instanceof Map<?, ?> now && isRecord(old) && isRecord(now)) {
+                collect(prefix + name + ".", old, now, written, changes);
+            } else if (!areEqual(was, is) || (is instanceof Excerpt && written.contains(prefix + name))) {
                 changes.add(new FieldChange(prefix + name, was, is));
             }
         });
     }
 
+    /** Compares arrays of bytes by their content, also inside elements. */
+    private static boolean areEqual(@Nullable Object one, @Nullable Object other) {
+        if (one instanceof List<?> was && other instanceof List<?> is) {
+            return was.size() == is.size()
+                    && IntStream.range(0, was.size()).allMatch(i -> areEqual(was.get(i), is.get(i)));
+        } else if (one instanceof Map<?, ?> was && other instanceof Map<?, ?> is) {
+            return was.keySet().equals(is.keySet())
+                    && was.entrySet().stream().allMatch(entry -> areEqual(entry.getValue(), is.get(entry.getKey())));
+        } else if (one instanceof Excerpt was && other instanceof Excerpt is) {
+            return was.extent().equals(is.extent()) && areEqual(was.first(), is.first());
+        }
+        return Objects.deepEquals(one, other);
+    }
+
     /** The keys of a record are the names of its components; a growing map with text keys is a sorted map. */
-    private static boolean isRecord(Object value) {
-        return value instanceof Map<?, ?> map && !map.isEmpty() && !(map instanceof SortedMap)
+    private static boolean isRecord(Map<?, ?> map) {
+        return !map.isEmpty() && !(map instanceof SortedMap)
                 && map.keySet().stream().allMatch(String.class::isInstance);
     }
 }

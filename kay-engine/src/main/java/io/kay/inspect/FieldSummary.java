@@ -44,6 +44,9 @@ final class FieldSummary extends RowSink {
 
     @Override
     protected void accept(MemorySegment chunk, long row, Tails tails) {
+        if (field.isAbsent(chunk, row)) {
+            return;
+        }
         double value = field.read(chunk, row, tails);
         if (histogram != null) {
             if (!Double.isNaN(value)) {

@@ -241,7 +241,12 @@ public final class Inspector {
         Counters sum = partitions.stream().map(PartitionView::counters).reduce(Counters.NONE, Counters::plus);
         return new TypeView(type.name(), type.type().getName(), type.traits().stream().map(Class::getName).toList(),
                 type.handled().stream().map(codec -> codec.name()).toList(),
-                type.layout().fields().stream().map(field -> field.name() + ": " + field.kind()).toList(),
+                type.layout()
+                        .fields()
+                        .stream()
+                        .filter(field -> !field.isHidden() || field.isOfEngine())
+                        .map(field -> field.name() + ": " + FieldTypes.javaNameOrKind(field))
+                        .toList(),
                 key == null ? null : key.name(), type.layout().stride(), sum, partitions);
     }
 

@@ -11,10 +11,20 @@ import io.kay.guard.Spelling;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;
+import io.kay.state.StateLayout;
 import io.kay.state.Tails;
 
-/** A numeric field, read as a {@code double} without the code generated for its type. */
-record NumericField(String name, FieldKind kind, int offset, long distance) {
+/**
+ * A numeric field, read as a {@code double} without the code generated for its type.
+ *
+ * @param flagDistance where a row says whether the value is present; -1 if it always is
+ */
+record NumericField(String name, FieldKind kind, int offset, long distance, long flagDistance) {
+
+    NumericField(StateLayout layout, StateField field) {
+        this(field.name(), field.kind(), field.offset(), layout.distance(field.offset()),
+                field.mayBeAbsent() ? layout.distance(field.presentAt()) : -1);
+    }
 
     /**
      * Finds a field by name.
@@ -22,15 +32,15 @@ record NumericField(String name, FieldKind kind, int offset, long distance) {
      * @throws IllegalArgumentException if there is none, or it is not numeric
      */
     static NumericField of(ActorTypeDefinition<?> type, String name) {
-        List<StateField> fields = type.layout().fields();
+        List<StateField> fields = type.layout().fields().stream().filter(field -> !field.isHidden()).toList();
         List<String> numeric = fields.stream().filter(NumericField::isNumeric).map(StateField::name).toList();
         for (StateField field : fields) {
             if (field.name().equals(name)) {
                 if (!isNumeric(field)) {
-                    throw new IllegalArgumentException(
-                            type.name() + "." + name + " is " + field.kind() + ", not a number; " + use(numeric));
+                    throw new IllegalArgumentException(type.name() + "." + name + " is "
+                            + FieldTypes.javaNameOrKind(field) + ", not a number; " + use(numeric));
                 }
-                return new NumericField(name, field.kind(), field.offset(), type.layout().distance(field.offset()));
+                return new NumericField(type.layout(), field);
             }
         }
         throw new IllegalArgumentException(
@@ -43,9 +53,13 @@ record NumericField(String name, FieldKind kind, int offset, long distance) {
 
     static boolean isNumeric(StateField field) {
         return switch (field.kind()) {
-            case BYTE, SHORT, INT, LONG, FLOAT, DOUBLE, DECIMAL -> true;
+            case BYTE, SHORT, INT, LONG, FLOAT, DOUBLE, DECIMAL -> FieldTypes.isMeasuredAsStored(field);
             default -> false;
         };
+    }
+
+    boolean isAbsent(MemorySegment chunk, long row) {
+        return flagDistance >= 0 && !RowAccess.getBoolean(chunk, row + flagDistance);
     }
 
     /** The value in a row, given what {@link #read} returned for it; null if that cannot have been rounded. */

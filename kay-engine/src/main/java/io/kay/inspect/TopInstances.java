@@ -86,6 +86,9 @@ final class TopInstances extends RowSink {
 
     @Override
     protected void accept(MemorySegment chunk, long row, Tails tails) {
+        if (field.isAbsent(chunk, row)) {
+            return;
+        }
         double value = field.read(chunk, row, tails);
         double rank = sign * value;
         if (Double.isNaN(rank) || (kept.size() == limit && rank < kept.element().rank)) {

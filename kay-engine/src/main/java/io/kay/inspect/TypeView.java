@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param className its class
  * @param traits class names of its traits
  * @param messages class names of the messages it handles
- * @param state its accessors, each as {@code name: KIND}
+ * @param state its accessors, each as {@code name: KIND}, or with the name of a class that is stored as another one
  * @param key the accessor of the key; null if the instances have none
  * @param rowBytes size of one row
  * @param counters what was counted

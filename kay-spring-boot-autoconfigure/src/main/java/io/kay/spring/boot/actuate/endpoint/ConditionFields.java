@@ -6,6 +6,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.inspect.FieldTypes;
 import io.kay.query.FieldPath;
 import io.kay.state.FieldKind;
 
@@ -17,8 +18,11 @@ record ConditionFields(String type, List<Name> fields) {
      *
      * @param of the stored field that it reads
      * @param constants those of an enum
+     * @param type the class in Java, if it is stored as another kind; otherwise left out
+     * @param nullable true if it may be absent; otherwise left out
      */
-    record Name(String name, String of, FieldPath.Part part, FieldKind kind, @Nullable List<String> constants) {}
+    record Name(String name, String of, FieldPath.Part part, FieldKind kind, @Nullable List<String> constants,
+            @Nullable String type, @Nullable Boolean nullable) {}
 
     static ConditionFields of(InstanceOperations instances, List<DomainClient> domains, String type) {
         Set<String> masked = new HashSet<>();
@@ -29,7 +33,8 @@ record ConditionFields(String type, List<Name> fields) {
                 .stream()
                 .filter(path -> path.part() != FieldPath.Part.OPAQUE && !masked.contains(path.stored().name()))
                 .map(path -> new Name(path.name(), path.stored().name(), path.part(), path.kind(),
-                        path.kind() == FieldKind.ENUM ? path.value().constants() : null))
+                        path.kind() == FieldKind.ENUM ? path.value().constants() : null,
+                        FieldTypes.javaName(path.value()), path.mayBeAbsent() ? true : null))
                 .toList());
     }
 }

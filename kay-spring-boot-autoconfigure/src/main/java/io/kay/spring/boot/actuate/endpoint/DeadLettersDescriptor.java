@@ -20,7 +20,8 @@ record DeadLettersDescriptor(long total, long notCounted, List<Group> groups, Li
     record Group(String type, String message, long count, List<Sample> samples) {}
 
     /** One dead letter, with its key and values sanitized. */
-    record Sample(Instant time, @Nullable String recipient, @Nullable Object key, @Nullable Object message) {}
+    record Sample(Instant time, @Nullable String recipient, @Nullable Object key,
+            @WithNulls @Nullable Object message) {}
 
     /**
      * One dead letter, without its key and values.

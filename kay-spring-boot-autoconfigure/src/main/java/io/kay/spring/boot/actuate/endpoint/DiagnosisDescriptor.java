@@ -66,15 +66,15 @@ record DiagnosisDescriptor(Verdict verdict, String summary, String type, @Nullab
      * @param sinceStart whether it is older than the start of its domain, from which its age then counts
      */
     record WaitingMessage(String messageClass, String kind, boolean byKey, long ageMillis, boolean sinceStart,
-            @Nullable Object message) {}
+            @WithNulls @Nullable Object message) {}
 
     record ParkedEntry(String id, String messageClass, long ageMillis, int attempts, @Nullable Instant nextRetry,
-            String exception, @Nullable Object exceptionMessage, @Nullable Object message) {}
+            String exception, @Nullable Object exceptionMessage, @WithNulls @Nullable Object message) {}
 
     /** An alarm that is set. One that is masked is listed whether it is set or not. */
     record Alarm(String name, Object due) {}
 
     record Timer(String messageClass, Instant due, @Nullable Long periodMillis) {}
 
-    record DeadLetter(String messageClass, long ageMillis, @Nullable Object message) {}
+    record DeadLetter(String messageClass, long ageMillis, @WithNulls @Nullable Object message) {}
 }

@@ -15,7 +15,7 @@ final class Distribution {
     /**
      * What the header of a picture says of them.
      *
-     * @param unset instances with NaN or with an alarm that is not set
+     * @param unset instances with NaN, an absent value, or an alarm that is not set
      */
     record Figures(long unset, @Nullable Double min, @Nullable Double p50, @Nullable Double p99,
             @Nullable Double max) {}

@@ -10,7 +10,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *
  * @param domains the views, each with the number of its domain and the name of its machine
  */
-record DomainsDescriptor(List<Map<String, Object>> domains,
+record DomainsDescriptor(@WithNulls List<Map<String, Object>> domains,
         List<Unanswered> unanswered) implements OperationResponseBody {
 
     /**

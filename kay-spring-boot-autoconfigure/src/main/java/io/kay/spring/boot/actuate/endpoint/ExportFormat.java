@@ -63,7 +63,12 @@ record ExportFormat(boolean json, boolean raw, boolean excel, boolean decimalCom
 
     /** The name of the first column gives way to a field. */
     private static String idColumn(List<String> fields) {
-        return fields.contains("id") ? "kay:id" : "id";
+        return hasOwnId(fields) ? "kay:id" : "id";
+    }
+
+    /** Whether one of the fields is called {@code id}, or is a part of a record with that name. */
+    static boolean hasOwnId(List<String> fields) {
+        return fields.stream().anyMatch(field -> field.equals("id") || field.startsWith("id."));
     }
 
     byte[] head(List<String> fields) {

@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Instance;
-import io.kay.inspect.ColumnSweep;
 import io.kay.inspect.RowReader;
+import io.kay.message.schema.FieldForms;
+import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 
 /**
@@ -64,11 +65,18 @@ record FieldMasks(InstanceOperations instances, String type, boolean show) {
     }
 
     private boolean hides(String key, StateField field) {
-        return !show || instances.sanitizer().changes(key, example(field));
+        return !field.isHidden() && (!show || instances.sanitizer().changes(key, example(field)));
     }
 
     /** Of the class that a function would get. */
     private static Object example(StateField field) {
+        StateField rest = field.rest();
+        Object zone = rest == null ? null : rest.kind() == FieldKind.STRING ? "UTC" : storedExample(rest);
+        return field.form() instanceof FieldForms.Converted form ? form.show(storedExample(field), zone)
+                : field.isPacked() ? "example" : storedExample(field);
+    }
+
+    private static Object storedExample(StateField field) {
         return switch (field.kind()) {
             case BOOLEAN, EXTERNAL -> true;
             case BYTE -> (byte) 123;
@@ -83,7 +91,8 @@ record FieldMasks(InstanceOperations instances, String type, boolean show) {
             case LOCAL_DATE -> LocalDate.ofEpochDay(123);
             case UUID -> new UUID(1, 23);
             case BYTES -> new byte[] {123};
-            default -> ColumnSweep.isNumeric(field) ? new BigDecimal("123.456") : "example";
+            case DECIMAL -> new BigDecimal("123.456");
+            default -> "example";
         };
     }
 

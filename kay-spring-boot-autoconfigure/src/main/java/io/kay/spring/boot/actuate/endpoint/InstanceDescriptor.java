@@ -13,4 +13,5 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *
  * @param state its state by accessor name, each value sanitized; nested records are JSON objects
  */
-public record InstanceDescriptor(String id, Map<String, @Nullable Object> state) implements OperationResponseBody {}
+public record InstanceDescriptor(String id,
+        @WithNulls Map<String, @Nullable Object> state) implements OperationResponseBody {}

@@ -2,12 +2,16 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.guard.HiddenComponents;
 import io.kay.guard.ReachedTypes;
 import io.kay.guard.Text;
@@ -18,7 +22,27 @@ import io.kay.redact.ShownRecord.Entries;
 /** Splits a message into components, so that each value can be sanitized. */
 final class MessageComponents {
 
+    private static final ClassValue<Boolean> NEEDS_TYPES = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> record) {
+            return needsTypes(ValueTypes.of(record), new HashSet<>());
+        }
+    };
+
     private MessageComponents() {}
+
+    /** Whether a value has parts that JSON would show otherwise than state, or that no function would get to see. */
+    private static boolean needsTypes(ValueType type, Set<ValueType> seen) {
+        return seen.add(type) && switch (type) {
+            case ValueType.Converted _,ValueType.Option _ -> true;
+            case ValueType.Sequence items -> !items.element().type().isPrimitive()
+                    && (items.type() != List.class || needsTypes(items.element(), seen));
+            case ValueType.Mapping entries -> needsTypes(entries.key(), seen) || needsTypes(entries.value(), seen);
+            case ValueType.Composite parts ->
+                parts.components().stream().anyMatch(part -> needsTypes(part.type(), seen));
+            default -> false;
+        };
+    }
 
     private static @Nullable Object marked(@Nullable Object value) {
         if (value instanceof Map<?, ?> map) {
@@ -40,7 +64,8 @@ final class MessageComponents {
         Map<String, @Nullable Object> components = new LinkedHashMap<>();
         ReachedTypes reached = ReachedTypes.of(message.getClass());
         try {
-            if (reached.isMarked() || reached.hasClasses()) { // JSON would call getters, and show hidden parts
+            // JSON would call getters, and show hidden parts.
+            if (reached.isMarked() || reached.hasClasses() || NEEDS_TYPES.get(message.getClass())) {
                 return ShownRecord.of(message.getClass()).components(message);
             }
             for (RecordComponent component : message.getClass().getRecordComponents()) {

@@ -14,6 +14,6 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param stackTrace stack trace of the exception, innermost frame first
  * @param actions actions that resolve a panic
  */
-public record PanicEvidenceDescriptor(PanicDescriptor panic, Map<String, @Nullable Object> before,
-        Map<String, @Nullable Object> after, List<String> stackTrace,
+public record PanicEvidenceDescriptor(PanicDescriptor panic, @WithNulls Map<String, @Nullable Object> before,
+        @WithNulls Map<String, @Nullable Object> after, List<String> stackTrace,
         List<String> actions) implements OperationResponseBody {}

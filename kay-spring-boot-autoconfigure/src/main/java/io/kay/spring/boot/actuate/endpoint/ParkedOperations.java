@@ -32,14 +32,16 @@ final class ParkedOperations {
 
     /** A parked message. The key, the message, the birth and the text of the exception are sanitized. */
     record Entry(String id, String type, @Nullable String recipient, @Nullable Object key, String messageClass,
-            @Nullable Object message, @Nullable Object birth, int attempts, Instant firstFailure, Instant lastFailure,
+            @WithNulls @Nullable Object message,
+            @WithNulls @Nullable Object birth, int attempts, Instant firstFailure, Instant lastFailure,
             @Nullable Instant nextRetry, boolean automatic, String exception, @Nullable Object exceptionMessage,
             @Nullable String traceId) {}
 
     /** The oldest of all that the path selects. */
     record Page(long total, List<Entry> parked) implements OperationResponseBody {}
 
-    record Evidence(Entry parked, Map<String, @Nullable Object> before, Map<String, @Nullable Object> after,
+    record Evidence(Entry parked, @WithNulls Map<String, @Nullable Object> before,
+            @WithNulls Map<String, @Nullable Object> after,
             List<String> stackTrace) implements OperationResponseBody {}
 
     record Changed(long messages, String action) implements OperationResponseBody {}

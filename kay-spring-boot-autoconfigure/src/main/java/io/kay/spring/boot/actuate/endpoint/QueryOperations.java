@@ -3,7 +3,6 @@ package io.kay.spring.boot.actuate.endpoint;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +87,8 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
             return new Figures(key, group.count(), null, null, null, null);
         }
         Summary<Object, Object> values = group.summaries().getFirst();
-        if (instances.sanitizer().changes(target.type() + "." + of, Arrays.asList(values.min(), values.max()))) {
+        List<?> ends = Stream.of(values.min(), values.max()).filter(Objects::nonNull).toList();
+        if (instances.sanitizer().changes(target.type() + "." + of, ends)) {
             FieldMasks.requireShown(List.of(of), Set.of(of)); // the sum of a small group would give the value away
         }
         return new Figures(key, group.count(), values.sum(), values.mean(), shown(of, values.min()),
@@ -134,7 +134,7 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
         Query<?> query = matches(seconds);
         String fields = parameters.text("fields");
         if (fields != null) {
-            boolean declared = query.schema().stored().contains("id");
+            boolean declared = ExportFormat.hasOwnId(query.schema().stored());
             query = query.select(Stream.of(fields.split(",", -1))
                     .map(String::strip)
                     .filter(name -> declared || !name.equals("id")) // each row has it anyway

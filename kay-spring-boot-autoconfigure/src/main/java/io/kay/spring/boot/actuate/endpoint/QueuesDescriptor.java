@@ -42,5 +42,5 @@ public record QueuesDescriptor(String type, int partition, Queue user, Queue ess
      * @param notShown why it is not shown: its class threw during decoding, or it is too large; absent if it is shown
      */
     public record Message(String kind, @Nullable String type, @Nullable String recipient, @Nullable Object key,
-            @Nullable Object message, @Nullable Object notShown) {}
+            @WithNulls @Nullable Object message, @Nullable Object notShown) {}
 }

@@ -1,6 +1,7 @@
 package io.kay.spring.boot.actuate.endpoint;
 
 import java.lang.reflect.Array;
+import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,6 +25,8 @@ import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.Instance;
 import io.kay.Panic;
+import io.kay.form.Form;
+import io.kay.form.ValueTexts;
 import io.kay.guard.StoredName;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
@@ -196,8 +199,8 @@ final class StateSanitizer {
                 seen.changes()
                         .stream()
                         .map(change -> new WatchDescriptor.Message.Change(change.field(),
-                                sanitize(type + "." + change.field(), change.before(), showValues),
-                                sanitize(type + "." + change.field(), change.after(), showValues)))
+                                part(type + "." + change.field(), change.before(), showValues),
+                                part(type + "." + change.field(), change.after(), showValues)))
                         .toList(),
                 seen.sender(), seen.sent().stream().map(sent -> describe(type, sent, showValues)).toList(),
                 seen.sentCount());
@@ -219,9 +222,23 @@ final class StateSanitizer {
 
     private Map<String, @Nullable Object> sanitize(String key, Map<?, ?> values, boolean showValues) {
         Map<String, @Nullable Object> sanitized = new LinkedHashMap<>();
-        values.forEach((name, value) -> sanitized.put(name.toString(),
-                sanitize(key + "." + name, value, showValues)));
+        values.forEach((name, value) -> sanitized.put(name.toString(), part(key + "." + name, value, showValues)));
         return sanitized;
+    }
+
+    /**
+     * A field, a component or an element. Spring passes null by all functions, which would tell that a masked value is
+     * absent, so they are asked about an empty text in its place.
+     */
+    private @Nullable Object part(String key, @Nullable Object value, boolean showValues) {
+        if (value == null) {
+            UserCode.Outcome<Object> asked =
+                    UserCode.call(() -> sanitizer.sanitize(new SanitizableData(null, key, ""), showValues));
+            if (SanitizableData.SANITIZED_VALUE.equals(asked.value())) {
+                return SanitizableData.SANITIZED_VALUE;
+            }
+        }
+        return sanitize(key, value, showValues);
     }
 
     @Nullable
@@ -235,10 +252,14 @@ final class StateSanitizer {
             case Excerpt beginning -> beginning(key, beginning, showValues);
             case Map<?, ?> entries when hidesKeys(key, entries, showValues) -> SanitizableData.SANITIZED_VALUE;
             case Map<?, ?> nested -> sanitize(key, nested, showValues);
-            case List<?> elements -> elements.stream().map(element -> sanitize(key, element, showValues)).toList();
+            case List<?> elements -> elements.stream().map(element -> part(key, element, showValues)).toList();
             case Id<?> id -> sanitized(key, id.toString(), showValues);
             case Answer<?> handle -> sanitized(key, handle.toString(), showValues);
             case Record components -> sanitizeRecord(key, MessageComponents.of(components), showValues);
+            case TemporalAccessor time when Form.ofJdk(time.getClass()).isPresent() -> {
+                Object shown = sanitized(key, time, showValues);
+                yield time.equals(shown) ? ValueTexts.of(time) : shown; // Jackson would leave out a zone
+            }
             case null, default -> sanitized(key, visible, showValues);
         };
     }

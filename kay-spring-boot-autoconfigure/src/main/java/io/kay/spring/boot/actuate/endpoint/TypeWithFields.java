@@ -7,7 +7,9 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
+import io.kay.form.Form;
 import io.kay.inspect.ColumnSweep;
+import io.kay.inspect.FieldTypes;
 import io.kay.inspect.RowReader;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
@@ -24,11 +26,15 @@ record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) im
      * @param constants those of an enum
      * @param componentOf the record that it is a part of
      * @param element the fields of an element of a list or map; one that is no record has the name {@code this}
+     * @param type the class in Java, if it is stored as another kind; otherwise left out
+     * @param nullable true if it may be absent; otherwise left out
+     * @param ordered whether a class of the JDK with a {@code type} can order a search; otherwise left out
      */
     record Field(String name, String kind, boolean numeric, boolean column, boolean masked, @Nullable Boolean hidden,
-            @Nullable List<String> constants, @Nullable String componentOf, @Nullable List<Part> element) {}
+            @Nullable List<String> constants, @Nullable String componentOf, @Nullable List<Part> element,
+            @Nullable String type, @Nullable Boolean nullable, @Nullable Boolean ordered) {}
 
-    record Part(String name, String kind) {}
+    record Part(String name, String kind, @Nullable String type) {}
 
     static TypeWithFields of(KayEndpoint domain, String type, boolean show) {
         InstanceOperations instances = domain.instanceOperations();
@@ -46,6 +52,12 @@ record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields) im
                 masked, hidden ? true : null, field.kind() == FieldKind.ENUM ? field.constants() : null,
                 dot < 0 ? null : field.name().substring(0, dot),
                 field.element().isEmpty() ? null
-                        : field.element().stream().map(part -> new Part(part.name(), part.kind().name())).toList());
+                        : field.element()
+                                .stream()
+                                .filter(part -> !part.isHidden())
+                                .map(part -> new Part(part.name(), part.kind().name(), FieldTypes.javaName(part)))
+                                .toList(),
+                FieldTypes.javaName(field), field.mayBeAbsent() ? true : null,
+                FieldTypes.jdkForm(field).map(Form::keepsOrder).orElse(null));
     }
 }

@@ -2,6 +2,7 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
@@ -34,7 +35,7 @@ public record WatchDescriptor(String type, String id, String end,
      * @param sent up to 32 messages that the handler sent
      * @param sentCount how many it sent
      */
-    public record Message(long number, double millis, String type, @Nullable Object message,
+    public record Message(long number, double millis, String type, @WithNulls @Nullable Object message,
             String outcome, @Nullable String exception, List<Change> changes, Party sender, List<Sent> sent,
             long sentCount) {
 
@@ -52,7 +53,8 @@ public record WatchDescriptor(String type, String id, String end,
          * @param recipient the id, sanitized; absent for a key, a broadcast or an answer
          * @param message its components, sanitized
          */
-        public record Sent(String kind, String type, Party to, @Nullable Object recipient, @Nullable Object message) {}
+        public record Sent(String kind, String type, Party to, @Nullable Object recipient,
+                @WithNulls @Nullable Object message) {}
 
         /**
          * A changed field.
@@ -60,6 +62,7 @@ public record WatchDescriptor(String type, String id, String end,
          * @param before the old value, sanitized
          * @param after the new value, sanitized
          */
-        public record Change(String field, @Nullable Object before, @Nullable Object after) {}
+        public record Change(String field, @JsonInclude @Nullable Object before,
+                @JsonInclude @Nullable Object after) {}
     }
 }

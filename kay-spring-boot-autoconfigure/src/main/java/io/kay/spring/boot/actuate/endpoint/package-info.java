@@ -60,6 +60,9 @@
  * from))}, within 1 to 255. NaN and an unset alarm are 1. Viewers share a column, unless they pass {@code
  * shared=false}.
  *
+ * <p>An absent boolean or enum has the byte after that of its last value. An absent number or time has the byte 1, and
+ * counts as {@code unset}.
+ *
  * <p>In a stream, a column's events are named {@code picture}. Each has the header, and as {@code chunks} the changed
  * parts, each an {@code offset} with up to 4,096 {@code bytes} in Base64. The first has all chunks, and so has one with
  * another number of {@code slots}.

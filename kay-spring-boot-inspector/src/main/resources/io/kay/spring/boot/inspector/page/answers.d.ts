@@ -16,7 +16,7 @@ export interface System {
 }
 export interface Field {
     name: string; kind: string; numeric: boolean; column: boolean; masked: boolean; constants?: string[];
-    element?: { name: string; kind: string }[];
+    type?: string; nullable?: boolean; ordered?: boolean; element?: { name: string; kind: string; type?: string }[];
 }
 export interface Type {
     name: string; className: string; key?: string; rowBytes: number; fields: Field[];

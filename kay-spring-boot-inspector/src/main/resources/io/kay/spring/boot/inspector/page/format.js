@@ -123,8 +123,11 @@ export const party = ({ kind, type, domain }) =>
     kind === "DOMAIN" ? `${type ? `${type} in ` : ""}domain ${domain}` : type ?? words(kind);
 
 /** The condition that a field has a value. @param {Field} field @param {unknown} wanted */
-export function condition({ name, kind }, wanted) {
-    const bare = typeof wanted !== "string" || /^(ENUM|BOOLEAN|LONG)$/.test(kind);
+export function condition({ name, kind, type }, wanted) {
+    if (wanted === null) {
+        return `${name} is null`;
+    }
+    const bare = typeof wanted !== "string" || /^(ENUM|BOOLEAN)$/.test(kind) || kind === "LONG" && !type;
     return `${name} = ${bare ? wanted : `'${wanted.replaceAll("'", "''")}'`}`;
 }
 

@@ -1,7 +1,8 @@
 // What may come next in a condition. It only guesses where the writer is; the server judges the text.
 
 /** A name that conditions may use, as types/{type}/conditions lists it.
- * @typedef {{name: string, of: string, part: string, kind: string, constants?: string[]}} Name */
+ * @typedef {{name: string, of: string, part: string, kind: string, constants?: string[], type?: string,
+ *     nullable?: boolean}} Name */
 /** `caret` is its place in the text, if the writer has to fill something in there.
  * @typedef {{text: string, label?: string, hint?: string, caret?: number}} Suggestion */
 /** The suggestions replace the characters from `from` to before `to`.
@@ -17,8 +18,8 @@ const TIMES = ["now", "now - 15m", "now - 1h", "now - 1d", "now + 15m"];
 const isText = ({ kind }) => kind === "TEXT" || kind === "STRING";
 
 /** @param {Name[]} names @returns {Suggestion[]} */
-const fields = names => names.flatMap(({ name, of, part, kind }) => {
-    const hint = kind === "STRING" ? "text" : kind.toLowerCase().replaceAll("_", " ");
+const fields = names => names.flatMap(({ name, of, part, kind, type }) => {
+    const hint = type ?? (kind === "STRING" ? "text" : kind.toLowerCase().replaceAll("_", " "));
     const keys = part === "VALUES" && names.find(each => each.of === of && each.part === "KEYS");
     if (!keys) {
         return [{ text: name, hint: part === "VALUES" || part === "KEYS" ? `${hint}, of any element` : hint }];
@@ -36,7 +37,7 @@ function operators(field, entry) {
     }
     const own = isText(field) ? ["contains", "starts with", "ends with", "like", "ilike", "is empty"]
         : ["BOOLEAN", "ENUM", "ID", "UUID"].includes(field.kind) ? [] : ORDERS;
-    const nullable = entry || field.kind === "ALARM" || field.kind === "ID";
+    const nullable = entry || field.nullable || field.kind === "ALARM" || field.kind === "ID";
     return ["=", "!=", ...own, ...field.kind === "BOOLEAN" ? [] : ["in (", "not in ("],
         ...nullable ? ["is null", "is not null"] : []];
 }

@@ -5,7 +5,8 @@ import * as format from "./format.js";
 import { keyOf } from "./keys.js";
 import { html, nothing } from "./lit-html.js";
 import { access, typeOf } from "./system.js";
-/** @typedef {{name?: string, kind: string, element?: {name: string, kind: string}[]}} Shape */
+/** @typedef {{name?: string, kind: string, type?: string, nullable?: boolean,
+ *     element?: {name: string, kind: string, type?: string}[]}} Shape */
 
 const NO_ID = "0.0.0.0";
 /** The slot in the address of all instances of a type. */
@@ -17,6 +18,12 @@ const NUMBER = /^(BYTE|SHORT|INT|LONG|FLOAT|DOUBLE|DECIMAL)$/;
 const MOST_PLACES = 100;
 
 const none = () => html`<span class="value hint">none</span>`;
+
+/** It differs in style from the text "null". */
+const absent = () => html`<i class="value hint">null</i>`;
+
+/** The parts of an array, or of a collection inside a value, come without fields. @param {Shape} [shape] */
+const isPacked = shape => shape?.kind === "BYTES" && Boolean(shape.type);
 
 /** A text that may be cut off has itself as a tooltip. @param {string} text @param {string} [title] */
 const plain = (text, title = text.length > 20 ? text : undefined) =>
@@ -65,7 +72,7 @@ function addressed(shown) {
 const isMap = shape => Boolean(shape?.kind.endsWith("_MAP"));
 
 /** @param {Shape} [shape] @returns {Shape | undefined} */
-const keyShape = shape => shape && { kind: shape.kind.split("_")[0] };
+const keyShape = shape => shape && !isPacked(shape) ? { kind: shape.kind.split("_")[0] } : undefined;
 
 /** That of an element of a list, or of a value of a map. @param {Shape} [shape] @returns {Shape | undefined} */
 function elementShape(shape) {
@@ -121,6 +128,15 @@ const listed = (list, view) => list.map((each, at) => [at ? ", " : "", view(each
 
 /** Any value of state or of a message, within a line. @param {unknown} shown @param {Shape} [field] @returns {unknown} */
 export function value(shown, field) {
+    if (shown === null && field?.kind !== "ALARM" || shown === undefined && field?.nullable) {
+        return absent();
+    }
+    if (isPacked(field)) {
+        return value(shown);
+    }
+    if (typeof shown === "string" && field?.kind === "INSTANT" && field.type?.endsWith("DateTime")) {
+        return plain(shown.replace("T", " ").replace("[", " [")); // it has a zone of its own, or none
+    }
     if (isExcerpt(shown)) {
         return line([value(shown.first, field), html` <span class="hint">(${shown.shown})</span>`]);
     }
@@ -191,7 +207,7 @@ function tabulated(shown, field) {
 }
 
 /** @param {unknown} shown @param {Shape} [shape] */
-const isNumeric = (shown, shape) => shape ? NUMBER.test(shape.kind) : format.isNumber(shown);
+const isNumeric = (shown, shape) => shape && !shape.type ? NUMBER.test(shape.kind) : format.isNumber(shown);
 
 /** The components, if all elements are records that have the same. @param {unknown[]} elements */
 function columnsOf(elements) {

@@ -10,6 +10,11 @@ import { drawSoon, paused, source } from "./live.js";
 const KEPT_ENTRIES = 40;
 const KEPT_POINTS = 120;
 
+/** A copy of a record with another value at a path.
+ * @param {unknown} whole @param {string[]} steps @param {unknown} part @returns {unknown} */
+const withPart = (whole, [step, ...rest], part) =>
+    step ? { ...Object(whole), [step]: withPart(Object(whole)[step], rest, part) } : part;
+
 export class Watch {
     id = "";
     died = false;
@@ -50,6 +55,9 @@ export class Watch {
             for (const name of this.values.keys()) {
                 if (name === field || name.startsWith(`${field}.`)) {
                     this.values.set(name, name === field ? after : format.valueOf(after, name.slice(field.length + 1)));
+                } else if (field.startsWith(`${name}.`)) { // a record that contains itself is one field
+                    const steps = field.slice(name.length + 1).split(".");
+                    this.values.set(name, withPart(this.values.get(name), steps, after));
                 }
             }
         }

@@ -26,6 +26,9 @@ export class Scale {
         /** The names of the bytes from 1 on, unless they are a range. */
         this.categories = !field ? ["alive"] : field.kind === "BOOLEAN" ? ["false", "true"]
             : field.constants?.length ? field.constants.slice(0, 255) : undefined;
+        /** The byte of an absent boolean or enum, which is one more category. */
+        this.absent = field?.nullable && this.categories && this.categories.length < 255
+            ? this.categories.push("null") : undefined;
         this.isWhole = /^(BYTE|SHORT|CHAR|INT|LONG)$/.test(field?.kind ?? "");
         /** The places that the values of a decimal have, which a column does not tell. */
         this.places = 0;

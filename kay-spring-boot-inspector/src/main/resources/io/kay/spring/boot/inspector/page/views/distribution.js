@@ -42,7 +42,7 @@ function countsOf(column) {
 function conditionOf(scale, first, last) {
     const { field } = scale;
     if (field && scale.categories) {
-        return format.condition(field, scale.label(first));
+        return format.condition(field, first === scale.absent ? null : scale.label(first));
     }
     if (!field?.numeric || scale.isTime || field.kind === "DURATION" || scale.column.from === scale.column.to) {
         return undefined;

@@ -39,7 +39,8 @@ export const linkToMatches = where => linkWith({ where, rows: "", offset: "" });
 
 /** @param {Field[]} fields */
 function example(fields) {
-    const number = fields.find(field => /FLOAT|DOUBLE|DECIMAL/.test(field.kind)) ?? fields.find(field => field.numeric);
+    const number = fields.find(field => field.numeric && /FLOAT|DOUBLE|DECIMAL/.test(field.kind))
+        ?? fields.find(field => field.numeric);
     const choice = fields.find(field => field.constants?.length);
     return [number && `${number.name} > 10`, choice && format.condition(choice, choice.constants?.at(-1))]
         .filter(Boolean).join(" and ") || `${fields[0]?.name ?? "name"} = 'text'`;
@@ -77,7 +78,8 @@ const keyHint = ({ name, key }, where) => key && !/[=<>()]/.test(where) ? html`<
 export function placesOf(type, { name }) {
     const values = (found(type).data?.instances ?? []).map(({ state }) => format.valueOf(state, name));
     // A decimal that was never set is a bare 0.
-    const [places = 0, ...others] = new Set(values.filter(each => each !== 0).map(format.placesOf));
+    const [places = 0, ...others] =
+        new Set(values.filter(each => each !== 0 && each !== null).map(format.placesOf));
     return others.length === 0 && places <= MOST_PLACES ? places : 0;
 }
 
@@ -120,11 +122,11 @@ function opener(part, label) {
 }
 
 /** The name of a field, which sorts by it if that is possible. @param {Field} field */
-function columnHeading({ name, kind, masked, column }) {
+function columnHeading({ name, kind, masked, column, type, ordered }) {
     const order = parameter("order");
     const arrow = { [`${name} desc`]: " ↓", [`${name} asc`]: " ↑" }[order];
     const next = linkWith({ order: `${name} ${order === `${name} desc` ? "asc" : "desc"}`, offset: "" });
-    const sortable = !masked && (column || /^(STRING|TEXT)$/.test(kind));
+    const sortable = !masked && (type ? ordered : column || /^(STRING|TEXT)$/.test(kind));
     return sortable ? html`<a href=${next} title="Sort by ${name}">${name}${arrow}</a>` : name;
 }
 

@@ -47,7 +47,8 @@ const moment = ({ time, version }) => html`<time datetime=${time}>${format.time(
 /** @param {Change} change */
 const call = ({ kind, message, arguments: given, requestId, traceId, operators }) => html`
     <p><b>${message}</b>
-        ${given?.map((each, at) => html`${at ? ", " : ""}<span class="hint">${each.name}</span> ${value(each.value)}`)}
+        ${given?.map((each, at) => html`${at ? ", " : ""}<span class="hint">${each.name}</span> ${
+        value(each.value ?? null)}`)}
         ${kind === "CHANGED" ? nothing : badge(kind, kind === "BORN" ? "good" : "bad")}
         ${operators.length ? badge("correction", "warn") : nothing}</p>
     ${operators.map(({ user, reason }) => html`
@@ -58,14 +59,16 @@ const call = ({ kind, message, arguments: given, requestId, traceId, operators }
 /** @param {Change} change @param {Type} type */
 const effects = ({ kind, fields }, type) => fields.length === 0 ? html`<span class="hint">none recorded</span>`
     : html`${kind === "DIED" ? html`<p class="hint">last state</p>` : nothing}
-        ${fields.map(each => difference(each, type, kind === "DIED"))}`;
+        ${fields.map(each => difference(each, type, kind))}`;
 
-/** @param {Difference} changed @param {Type} type @param {boolean} died */
-function difference({ field, before = null, after = null, at }, type, died) {
+/** @param {Difference} changed @param {Type} type @param {string} kind of the change */
+function difference({ field, before = null, after = null, at }, type, kind) {
     const declared = type.fields.find(each => each.name === field);
-    const unchanged = died && JSON.stringify(before) === JSON.stringify(after);
+    const unchanged = kind === "DIED" && JSON.stringify(before) === JSON.stringify(after);
+    // A birth has no earlier value, which differs from an earlier value that was absent.
+    const hasBefore = before !== null || kind === "CHANGED" && after !== null;
     return html`<p>${field}${typeof at === "number" ? ` at ${at}` : ""}
-        ${before === null || unchanged ? nothing : html`${value(before, declared)} →`}
+        ${!hasBefore || unchanged ? nothing : html`${value(before, declared)} →`}
         ${before === null && after === null ? "was too large to record"
-        : html`<ins>${after === null ? "null" : value(after, declared)}</ins>`}</p>`;
+        : html`<ins>${value(after, declared)}</ins>`}</p>`;
 }

@@ -45,6 +45,9 @@ function state(type, { values, history, earlier }) {
             return nothing;
         }
         const now = values.get(field.name);
+        if (now === null) {
+            return nothing;
+        }
         const which = type.key ? { key: String(now) } : { follow: format.condition(field, now) };
         return which.key === parameter("key") || which.follow === parameter("follow") ? badge("followed", "good")
             : html`<a class="hint" href=${linkToInstance(type.name, which)}

@@ -92,6 +92,9 @@ public final class StateReader {
             Object first = entries(field, whole.subList(0, shown));
             return shown < size ? new Excerpt(first, shown, size) : first;
         }
+        if (field.isPacked() && content.first().length < content.size()) {
+            return new Excerpt(new byte[0], 0, content.size()); // its raw bytes would show parts that are masked
+        }
         int shown = content.first().length / field.elementBytes();
         int size = content.size() / field.elementBytes();
         Object first = growing(field, content.first());

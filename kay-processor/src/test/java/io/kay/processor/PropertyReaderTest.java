@@ -227,7 +227,7 @@ class PropertyReaderTest extends RefusalTest {
                 @ActorType
                 abstract class Car extends Vehicle implements Actor<Car> {}
                 """,
-                "Vehicle.wheels: state must be private, as a reference has none that a caller could read; add private");
+                "Vehicle.wheels: state must be private, as a reference has none that a caller could read; add private or protected");
     }
 
     @Test

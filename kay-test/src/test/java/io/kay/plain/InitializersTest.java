@@ -49,6 +49,7 @@ class InitializersTest {
         private Currency currency = Currency.getInstance("EUR");
         private URI home = URI.create("urn:shop");
         private Date founded = new Date(5);
+        @SuppressWarnings("kay") // its order does not matter here
         private Set<DayOfWeek> closed = EnumSet.of(DayOfWeek.SUNDAY);
         private Map<DayOfWeek, Integer> hours = new EnumMap<>(DayOfWeek.class);
         private boolean[] doors = {false, true};

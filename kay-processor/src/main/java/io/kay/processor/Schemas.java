@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.stream.Collectors;
@@ -8,10 +9,15 @@ import javax.lang.model.SourceVersion;
 /** Describes what a message consists of: {@code (from Id, speed double, names [text])}. */
 final class Schemas {
 
+    /** A schema is a constant of a class file, which cannot be longer. */
+    static final int MAX_BYTES = 65_535;
+
     /** The records around the one that is described: a record may hold a list of itself. */
     private final Deque<Shape.Composite> around = new ArrayDeque<>();
 
     private final boolean declared;
+    /** The characters that may still be written. It is limited only while a schema is measured. */
+    private long room = Long.MAX_VALUE;
 
     private Schemas(boolean declared) {
         this.declared = declared;
@@ -29,6 +35,13 @@ final class Schemas {
     /** With former names, and the classes of records that contain themselves: {@code Node(children|kids [Node])}. */
     static String declared(Shape shape) {
         return new Schemas(true).describe(shape);
+    }
+
+    /** The length of the declared schema. Measuring stops somewhere beyond {@link #MAX_BYTES}. */
+    static int bytes(Shape shape) {
+        Schemas measuring = new Schemas(true);
+        measuring.room = MAX_BYTES;
+        return measuring.describe(shape).getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** Tells the shapes of one type apart, which differ by their marks of null and by their converters. */
@@ -64,15 +77,17 @@ final class Schemas {
     }
 
     private String describe(Shape.Composite composite) {
-        if (around.contains(composite)) {
+        if (around.contains(composite) || room < 0) {
             return composite.simpleName();
         }
+        long roomBefore = room;
         around.push(composite);
         String components = composite.components()
                 .stream()
                 .map(component -> names(component) + " " + describe(component.shape()))
                 .collect(Collectors.joining(", ", "(", ")"));
         around.pop();
+        room = roomBefore - components.length();
         return declared && composite.isRecursive() ? composite.simpleName() + components : components;
     }
 

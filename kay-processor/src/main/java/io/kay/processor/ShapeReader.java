@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,8 +20,11 @@ import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
+import org.jspecify.annotations.Nullable;
+
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 
 /**
@@ -38,6 +42,9 @@ final class ShapeReader {
     /** kay itself reads what has one of these annotations, so that is always there. */
     private static final List<ClassName> NEVER_NULL = List.of(Names.KEY, Names.CALLER, RequestReader.REQUEST_ID);
 
+    /** A generic type that lies in this many shorter forms of itself is taken to grow without end. */
+    private static final int MAX_GROWTH = 8;
+
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
     private final CommonChecks checks;
@@ -51,6 +58,10 @@ final class ShapeReader {
     /** The records and classes around what is read, the innermost first. They name its converters. */
     private final Deque<TypeElement> users = new ArrayDeque<>();
     private boolean ignoresMarks;
+    /** The size of the outermost value, while one is read. */
+    private @Nullable ValueSize size;
+    /** The components of a message share one schema. */
+    private int schemaBytes;
 
     /** The place where a value is stored. It decides which types are allowed. */
     enum Usage {
@@ -100,6 +111,7 @@ final class ShapeReader {
     private ShapeReader nested(Usage other) {
         ShapeReader reader = new ShapeReader(mirrors, diagnostics, from, qualifier, other);
         reader.users.addAll(users);
+        reader.size = size;
         return reader;
     }
 
@@ -126,10 +138,31 @@ final class ShapeReader {
      * @param path what to call the value: {@code Enter.road}
      */
     Optional<Shape> read(TypeMirror type, Element where, String path) {
-        Optional<Shape> shape = readAny(type, where, path);
+        Optional<Shape> shape =
+                size != null || isView(type) ? readAny(type, where, path) : readOutermost(type, where, path);
         return usage == Usage.KEY && shape.isPresent() && !shape.get().isKeyOfInstance()
                 ? unsupported(type, where, path)
                 : shape;
+    }
+
+    private Optional<Shape> readOutermost(TypeMirror type, Element where, String path) {
+        ValueSize counted = new ValueSize();
+        size = counted;
+        Optional<Shape> shape = readAny(type, where, path);
+        size = null;
+        if (counted.wasCutShort()) {
+            return refuse(type, ValueSize.TOO_LARGE, where, path);
+        }
+        // No schema is generated for an event, or for state that is flat and immutable.
+        if (shape.isEmpty() || usage == Usage.EVENT || (usage.isState() && !Sequences.anyIn(shape.get()))) {
+            return shape;
+        }
+        int bytes = schemaBytes + Schemas.bytes(shape.get());
+        if (bytes > Schemas.MAX_BYTES) {
+            return refuse(type, ValueSize.TOO_LARGE, where, path);
+        }
+        schemaBytes = bytes;
+        return counted.whyNotInRow().map(why -> refuse(type, why, where, path)).orElse(shape);
     }
 
     /**
@@ -461,6 +494,11 @@ final class ShapeReader {
                     + " cannot contain itself; put the inner one into an Optional, a List or an array");
             return Optional.empty();
         }
+        if (growsWithoutEnd(name)) {
+            diagnostics.error(where, Names.display(element) + " contains itself with ever longer type arguments, so"
+                    + " it has no end; give the inner one the type arguments of the outer one");
+            return Optional.empty();
+        }
         if (usage.isState() && enclosing.contains(Optional.of(name))) {
             return readPacked(type, where, path);
         }
@@ -478,11 +516,20 @@ final class ShapeReader {
         users.push(element);
         boolean complete = true;
         for (Element component : isRecord ? element.getRecordComponents() : new ValueClasses(mirrors).fields(element)) {
-            complete &= readComponent(type, component, composite, where, path);
+            complete &= Objects.requireNonNull(size).add(usage.isState())
+                    && readComponent(type, component, composite, where, path);
         }
         users.pop();
         enclosing.pop();
         return complete ? Optional.of(composite) : Optional.empty();
+    }
+
+    private boolean growsWithoutEnd(TypeName name) {
+        return name instanceof ParameterizedTypeName generic && enclosing.stream()
+                .flatMap(Optional::stream)
+                .filter(outer -> CompositeCode.raw(outer).equals(generic.rawType())
+                        && outer.toString().length() < name.toString().length())
+                .count() >= MAX_GROWTH;
     }
 
     private boolean readComponent(DeclaredType whole, Element component, Shape.Composite composite, Element where,

@@ -1,7 +1,9 @@
 package io.kay.processor;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.element.ElementKind;
@@ -52,8 +54,14 @@ record ValueClasses(Mirrors mirrors) {
             return Optional.of("is an inner class, so it holds the object around it; make it static");
         } else if (mirrors.hierarchy(type).stream().anyMatch(each -> each.getKind().isClass() && isForeign(each))) {
             return Optional.of("extends a class of the JDK, whose fields kay cannot read; " + CONVERT);
-        } else if (fields.stream().map(field -> field.getSimpleName().toString()).distinct().count() < fields.size()) {
-            return Optional.of("has a field with the name of one of its superclass; rename one");
+        }
+        Map<String, VariableElement> byName = new HashMap<>();
+        for (VariableElement field : fields) {
+            VariableElement hidden = byName.put(field.getSimpleName().toString(), field);
+            if (hidden != null) {
+                return Optional.of("has both " + Members.path(hidden) + " and " + Members.path(field)
+                        + ", and kay stores fields by name; remove or rename one");
+            }
         }
         return fields.isEmpty() ? Optional.of("has no fields to store; use a record, or " + CONVERT
                 + ". A bean belongs into a final field") : Optional.empty();

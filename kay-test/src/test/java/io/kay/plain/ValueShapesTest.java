@@ -100,6 +100,14 @@ class ValueShapesTest {
     }
 
     @Test
+    void aFieldThatHidesAnotherIsNamed() throws IOException {
+        assertThat(compile("""
+                public static class Entity { private Long id; }
+                public static class User extends Entity { private Long id; }
+                public void put(User user) {}""")).contains("Entity.id and ", "User.id, and kay stores fields by name");
+    }
+
+    @Test
     void genericClassesAndRepeatedRecordsKeepTheirOwnValues() throws Exception {
         assertKept("""
                 public record Place(String city, int zip) {}

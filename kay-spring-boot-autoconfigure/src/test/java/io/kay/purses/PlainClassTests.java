@@ -17,11 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
+import org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -78,6 +81,19 @@ class PlainClassTests {
 
     private static Actors<Purse> purses(ConfigurableApplicationContext context) {
         return context.getBean(Application.class).purses;
+    }
+
+    @Test
+    void aValidatorWithoutAProviderIsLeftOut() {
+        new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
+                .withPropertyValues("kay.packages=" + getClass().getPackageName(), "kay.ask.timeout=1m")
+                .withBean(OptionalValidatorFactoryBean.class, () -> {
+                    OptionalValidatorFactoryBean validator = new OptionalValidatorFactoryBean();
+                    validator.setValidationProviderResolver(List::of);
+                    return validator;
+                })
+                .run(context -> assertThat(context.getBean(ActorSystem.class).actors(Purse.class).of("ann").add(-1))
+                        .isEqualTo(-1));
     }
 
     @Test

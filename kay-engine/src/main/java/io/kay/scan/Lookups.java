@@ -2,6 +2,7 @@ package io.kay.scan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -121,7 +122,8 @@ final class Lookups {
         }
 
         private void addEqual(Comparison<?> comparison, Conjunction parts, List<Lookup> found) {
-            FieldPath field = filters.schema().path(comparison.field());
+            FieldPath named = filters.schema().path(comparison.field());
+            FieldPath field = comparison.operator() == Operator.NULL && named.isWhole() ? indexedPart(named) : named;
             IndexDefinition index = indexOf(field);
             List<? extends @Nullable Object> values = comparison.operator() == Operator.IN ? comparison.values()
                     : comparison.operator() == Operator.NULL ? nullsOf(field) : null;
@@ -137,6 +139,17 @@ final class Lookups {
             StateField order = index.order();
             found.add(order == null ? new Lookup.ByIndex(index.number(), hashes)
                     : new RangeLookup(index, hashes, List.of(Interval.of(order, parts))));
+        }
+
+        /** Each part of an absent value is null, so the index of any part has all instances that lack the value. */
+        private FieldPath indexedPart(FieldPath whole) {
+            return indexes.stream()
+                    .map(IndexDefinition::field)
+                    .filter(part -> part.name().startsWith(whole.name() + "."))
+                    // A part that is null only together with the whole has the fewest.
+                    .min(Comparator.comparing(part -> part.presentAt() != whole.stored().offset()))
+                    .map(part -> filters.schema().path(part.name()))
+                    .orElse(whole);
         }
 
         /** The values that {@code is null} finds, or null if the field has none. */

@@ -30,7 +30,8 @@ record JdkWords(Numbers numbers, Times times) {
         Function<String, Object> ofDigits = Number.class.isAssignableFrom(form.type())
                 ? text -> form.fromStored(Numbers.decimal(text))
                 : lenient;
-        return new Shape.Word(hidden, form.type(), explaining(form, lenient), explaining(form, ofDigits), null);
+        Object empty = form.name().equals("URI") ? exact.apply("") : null;
+        return new Shape.Word(hidden, form.type(), explaining(form, lenient), explaining(form, ofDigits), empty);
     }
 
     /** Returns what a cell holds, in words. */

@@ -191,7 +191,11 @@ abstract class Shape {
 
         @Override
         boolean hasEmptyText() {
-            return type == byte[].class;
+            return type == byte[].class || (empty != null && hasForm());
+        }
+
+        private boolean hasForm() {
+            return Form.ofJdk(type).isPresent();
         }
 
         private boolean mayBeLong() {
@@ -229,7 +233,7 @@ abstract class Shape {
                 case Json.Digits(String text) when type != byte[].class -> read(ofDigits, text);
                 case Json.Literal literal when literal != Json.Literal.NULL && type == Boolean.class ->
                     literal == Json.Literal.TRUE;
-                case Json.Literal literal when literal == Json.Literal.NULL && empty != null -> empty;
+                case Json.Literal literal when literal == Json.Literal.NULL && empty != null && !hasForm() -> empty;
                 case Json.Elements elements when type == byte[].class -> bytes(elements);
                 default -> throw unexpected(json, "a value of the type " + type.getSimpleName());
             };

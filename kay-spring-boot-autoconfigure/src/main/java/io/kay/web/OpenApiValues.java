@@ -158,6 +158,10 @@ public final class OpenApiValues implements ModelConverter, GlobalOpenApiCustomi
             case ValueType.Converted converted when converted.form().isOfJdk()
                     && (schema.get$ref() != null || schema.getProperties() != null) ->
                 new StringSchema().description(schema.getDescription());
+            // springdoc takes a single byte for a text in Base64.
+            case ValueType.Simple simple when (simple.type() == byte.class || simple.type() == Byte.class)
+                    && "byte".equals(schema.getFormat()) ->
+                new IntegerSchema().description(schema.getDescription());
             case ValueType.Sequence sequence when schema.getItems() != null ->
                 schema.items(asSent(schema.getItems(), sequence.element(), hasNullType));
             case ValueType.Mapping mapping when schema.getAdditionalProperties() instanceof Schema<?> values ->

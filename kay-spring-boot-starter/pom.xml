@@ -118,6 +118,13 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <!-- The tests' config/application.properties switches it off for all but ValueMatrixTests. -->
+                    <groupId>org.springdoc</groupId>
+                    <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+                    <version>${springdoc.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.springframework</groupId>
                     <artifactId>spring-jdbc</artifactId>
                     <scope>test</scope>
@@ -130,6 +137,11 @@
                 <dependency>
                     <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-starter-actuator</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.springframework.boot</groupId>
+                    <artifactId>spring-boot-starter-jdbc</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
@@ -165,6 +177,11 @@
                 <dependency>
                     <groupId>org.teavm</groupId>
                     <artifactId>teavm-tooling</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.testcontainers</groupId>
+                    <artifactId>testcontainers-postgresql</artifactId>
                     <scope>test</scope>
                 </dependency>
             </dependencies>

@@ -19,6 +19,7 @@ import java.time.ZonedDateTime;
 import java.util.Currency;
 import java.util.Date;
 import java.util.Locale;
+import java.util.TimeZone;
 
 import io.kay.value.KeepsOrder;
 
@@ -143,6 +144,12 @@ public final class JdkForms {
     }
 
     @KeepsOrder
+    public interface OfTimeZone {
+        static String toStored(TimeZone value) { return idOf(value); }
+        static TimeZone fromStored(String stored) { return timeZone(stored); }
+    }
+
+    @KeepsOrder
     public interface OfURI {
         static String toStored(URI value) { return value.toString(); }
 
@@ -154,6 +161,23 @@ public final class JdkForms {
         static BigDecimal toStored(BigInteger value) { return new BigDecimal(value); }
 
         static BigInteger fromStored(BigDecimal stored) { return stored.toBigIntegerExact(); }
+    }
+
+    private static String idOf(TimeZone zone) {
+        if (!timeZone(zone.getID()).hasSameRules(zone)) {
+            throw new IllegalArgumentException("The time zone " + zone.getID() + " has rules of its own, so it cannot"
+                    + " be stored; get it from TimeZone.getTimeZone, and leave it unchanged");
+        }
+        return zone.getID();
+    }
+
+    /** The JDK silently gives GMT for an id that it does not know. */
+    private static TimeZone timeZone(String id) {
+        TimeZone zone = TimeZone.getTimeZone(id);
+        if (zone.getID().equals("GMT") && !id.equals("GMT")) {
+            throw new IllegalArgumentException("No time zone has the id " + id + "; use one such as Europe/Paris");
+        }
+        return zone;
     }
 
     /** A language tag silently leaves out what is ill-formed, such as the language of {@code Locale.of("en_US")}. */

@@ -374,7 +374,8 @@ final class ShapeReader {
         String simpleName = type.asElement().getSimpleName().toString();
         Shape.Origin origin = new Shape.Origin.Converted(qualifier.name(functions),
                 ofJdk ? functions.simpleName().substring("Of".length()) : "$" + simpleName,
-                !ofJdk || mirrors.as(type, ClassName.get("java.util", "Date")).isPresent());
+                !ofJdk || mirrors.as(type, ClassName.get("java.util", "Date")).isPresent()
+                        || simpleName.equals("TimeZone"));
         return stored.map(shape -> storedAs(new Shape.Composite(name, simpleName, origin), shape));
     }
 

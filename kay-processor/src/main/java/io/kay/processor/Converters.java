@@ -61,6 +61,14 @@ record Converters(Mirrors mirrors) {
                         .filter(converter -> mirrors.isClass(converter.value, type));
     }
 
+    /** This tells the mutable classes of the JDK, such as {@code Date}, from the others. */
+    static boolean hasSetter(TypeElement type) {
+        return ElementFilter.methodsIn(type.getEnclosedElements())
+                .stream()
+                .anyMatch(method -> method.getSimpleName().toString().startsWith("set")
+                        && method.getModifiers().contains(Modifier.PUBLIC) && !method.getModifiers().contains(Modifier.STATIC));
+    }
+
     /** Empty unless the class has exactly one of each method, and their types mirror each other. */
     Optional<Converter> read(TypeElement converter) {
         return method(converter, "toStored").flatMap(to -> method(converter, "fromStored")

@@ -20,12 +20,11 @@ import javax.lang.model.type.ExecutableType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
-import org.jspecify.annotations.Nullable;
-
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the shape of a type. A reader serves one message or one piece of state: it reports at one element of the
@@ -374,8 +373,7 @@ final class ShapeReader {
         String simpleName = type.asElement().getSimpleName().toString();
         Shape.Origin origin = new Shape.Origin.Converted(qualifier.name(functions),
                 ofJdk ? functions.simpleName().substring("Of".length()) : "$" + simpleName,
-                !ofJdk || mirrors.as(type, ClassName.get("java.util", "Date")).isPresent()
-                        || simpleName.equals("TimeZone"));
+                !ofJdk || Converters.hasSetter(mirrors.element(type)));
         return stored.map(shape -> storedAs(new Shape.Composite(name, simpleName, origin), shape));
     }
 

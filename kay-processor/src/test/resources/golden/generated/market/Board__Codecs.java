@@ -71,7 +71,7 @@ final class Board__Codecs {
             int bound = 5;
             Map<String, Integer> stock = present(message.stock(), "Goods.stock");
             bound = Block.boundSum(bound, Block.boundProduct(4, stock.size()));
-            for (Map.Entry<String, Integer> stockEntry : stock.entrySet()) {
+            for (var stockEntry : stock.entrySet()) {
                 bound = Block.boundSum(bound, Block.stringBound(present(stockEntry.getKey(), "Goods.stock.key")));
             }
             Optional<BigDecimal> price = present(message.price(), "Goods.price");
@@ -89,7 +89,7 @@ final class Board__Codecs {
                 int stockAt = block.cursor();
                 int stockCount = 0;
                 block.putInt(0);
-                for (Map.Entry<String, Integer> stockEntry : stock.entrySet()) {
+                for (var stockEntry : stock.entrySet()) {
                     block.putString(present(stockEntry.getKey(), "Goods.stock.key"));
                     block.putInt(present(stockEntry.getValue(), "Goods.stock.value"));
                     stockCount++;

@@ -165,5 +165,8 @@ class ValueShapesTest {
                     abstract Year year();
                     abstract void year(Year value);
                 }""")).contains("Clock.year: pages cannot have a Year;");
+        assertThat(Compiler.JAVAC.compile(temp.resolve("refusal"), List.of(),
+                "public class Desk { @io.kay.failure.Refusal public record Closed(LocalTime until) {} }",
+                "-Akay.typescript=" + temp.resolve("static"))).contains("pages cannot have a LocalTime;");
     }
 }

@@ -72,7 +72,8 @@ final class ClassDescription {
     Optional<List<String>> declarations(Class<?> type, Role role) {
         Map<Class<?>, ClassModel> files = new LinkedHashMap<>();
         for (Class<?> each : LoadedType.hierarchy(type)) {
-            boolean counts = (role == Role.CLASS && !each.isInterface()) || role == Role.ACTOR || role == Role.ADDRESSED || each == type || isMessage(each);
+            boolean counts = (role == Role.CLASS && !each.isInterface()) || role == Role.ACTOR || role == Role.ADDRESSED
+                    || each == type || isMessage(each);
             if (counts && !isPlatform(each)) {
                 Optional<ClassModel> file = ActorClasses.file(each);
                 if (file.isEmpty()) {
@@ -95,7 +96,8 @@ final class ClassDescription {
 
     private void storedFields(ClassModel file, Set<String> found) {
         for (FieldModel field : file.fields()) {
-            if (Stream.of(AccessFlag.STATIC, AccessFlag.TRANSIENT, AccessFlag.SYNTHETIC).noneMatch(field.flags()::has)) {
+            if (Stream.of(AccessFlag.STATIC, AccessFlag.TRANSIENT, AccessFlag.SYNTHETIC)
+                    .noneMatch(field.flags()::has)) {
                 found.add(type(field.findAttribute(Attributes.signature())
                         .map(SignatureAttribute::asTypeSignature)
                         .orElseGet(() -> Signature.of(field.fieldTypeSymbol()))) + " " + field.fieldName());

@@ -241,7 +241,7 @@ final class Assembly {
         DomainCalls calls = new DomainCalls();
         transactions = new DomainTransactions(routing, calls, lifeCycle, execution,
                 new GeneratedKeys(registry, execution, firstAsk, this::reserveKeys), new DomainTransactions.Options(
-                sending.askTimeout(), settings.commits(), place.inCluster(), settings.publishing().sink()));
+                        sending.askTimeout(), settings.commits(), place.inCluster(), settings.publishing().sink()));
         partitions = new Partitions(registry,
                 new PartitionServices(storage, routing, deadLetters, panics, timers, replies, expiry, this::diagnosis,
                         ingress, workers, execution, execution, firstAsk, parking.intake(routing, storage, execution)),

@@ -85,7 +85,8 @@ public final class Form {
     }
 
     boolean converts(Class<?> raw, Type generic) {
-        return type() == raw && (raw.getTypeParameters().length == 0 || fromStored.getGenericReturnType().equals(generic));
+        return type() == raw
+                && (raw.getTypeParameters().length == 0 || fromStored.getGenericReturnType().equals(generic));
     }
 
     AnnotatedType storedType() {

@@ -42,16 +42,24 @@ public final class JdkForms {
 
     @KeepsOrder
     public interface OfOffsetDateTime {
-        static Pair<Instant, Integer> toStored(OffsetDateTime value) { return new Pair<>(value.toInstant(), value.getOffset().getTotalSeconds()); }
+        static Pair<Instant, Integer> toStored(OffsetDateTime value) {
+            return new Pair<>(value.toInstant(), value.getOffset().getTotalSeconds());
+        }
 
-        static OffsetDateTime fromStored(Pair<Instant, Integer> stored) { return stored.first().atOffset(ZoneOffset.ofTotalSeconds(stored.rest())); }
+        static OffsetDateTime fromStored(Pair<Instant, Integer> stored) {
+            return stored.first().atOffset(ZoneOffset.ofTotalSeconds(stored.rest()));
+        }
     }
 
     @KeepsOrder
     public interface OfZonedDateTime {
-        static Pair<Instant, String> toStored(ZonedDateTime value) { return new Pair<>(value.toInstant(), value.getZone().getId()); }
+        static Pair<Instant, String> toStored(ZonedDateTime value) {
+            return new Pair<>(value.toInstant(), value.getZone().getId());
+        }
 
-        static ZonedDateTime fromStored(Pair<Instant, String> stored) { return stored.first().atZone(ZoneId.of(stored.rest())); }
+        static ZonedDateTime fromStored(Pair<Instant, String> stored) {
+            return stored.first().atZone(ZoneId.of(stored.rest()));
+        }
     }
 
     @KeepsOrder
@@ -63,9 +71,13 @@ public final class JdkForms {
 
     @KeepsOrder
     public interface OfOffsetTime {
-        static Pair<Instant, Integer> toStored(OffsetTime value) { return OfOffsetDateTime.toStored(value.atDate(LocalDate.EPOCH)); }
+        static Pair<Instant, Integer> toStored(OffsetTime value) {
+            return OfOffsetDateTime.toStored(value.atDate(LocalDate.EPOCH));
+        }
 
-        static OffsetTime fromStored(Pair<Instant, Integer> stored) { return OfOffsetDateTime.fromStored(stored).toOffsetTime(); }
+        static OffsetTime fromStored(Pair<Instant, Integer> stored) {
+            return OfOffsetDateTime.fromStored(stored).toOffsetTime();
+        }
     }
 
     @KeepsOrder
@@ -133,7 +145,9 @@ public final class JdkForms {
     public interface OfLocale {
         static String toStored(Locale value) { return tagOf(value); }
 
-        static Locale fromStored(String stored) { return new Locale.Builder().setLanguageTag(stored.replace('_', '-')).build(); }
+        static Locale fromStored(String stored) {
+            return new Locale.Builder().setLanguageTag(stored.replace('_', '-')).build();
+        }
     }
 
     @KeepsOrder
@@ -146,6 +160,7 @@ public final class JdkForms {
     @KeepsOrder
     public interface OfTimeZone {
         static String toStored(TimeZone value) { return idOf(value); }
+
         static TimeZone fromStored(String stored) { return timeZone(stored); }
     }
 

@@ -10,5 +10,6 @@ import java.lang.annotation.Target;
  * record of a question, it marks the answer.
  */
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.TYPE_USE, ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER, ElementType.RECORD_COMPONENT})
+@Target({ElementType.TYPE_USE, ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER,
+        ElementType.RECORD_COMPONENT})
 public @interface MayBeNull {}

@@ -61,7 +61,8 @@ public final class ValueClass {
                             Object.class.getConstructor());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
-                    "Objects of " + type.getName() + " need the JDK's module jdk.unsupported; add it to the runtime", e);
+                    "Objects of " + type.getName() + " need the JDK's module jdk.unsupported; add it to the runtime",
+                    e);
         }
     }
 

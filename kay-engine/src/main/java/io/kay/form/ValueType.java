@@ -67,7 +67,8 @@ public sealed interface ValueType {
 
         public Object create(List<? extends @Nullable Object> elements) {
             if (!type.isArray()) {
-                return isSet() ? new LinkedHashSet<@Nullable Object>(elements) : new ArrayList<@Nullable Object>(elements);
+                return isSet() ? new LinkedHashSet<@Nullable Object>(elements)
+                        : new ArrayList<@Nullable Object>(elements);
             }
             Object array = Array.newInstance(type.componentType(), elements.size());
             for (int i = 0; i < elements.size(); i++) {
@@ -126,7 +127,8 @@ public sealed interface ValueType {
         private Method accessor(String name) {
             Method known = accessors.get(name);
             return known != null ? known
-                    : accessors.computeIfAbsent(name, _ -> Reflection.call(() -> Reflection.opened(type.getMethod(name))));
+                    : accessors.computeIfAbsent(name,
+                            _ -> Reflection.call(() -> Reflection.opened(type.getMethod(name))));
         }
 
         private Constructor<?> canonical() throws NoSuchMethodException {

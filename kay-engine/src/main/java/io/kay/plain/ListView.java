@@ -59,7 +59,7 @@ public abstract class ListView<E> extends AbstractList<E> implements RandomAcces
         if (value == null) {
             throw new NullPointerException(
                     field() + " is state, so neither it nor an element can be null; use an empty value, or mark the type of the"
- + " elements @Nullable");
+                            + " elements @Nullable");
         }
         return value;
     }

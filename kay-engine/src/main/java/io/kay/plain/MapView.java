@@ -76,7 +76,7 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
         if (value == null) {
             throw new NullPointerException(
                     field() + " is state, so neither it nor a key or value can be null; use an empty value, or mark the type"
- + " of the values @Nullable");
+                            + " of the values @Nullable");
         }
         return value;
     }

@@ -59,7 +59,8 @@ final class Composites {
                         .map(part -> parts.named(part.getName(), DeclaredTypes.of(part.getParameterizedType())))
                         .toList();
         return from -> {
-            @Nullable Object[] values = new Object[each.size()];
+            @Nullable
+            Object[] values = new Object[each.size()];
             for (int i = 0; i < values.length; i++) {
                 values[i] = each.get(i).of(from);
             }

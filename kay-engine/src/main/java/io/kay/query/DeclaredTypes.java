@@ -82,7 +82,7 @@ final class DeclaredTypes {
         return view == RecordList.class ? new ValueType.Sequence(List.class, ValueTypes.ofElements(getter, actor))
                 : view == LongMap.class || view == IdMap.class || view == TextMap.class
                         ? new ValueType.Mapping(Map.class, UNKNOWN, ValueTypes.ofElements(getter, actor))
-                : type;
+                        : type;
     }
 
     static ValueType inside(ValueType type, String name) {

@@ -71,7 +71,8 @@ public class Field<A, V> {
         this.name = name;
         this.type = type;
         this.fromStored = declared instanceof ValueType.Converted
-                ? new Unpacking(type.getSimpleName(), name).of(declared, declared) : null;
+                ? new Unpacking(type.getSimpleName(), name).of(declared, declared)
+                : null;
     }
 
     /** {@return its name in texts and errors} */

@@ -192,7 +192,8 @@ public record FieldPath(String name, Part part, StateField stored, StateField va
         if (form != null && !form.keepsOrder()) {
             throw new InvalidQueryException(name + " is a " + form.type().getSimpleName() + ", which has no order in"
                     + " queries; compare it by = or in" + (form.isOfJdk() ? ""
-                            : ", or put @KeepsOrder on its converter if the stored values have the same order"), name);
+                            : ", or put @KeepsOrder on its converter if the stored values have the same order"),
+                    name);
         }
     }
 }

@@ -51,7 +51,8 @@ final class Literals {
         Form form = field.form();
         try {
             return convert(field, form != null && form.isOfJdk() && field.isText() && value instanceof String text
-                    ? form.fromStored(text) : value);
+                    ? form.fromStored(text)
+                    : value);
         } catch (IllegalArgumentException | DateTimeException | IllformedLocaleException _) {
             throw mismatch(field);
         }
@@ -148,7 +149,7 @@ final class Literals {
         if (form != null && form.isOfJdk() && (field.isShownAsItself() || field.isText())) {
             return new InvalidQueryException(field.name() + " is compared with a wrong value; use a "
                     + form.type().getSimpleName() + (field.isText() ? "" : ", such as " + field.at(EXAMPLE)),
-                            field.name());
+                    field.name());
         }
         return new InvalidQueryException(
                 field.name() + " is compared with a wrong value; use " + switch (field.kind()) {

@@ -171,7 +171,8 @@ public final class QuerySchema {
         }
         return named.ofJdk().isPresent() ? named.ofJdk().get()
                 : DeclaredTypes.at(definition.type(), path.name()) instanceof ValueType.Converted own
-                        ? own.form() : null;
+                        ? own.form()
+                        : null;
     }
 
     private @Nullable FieldPath find(String name) {
@@ -509,7 +510,8 @@ public final class QuerySchema {
         if (operator != Operator.IN || field.isOfElements() || !values.stream().allMatch(classOf(field)::isInstance)) {
             throw new InvalidQueryException(field.name() + " has several parts; use is null, or compare "
                     + names(path -> field.isOfElements() ? path.isOfElements() && path.stored().equals(field.stored())
-                            : path.name().startsWith(field.name() + ".")), field.name());
+                            : path.name().startsWith(field.name() + ".")),
+                    field.name());
         }
         return new AnyOf<>(values.stream().map(value -> this.<A>equal(field.name(), declared(field), value)).toList());
     }

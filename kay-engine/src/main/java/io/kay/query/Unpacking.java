@@ -40,9 +40,10 @@ final class Unpacking {
             case ValueType.Sequence list when to instanceof ValueType.Sequence wanted ->
                 Conversion.toSequence(wanted, of(list.element(), wanted.element()));
             case ValueType.Mapping map when to instanceof ValueType.Mapping wanted
-                    && wanted.key().type().isAssignableFrom(map.key().type()) -> Conversion.toMap(
-                            key -> key instanceof String text ? ValueTexts.parse(map.key().type(), text) : key,
-                            of(map.value(), wanted.value()));
+                    && wanted.key().type().isAssignableFrom(map.key().type()) ->
+                Conversion.toMap(
+                        key -> key instanceof String text ? ValueTexts.parse(map.key().type(), text) : key,
+                        of(map.value(), wanted.value()));
             case ValueType.Composite record when Composites.isOne(to) -> composite(record, to);
             case ValueType.Simple simple when fits -> simple(simple).into(to.type(), actor + "." + field);
             default -> throw mismatch(from, to);

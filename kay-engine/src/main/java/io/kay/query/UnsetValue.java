@@ -35,7 +35,8 @@ final class UnsetValue {
     static @Nullable UnsetValue ofAddress(QuerySchema schema, String field) {
         UnsetValue unset = new UnsetValue(schema, field);
         return unset.parts.stream().allMatch(part -> part.mayBeAbsent() || part.kind() == FieldKind.ENUM)
-                ? null : unset;
+                ? null
+                : unset;
     }
 
     boolean isIn(Row<?> row) {
@@ -52,7 +53,7 @@ final class UnsetValue {
         return switch (value) {
             case String text when field.isText() -> text.isEmpty();
             case String constant when field.kind() == FieldKind.ENUM ->
-                    field.value().constants().indexOf(constant) == 0;
+                field.value().constants().indexOf(constant) == 0;
             case BigDecimal number -> number.signum() == 0;
             case byte[] bytes -> bytes.length == 0;
             case Collection<?> elements -> elements.isEmpty();

@@ -98,7 +98,8 @@ final class AnswerWatchers {
         /** The longer it has been without demand, the younger the answer of another watcher must be. */
         private Mono<R> next(Reading known, long due) {
             Mono<byte[]> recheck =
-                    mayWait(Mono.fromFuture(() -> question.recheck(known.bytes()))).singleOptional().map(answer -> question.encode(answer.orElse(null)));
+                    mayWait(Mono.fromFuture(() -> question.recheck(known.bytes()))).singleOptional()
+                            .map(answer -> question.encode(answer.orElse(null)));
             long now = now();
             return shared.next(known, now - period + (now - due), recheck, clock)
                     .onErrorResume(failure -> apart(Mono.error(failure)))

@@ -167,7 +167,8 @@ public final class HiddenFields {
             return NONE;
         }
         ReachedTypes reached = new ReachedTypes(type, users);
-        return reached.isMarked() || hidesAny(variables) ? new Walk(reached, new HashSet<>()).of(type, variables) : NONE;
+        return reached.isMarked() || hidesAny(variables) ? new Walk(reached, new HashSet<>()).of(type, variables)
+                : NONE;
     }
 
     private static boolean hidesAny(Map<Type, HiddenFields> variables) {

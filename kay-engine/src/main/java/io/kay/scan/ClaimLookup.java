@@ -111,7 +111,8 @@ public final class ClaimLookup {
     private static Plan among(LongStream owners, Plan plan) {
         Scope scope = plan.scope();
         Condition<?> where =
-                scope.where().and(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, owners.mapToObj(Id::new).toArray()));
+                scope.where()
+                        .and(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, owners.mapToObj(Id::new).toArray()));
         return new Plan(plan.kind(), scope.matching(where),
                 plan.keys(), plan.fields(), plan.after(), plan.limit());
     }

@@ -52,7 +52,7 @@ public final class Answers {
         if (answer == null && !asked.question().mayAnswerNull()) {
             throw new NullPointerException(type.name() + " answered null to " + asked.codec().name()
                     + "; an answer must not be null: use an empty text or list, Id.none(), or a record that says so."
- + " Or mark the type of the answer @Nullable");
+                    + " Or mark the type of the answer @Nullable");
         }
         return answer;
     }

@@ -105,7 +105,7 @@ public enum Ending {
             return switch (thrown) {
                 case RequestConflictException _ -> hasRequestId ? CONFLICT : REFUSAL;
                 case RefusedException _ -> REFUSAL;
-                case ListFullException _, LimitExceededException.Violation _ -> LIMIT;
+                case ListFullException _,LimitExceededException.Violation _ -> LIMIT;
                 case LimitExceededException _ -> hasRequestId || bringsValues ? LIMIT : OTHER;
                 case GuardedDeaths.Refused _ -> GUARDED_DEATH;
                 case SetAsideException _ -> SET_ASIDE;

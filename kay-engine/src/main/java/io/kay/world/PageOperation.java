@@ -110,7 +110,8 @@ public final class PageOperation<R> implements Operation {
                 @SuppressWarnings("unchecked") // the handler returns the question's answer type
                 R answer = (R) AnswerCopy.of(blocks, asked, Answers.present(
                         partition.requests().takes(handler) ? partition.requests().collect(row, asked, decoded)
-                                : dispatcher.answer(handler, decoded, turn.world()), turn.type(), asked));
+                                : dispatcher.answer(handler, decoded, turn.world()),
+                        turn.type(), asked));
                 if (!partition.requests().takes(handler)) {
                     turn.returned(row, false);
                 }

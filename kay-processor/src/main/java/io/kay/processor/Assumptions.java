@@ -51,7 +51,9 @@ final class Assumptions {
         Assumptions found = new Assumptions(mirrors);
         found.uses.add(new Use(actor.type(), Role.ACTOR));
         Members members = new Members(mirrors, actor.type(), actor.base());
-        actor.rows().properties().forEach(each -> found.follow(members.signature(each.getter()).getReturnType(), List.of(actor.type())));
+        actor.rows()
+                .properties()
+                .forEach(each -> found.follow(members.signature(each.getter()).getReturnType(), List.of(actor.type())));
         // The records of a plain class are generated with its definition, so they cannot differ from it.
         actor.handlers()
                 .stream()

@@ -97,14 +97,15 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
         TypeName answer = answer(call).isPrimitive() ? answer(call).box() : Nullness.withInnerMarks(result);
         return "%s%spublic record %s(%s) implements %s {}\n".formatted(
                 annotations(call, "Essential", "FromBrowser", "MayBeStale")
- + (answer.equals(Names.FATE) ? "" : nullMark(call, call, result)),
+                        + (answer.equals(Names.FATE) ? "" : nullMark(call, call, result)),
                 formerly(name, mirrors.formerNames(call)), name, String.join(", ", components),
                 isBirth(call) ? birthType() : "io.kay.Question<" + actor.name() + ", " + answer + ">");
     }
 
     private String nullMark(ExecutableElement call, Element declaration, TypeMirror type) {
         return type.getKind() != TypeKind.VOID && new PlainAccessors(mirrors, actor.type()).isOfNullable(call)
-                ? "@io.kay.form.MayBeNull " : Nullness.mark(declaration, type);
+                ? "@io.kay.form.MayBeNull "
+                : Nullness.mark(declaration, type);
     }
 
     /** Each name that a method has had may have been stored under each name of its class. */

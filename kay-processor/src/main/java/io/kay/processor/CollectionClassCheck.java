@@ -86,7 +86,8 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
                 SourceIndex.arguments(origin).forEach(argument -> check(field, argument, false, seen));
             } else {
                 Optional<TypeMirror> type = named != null && named.getKind() == ElementKind.CONSTRUCTOR
-                        ? Optional.of(Members.declaring(named).asType()) : source.type(origin);
+                        ? Optional.of(Members.declaring(named).asType())
+                        : source.type(origin);
                 type.filter(each -> is(each, Collection.class) || is(each, Map.class))
                         .filter(each -> view || !new StateValues(mirrors, user).isConverted(each))
                         .flatMap(each -> ofClass(each, origin).or(() -> view ? ofView(each, field) : ofOrder(each)))
@@ -140,8 +141,10 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
         return Stream.of(SortedSet.class, SortedMap.class, EnumSet.class, EnumMap.class, PriorityQueue.class)
                 .anyMatch(sorted -> is(type, sorted))
                         ? loss("the order of " + name(type) + ", as new elements go to the end",
-                                "create a Linked" + (is(type, Map.class) ? "HashMap" : is(type, Set.class) ? "HashSet"
-                                        : "List") + " instead, and " + SORT)
+                                "create a Linked" + (is(type, Map.class) ? "HashMap"
+                                        : is(type, Set.class) ? "HashSet"
+                                                : "List")
+                                        + " instead, and " + SORT)
                         : Optional.empty();
     }
 

@@ -30,7 +30,8 @@ final class CompositeCode {
         } else if (composite.origin() instanceof Shape.Origin.Filled) {
             return CodeBlock.of("$T.<$T>create($T.class,$W$L)", VALUE_CLASS, composite.type(), raw(composite.type()),
                     IntStream.range(0, arguments.size())
-                            .mapToObj(i -> CodeBlock.of("$S, $L", composite.components().get(i).name(), arguments.get(i)))
+                            .mapToObj(
+                                    i -> CodeBlock.of("$S, $L", composite.components().get(i).name(), arguments.get(i)))
                             .collect(CodeBlock.joining(",$W")));
         }
         return composite.isKeyAddress()

@@ -66,7 +66,8 @@ record Converters(Mirrors mirrors) {
         return ElementFilter.methodsIn(type.getEnclosedElements())
                 .stream()
                 .anyMatch(method -> method.getSimpleName().toString().startsWith("set")
-                        && method.getModifiers().contains(Modifier.PUBLIC) && !method.getModifiers().contains(Modifier.STATIC));
+                        && method.getModifiers().contains(Modifier.PUBLIC)
+                        && !method.getModifiers().contains(Modifier.STATIC));
     }
 
     /** Empty unless the class has exactly one of each method, and their types mirror each other. */

@@ -96,7 +96,8 @@ final class ElementCodecs {
     //             StateField.of("pieces", FieldKind.INT, 0)));
     // }
     private MethodSpec constructor(RowLayout layout) {
-        List<CodeBlock> fields = layout.fields().values().stream().map(field -> LayoutCode.ofElement(field, this)).toList();
+        List<CodeBlock> fields =
+                layout.fields().values().stream().map(field -> LayoutCode.ofElement(field, this)).toList();
         return MethodSpec.constructorBuilder()
                 .addStatement("super($L, $L)", layout.stride(), LayoutCode.listOf(fields, ",\n"))
                 .build();

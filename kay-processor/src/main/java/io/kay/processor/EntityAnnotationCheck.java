@@ -155,7 +155,8 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
 
     private static Stream<AnnotationMirror> inside(TypeMirror type) {
         return Stream.concat(type.getAnnotationMirrors().stream(), type instanceof DeclaredType generic
-                ? generic.getTypeArguments().stream().flatMap(EntityAnnotationCheck::inside) : Stream.of());
+                ? generic.getTypeArguments().stream().flatMap(EntityAnnotationCheck::inside)
+                : Stream.of());
     }
 
     /** The name that fits a pattern: that of the annotation, or of one that it is composed of. */

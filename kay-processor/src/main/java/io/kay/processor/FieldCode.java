@@ -86,7 +86,8 @@ record FieldCode(PlainField field, String actor) {
     }
 
     private String tracking() {
-        return field.kind() == Kind.MAP ? "io.kay.plain.TrackingMap<#first, #last>" : "io.kay.plain.TrackingList<#last>";
+        return field.kind() == Kind.MAP ? "io.kay.plain.TrackingMap<#first, #last>"
+                : "io.kay.plain.TrackingList<#last>";
     }
 
     private String newView() {
@@ -115,10 +116,11 @@ record FieldCode(PlainField field, String actor) {
     private String store() {
         return switch (field.kind()) {
             case BYTES -> "if (!java.util.Arrays.equals(value, this.#name())) this.#name(value);";
-            case MUTABLE -> "if (io.kay.plain.CallScope.differs(codec$#name(), value, this.#name())) this.#name(value);";
+            case MUTABLE ->
+                "if (io.kay.plain.CallScope.differs(codec$#name(), value, this.#name())) this.#name(value);";
             case TEXT, LARGE -> "if (value != it.was$#name) this.#name(value);";
             case LIST, SET, MAP -> "if (value != it.was$#name) it.was$#name.assign(value);"
- + (field.isMutable() ? " else it.was$#name.flush();" : "");
+                    + (field.isMutable() ? " else it.was$#name.flush();" : "");
             default -> "this.#name(value);";
         };
     }
@@ -158,10 +160,13 @@ record FieldCode(PlainField field, String actor) {
         TypeName first = field.isView() ? field.arguments().getFirst() : field.type();
         return code.replace("#get", "((#type) field$#name.get(" + receiver + "))")
                 .replace("#set(", "field$#name.set(" + receiver + ", (#type) (")
-                .replace("#view", field.kind() == Kind.SET ? "io.kay.plain.SetView<#last>" : field.isMutable() ? tracking() : "View$#name")
+                .replace("#view",
+                        field.kind() == Kind.SET ? "io.kay.plain.SetView<#last>"
+                                : field.isMutable() ? tracking() : "View$#name")
                 .replace("#takesNull", String.valueOf(field.takesNull()))
                 .replace("#storedKey", field.hasKeysAsTexts() ? "io.kay.form.ValueTexts.of(key)" : "(#first) key")
-                .replace("#loadedKey", field.hasKeysAsTexts() ? "io.kay.form.ValueTexts.parse(#keyClass.class, key)" : "#narrow(key)")
+                .replace("#loadedKey",
+                        field.hasKeysAsTexts() ? "io.kay.form.ValueTexts.parse(#keyClass.class, key)" : "#narrow(key)")
                 .replace("#sort", field.hasKeysAsTexts() ? " sort(keys);" : "")
                 .replace("#row", actor + ".this.#name()")
                 .replace("#path", Members.path(field.element()))

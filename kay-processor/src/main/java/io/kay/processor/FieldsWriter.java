@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
 import javax.lang.model.element.Modifier;
 
 import com.palantir.javapoet.ClassName;

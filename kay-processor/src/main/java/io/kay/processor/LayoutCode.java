@@ -31,7 +31,8 @@ final class LayoutCode {
         }
         Optional<String> form = form(field);
         if (form.isPresent()) {
-            now = CodeBlock.of("$L.as($T.named($S))", now, ClassName.get("io.kay.message.schema", "FieldForms"), form.get());
+            now = CodeBlock.of("$L.as($T.named($S))", now, ClassName.get("io.kay.message.schema", "FieldForms"),
+                    form.get());
         }
         return field.formerly().isEmpty() ? now
                 : CodeBlock.of("$L.formerly($L)", now, CodeBlock.join(
@@ -43,8 +44,9 @@ final class LayoutCode {
         if (field.shape() instanceof Shape.Growing map && map.key().isPresent()) {
             return map.key().map(key -> ":" + Schemas.of(key));
         }
-        return field.form().map(value -> value.origin() instanceof Shape.Origin.Converted converted ? converted.form()
-                : "=" + Schemas.declared(value));
+        return field.form()
+                .map(value -> value.origin() instanceof Shape.Origin.Converted converted ? converted.form()
+                        : "=" + Schemas.declared(value));
     }
 
     // StateField.enumeration("color", 172, List.of("RED", "GREEN", "DARK_BLUE"))

@@ -16,8 +16,9 @@ final class LombokRound {
     /** Whether all classes of the current round must wait for the next. Called once in each round. */
     boolean defers(Collection<TypeElement> types, Mirrors mirrors) {
         boolean defers = first && types.stream().anyMatch(mirrors::isPlain)
-                && types.stream().anyMatch(type -> type.getClass().getName().startsWith("com.sun.tools.javac.")
-                        && usesLombok(type));
+                && types.stream()
+                        .anyMatch(type -> type.getClass().getName().startsWith("com.sun.tools.javac.")
+                                && usesLombok(type));
         first = false;
         return defers;
     }

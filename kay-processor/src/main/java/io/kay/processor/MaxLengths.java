@@ -72,7 +72,8 @@ record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
     int ofComponent(Element component, boolean required, Element where, String path) {
         Optional<AnnotationMirror> annotation = mirrors.annotation(component, Names.MAX_LENGTH)
                 .or(() -> component instanceof RecordComponentElement ofRecord
- ? mirrors.annotation(ofRecord.getAccessor(), Names.MAX_LENGTH) : Optional.empty());
+                        ? mirrors.annotation(ofRecord.getAccessor(), Names.MAX_LENGTH)
+                        : Optional.empty());
         if (annotation.isPresent()) {
             return checked(annotation.get(), component, where, path);
         }

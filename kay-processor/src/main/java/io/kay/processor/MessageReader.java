@@ -59,7 +59,8 @@ final class MessageReader {
             return Optional.empty();
         }
         return Optional.of(new MessageModel(declaration, shape, answer, mirrors.has(type, Names.ESSENTIAL),
-                accessors.isIn(type) || Shapes.beyondPages(shape).isPresent(), mirrors.isPublic(type), browser, requests.read(type), formerNames));
+                accessors.isIn(type) || Shapes.beyondPages(shape).isPresent(), mirrors.isPublic(type), browser,
+                requests.read(type), formerNames));
     }
 
     private void checkClass(MessageDeclaration declaration) {
@@ -146,7 +147,8 @@ final class MessageReader {
         Shape.Composite shape = reader.enter(type);
         for (RecordComponentElement component : type.getRecordComponents()) {
             String name = component.getSimpleName().toString();
-            reader.readDeclared(component, component.asType(), mirrors.field(type, component), type.getSimpleName() + "." + name)
+            reader.readDeclared(component, component.asType(), mirrors.field(type, component),
+                    type.getSimpleName() + "." + name)
                     .ifPresent(read -> shape.components()
                             .add(new Shape.Component(name, reader.formerNames(component), read, 0)));
         }

@@ -69,7 +69,8 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
             case CaseTree label when label.getExpressions().stream().anyMatch(NullTestCheck::isNull) -> {
                 TreePath choice = path.getParentPath();
                 yield Optional.of(new TreePath(choice, choice.getLeaf() instanceof SwitchTree statement
-                        ? statement.getExpression() : ((SwitchExpressionTree) choice.getLeaf()).getExpression()));
+                        ? statement.getExpression()
+                        : ((SwitchExpressionTree) choice.getLeaf()).getExpression()));
             }
             case MethodInvocationTree _ when !arguments.isEmpty() -> switch (source.callee(path)) {
                 case "java.util.Objects.equals" -> besideNull(arguments.getFirst(), arguments.getLast());
@@ -269,7 +270,8 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
                             || (parts.isView(field) && present.contains(x)));
         } else if (user.getLeaf() instanceof IfTree choice && choice.getElseStatement() == null) {
             Tree only = choice.getThenStatement() instanceof BlockTree block && block.getStatements().size() == 1
-                    ? block.getStatements().getFirst() : choice.getThenStatement();
+                    ? block.getStatements().getFirst()
+                    : choice.getThenStatement();
             if (!condition.ifNull) {
                 return parts.isView(field) && (only instanceof EnhancedForLoopTree loop
                         ? loop.getExpression().toString().startsWith(x)

@@ -63,7 +63,7 @@ record PlainField(VariableElement element, TypeName type, TypeMirror mirror, Kin
             return Kind.GIVEN;
         } else if (type.getKind() != TypeKind.DECLARED) {
             return type.getKind().isPrimitive() ? Kind.SCALAR
- : TypeName.get(type).equals(ArrayTypeName.of(TypeName.BYTE)) ? Kind.BYTES : Kind.LARGE;
+                    : TypeName.get(type).equals(ArrayTypeName.of(TypeName.BYTE)) ? Kind.BYTES : Kind.LARGE;
         }
         TypeElement named = mirrors.element(type);
         return switch (named.getQualifiedName().toString()) {

@@ -45,7 +45,8 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
                 .map(method -> method.getSimpleName().toString())
                 .collect(Collectors.toCollection(HashSet::new));
         for (VariableElement element : mirrors.variableFields(type)) {
-            PlainField field = PlainField.of(element, members.valueType(element), fields.size(), new ShapeProbe(mirrors, type));
+            PlainField field =
+                    PlainField.of(element, members.valueType(element), fields.size(), new ShapeProbe(mirrors, type));
             report(element, type, names.add(field.name()) ? mistake(field, members)
                     : "a supertype or an accessor has state of this name; rename one");
             fields.add(field);
@@ -132,10 +133,10 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
             return "state cannot have the name of a method of Object; rename it";
         } else if (field.name().equals("id") && !mirrors.has(element, Names.KEY)
                 && !(field.kind() == PlainField.Kind.OWN_ID
-                && field.arguments().equals(List.of(ClassName.get(members.type()))))) {
+                        && field.arguments().equals(List.of(ClassName.get(members.type()))))) {
             return "a field of this name identifies the instance; add @Key, and @GeneratedKey if kay is to choose it."
                     + " For the id that kay gives each instance, declare it as Id<" + Names.display(members.type())
-                            + ">";
+                    + ">";
         } else if (mirrors.has(element, KeyReader.GENERATED)) {
             return mistakeOfGenerated(field);
         } else if (type.getKind() == TypeKind.DECLARED && GrowingKind.of(ClassName.get(mirrors.element(type)))
@@ -147,10 +148,12 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
             return mirrors.display(type) + " does not say what it holds; name its type arguments";
         }
         boolean hasKeys = !field.hasKeysAsTexts()
-                || new ShapeProbe(mirrors, members.type()).isKeyOfMap(((DeclaredType) type).getTypeArguments().getFirst());
+                || new ShapeProbe(mirrors, members.type())
+                        .isKeyOfMap(((DeclaredType) type).getTypeArguments().getFirst());
         return hasKeys && field.storedType().isPresent() ? ""
-                : mirrors.display(type) + " has keys that a stored map cannot have; use String, a whole number, an enum,"
- + " UUID, the Id of one actor type or a class of java.time";
+                : mirrors.display(type)
+                        + " has keys that a stored map cannot have; use String, a whole number, an enum,"
+                        + " UUID, the Id of one actor type or a class of java.time";
     }
 
     private String mistakeOfGenerated(PlainField key) {

@@ -54,7 +54,8 @@ final class PlainWriter {
                                 + " birth) { born$(initial$); }\n")
                         .orElse("")
                 + instance();
-        return (name.packageName().isEmpty() ? "" : "package " + name.packageName() + ";\n\n") + annotations + "\n" + new Converters(mirrors).repeat(actor.type())
+        return (name.packageName().isEmpty() ? "" : "package " + name.packageName() + ";\n\n") + annotations + "\n"
+                + new Converters(mirrors).repeat(actor.type())
                 + (mirrors.isPublic(actor.type()) ? "public " : "") + "abstract class " + name.simpleName() + " {\n\n"
                 + body.indent(4) + "}\n";
     }
@@ -195,11 +196,13 @@ final class PlainWriter {
                         if (use.open()) it.row$ = null;
                     }
                 }
-                """.formatted(number, method.getSimpleName(), signature.start, signature.parameters,
-                calls.isBirth(method) ? "\n    born$(initial$);" : "", bits(used.negate()), loads(used).indent(12),
-                returns ? "\n        " + actor.result(method) + " result;" : "",
-                returns ? "result = " + signature.call : signature.call, bits(written.negate()),
-                stores(written).indent(12), signature.end, bits(PlainField::changesInPlace));
+                """
+                .formatted(number, method.getSimpleName(), signature.start, signature.parameters,
+                        calls.isBirth(method) ? "\n    born$(initial$);" : "", bits(used.negate()),
+                        loads(used).indent(12),
+                        returns ? "\n        " + actor.result(method) + " result;" : "",
+                        returns ? "result = " + signature.call : signature.call, bits(written.negate()),
+                        stores(written).indent(12), signature.end, bits(PlainField::changesInPlace));
     }
 
     /** What differs between the handlers of public methods, of records and of alarms. Each parameter is followed by a comma. */

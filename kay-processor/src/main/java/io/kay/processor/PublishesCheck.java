@@ -73,7 +73,9 @@ record PublishesCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
         for (RecordComponentElement component : event.getRecordComponents()) {
             Element where = sources.reportable(mirrors.field(event, component), publisher);
             String path = event.getSimpleName() + "." + component.getSimpleName();
-            if (reader.readDeclared(component, component.asType(), where, path).filter(PublishesCheck::hasAnswer).isPresent()) {
+            if (reader.readDeclared(component, component.asType(), where, path)
+                    .filter(PublishesCheck::hasAnswer)
+                    .isPresent()) {
                 diagnostics.error(where, path + ": an event leaves kay, so it cannot have an Answer; keep the handle in"
                         + " the instance's state");
             }

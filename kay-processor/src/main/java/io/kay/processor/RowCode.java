@@ -62,7 +62,8 @@ final class RowCode {
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.getString(chunk, row, $L)", offset);
             case Shape.Decimal _ when isElement() -> CodeBlock.of("$T.decimal(TEXT.decode($T.read(chunk, row, $L)))",
                     Names.ROW_ACCESS, ElementCodecs.TEXTS, offset);
-            case Shape.Growing _ when isElement() -> CodeBlock.of("$T.read(chunk, row, $L)", ElementCodecs.TEXTS, offset);
+            case Shape.Growing _ when isElement() ->
+                CodeBlock.of("$T.read(chunk, row, $L)", ElementCodecs.TEXTS, offset);
             case Shape.Decimal _ -> CodeBlock.of("tails.getDecimal(chunk, row, $L)", offset);
             case Shape.Growing _ when field.isBoundedList() ->
                 BoundedListCode.view(field, qualified(path), elements::instance);
@@ -154,7 +155,8 @@ final class RowCode {
     // chunk.set(RowAccess.INT, row + 0, pieces);
     private void set(Shape shape, CodeBlock value, String path, Setter to) {
         if (shape.isReference()) {
-            to.checks.addStatement("$L$T.requireNonNull($L, $S)", to.guard(), Objects.class, value, nullText(shape, path));
+            to.checks.addStatement("$L$T.requireNonNull($L, $S)", to.guard(), Objects.class, value,
+                    nullText(shape, path));
         }
         if (shape instanceof Shape.Option option) {
             String present = to.names.newName("present");
@@ -196,8 +198,8 @@ final class RowCode {
     private CodeBlock zero(Shape shape) {
         return switch (shape) {
             case Shape.Primitive number when number.scalar() == Scalar.BOOLEAN -> CodeBlock.of("false");
-            case Shape.Primitive number -> 
- number.scalar() == Scalar.INT ? CodeBlock.of("0") : CodeBlock.of("($T) 0", number.type().unbox());
+            case Shape.Primitive number ->
+                number.scalar() == Scalar.INT ? CodeBlock.of("0") : CodeBlock.of("($T) 0", number.type().unbox());
             case Shape.Text _ -> CodeBlock.of("$S", "");
             case Shape.Decimal _ -> CodeBlock.of("$T.ZERO", Names.BIG_DECIMAL);
             case Shape.Address _ -> CodeBlock.of("new $T<>(0)", Names.ID);
@@ -234,7 +236,8 @@ final class RowCode {
             case Shape.Text _ when field.grows() && isElement() -> CodeBlock.of("texts$$.add($L, $T.TEXT.encode($L))",
                     offset, Names.ELEMENT_CODEC.peerClass("ValueCodec"), value);
             case Shape.Text _ when field.grows() -> CodeBlock.of("tails.setString(chunk, row, $L, $L)", offset, value);
-            case Shape.Decimal _ when isElement() -> CodeBlock.of("texts$$.add($L, TEXT.encode($L.toString()))", offset, value);
+            case Shape.Decimal _ when isElement() ->
+                CodeBlock.of("texts$$.add($L, TEXT.encode($L.toString()))", offset, value);
             case Shape.Growing _ when isElement() -> CodeBlock.of("texts$$.add($L, $L)", offset, value);
             case Shape.Decimal _ -> CodeBlock.of("tails.setDecimal(chunk, row, $L, $L)", offset, value);
             case Shape.Growing _ -> CodeBlock.of("tails.setBytes(chunk, row, $L, $L)", offset, value);

@@ -123,7 +123,8 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
     static RowLayout of(List<Property> properties, List<Field> hidden, boolean columnar) {
         List<Field> declared = new ArrayList<>();
         for (Property property : properties) {
-            flatten(property.name(), property.formerly(), property.shape(), property.maxLength(), Optional.empty(), declared);
+            flatten(property.name(), property.formerly(), property.shape(), property.maxLength(), Optional.empty(),
+                    declared);
         }
         declared.addAll(hidden);
         return packed(properties, declared, FIRST_FIELD, Long.BYTES, columnar);
@@ -215,7 +216,8 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
     }
 
     /** Every name of the parent with every name of the component, but for those of now. */
-    private static List<String> formerPaths(String parent, List<String> formerParents, String name, Shape.Component component) {
+    private static List<String> formerPaths(String parent, List<String> formerParents, String name,
+            Shape.Component component) {
         List<String> paths = new ArrayList<>();
         for (String former : component.formerly()) {
             paths.add(parent.isEmpty() ? former : parent + "." + former);

@@ -32,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShapeReader {
 
-    private static final String VALUES = "; use a primitive, an enum, Id, String, BigDecimal, UUID, a class of java.time, a"
-            + " record or a class of these, or an array, List, Set, Map or Optional of these. Any other class needs a"
-            + " converter, named by @ConvertedBy";
+    private static final String VALUES =
+            "; use a primitive, an enum, Id, String, BigDecimal, UUID, a class of java.time, a"
+                    + " record or a class of these, or an array, List, Set, Map or Optional of these. Any other class needs a"
+                    + " converter, named by @ConvertedBy";
     private static final Pattern SEQUENCES =
             Pattern.compile("java\\.util\\.(List|Collection|ArrayList|Set|HashSet|LinkedHashSet)");
     private static final Pattern MAPS = Pattern.compile("java\\.util\\.(Map|HashMap|LinkedHashMap)");
@@ -86,7 +87,8 @@ final class ShapeReader {
 
         private String allowedInPlain() {
             return this == KEY ? allowed
-                    : isState() || this == PACKED ? PACKED.allowed : allowed + ". If the method is no handler, remove public";
+                    : isState() || this == PACKED ? PACKED.allowed
+                            : allowed + ". If the method is no handler, remove public";
         }
 
         /** Whether values lie in memory of an instance, as opposed to a block. */
@@ -193,7 +195,8 @@ final class ShapeReader {
     }
 
     private static Shape nullable(Shape shape) {
-        return shape instanceof Shape.Option || shape.type().isPrimitive() ? shape : new Shape.Option(shape.type(), shape);
+        return shape instanceof Shape.Option || shape.type().isPrimitive() ? shape
+                : new Shape.Option(shape.type(), shape);
     }
 
     /** An element of a collection may be null only if it is marked so. */
@@ -210,7 +213,7 @@ final class ShapeReader {
             return Optional.of(new Shape.Primitive(name, Scalar.of(mirrors.unboxed(type).getKind())));
         }
         if (type instanceof ArrayType array && (usage == Usage.STATE || (usage.isState() && Names.isOfPlain(where)))
- && array.getComponentType().getKind() == TypeKind.BYTE) {
+                && array.getComponentType().getKind() == TypeKind.BYTE) {
             return Optional.of(new Shape.Growing(name, GrowingKind.BYTES, Optional.empty()));
         }
         if (type instanceof ArrayType array) {
@@ -225,7 +228,8 @@ final class ShapeReader {
 
     private Optional<Shape> readSequence(TypeName name, TypeMirror elementType, boolean isArray, Element where,
             String path) {
-        return readElement(elementType, where, path).map(shape -> new Shape.Sequence(name, asMarked(shape, elementType), isArray, isReadAsMutable(name)));
+        return readElement(elementType, where, path)
+                .map(shape -> new Shape.Sequence(name, asMarked(shape, elementType), isArray, isReadAsMutable(name)));
     }
 
     /** The recipients of a broadcast share one record, so its {@code List} or {@code Map} is unmodifiable. */
@@ -239,9 +243,10 @@ final class ShapeReader {
         if (!Names.isOfPlain(where) || usage == Usage.KEY) {
             return unsupported(type, where, path);
         }
-        return nested(Usage.PACKED).read(type, where, path).map(content -> storedAs(
-                new Shape.Composite(content.type(), "Packed", new Shape.Origin.Packed(content)),
-                new Shape.Growing(ArrayTypeName.of(TypeName.BYTE), GrowingKind.BYTES, Optional.empty())));
+        return nested(Usage.PACKED).read(type, where, path)
+                .map(content -> storedAs(
+                        new Shape.Composite(content.type(), "Packed", new Shape.Origin.Packed(content)),
+                        new Shape.Growing(ArrayTypeName.of(TypeName.BYTE), GrowingKind.BYTES, Optional.empty())));
     }
 
     private static Shape storedAs(Shape.Composite value, Shape stored) {
@@ -276,7 +281,8 @@ final class ShapeReader {
             return Optional.empty();
         }
         Optional<Shape> value = readElement(type.getTypeArguments().getLast(), where, path + ".value");
-        return key.flatMap(keys -> value.map(values -> new Shape.Mapping(name, keys, asMarked(values, type.getTypeArguments().getLast()), isReadAsMutable(name))));
+        return key.flatMap(keys -> value.map(values -> new Shape.Mapping(name, keys,
+                asMarked(values, type.getTypeArguments().getLast()), isReadAsMutable(name))));
     }
 
     private Optional<Shape> readClass(DeclaredType type, TypeName name, Element where, String path) {
@@ -289,7 +295,9 @@ final class ShapeReader {
         }
         Optional<JdkValue> value = JdkValue.of(ClassName.get(element));
         if (usage == Usage.PACKED && value.equals(Optional.of(JdkValue.ANSWER))) {
-            return refuse(type, "cannot lie in a collection inside a value; keep it in a field, or in the list or map of a field", where, path);
+            return refuse(type,
+                    "cannot lie in a collection inside a value; keep it in a field, or in the list or map of a field",
+                    where, path);
         }
         if (value.isPresent()) {
             return Optional.of(new Shape.Value(name, value.get()));
@@ -359,7 +367,8 @@ final class ShapeReader {
         if (!isVisible(converter.element(), where, path) || !isVisible(mirrors.element(type), where, path)) {
             return Optional.empty();
         }
-        String wrong = "is converted to " + mirrors.display(converter.stored()) + ", which a converter cannot store; use a"
+        String wrong = "is converted to " + mirrors.display(converter.stored())
+                + ", which a converter cannot store; use a"
                 + " primitive, String, byte[], BigDecimal, Instant, Duration, LocalDate, UUID, an enum or a record";
         if (enclosing.contains(Optional.of(name))) {
             return refuse(type, wrong + " that does not contain it", where, path);
@@ -423,7 +432,8 @@ final class ShapeReader {
         Optional<Shape> key = new ShapeReader(mirrors, diagnostics, from, qualifier, Usage.KEY).read(type, where, path)
                 .flatMap(_ -> readIgnoringMarks(type, where, path));
         int maxLength = usage.isState() ? maxLengths.ofGetter(getter, type, where, path) : 0;
-        if (usage == Usage.ELEMENT && !Names.isOfPlain(where) && maxLength == 0 && key.orElse(null) instanceof Shape.Text) {
+        if (usage == Usage.ELEMENT && !Names.isOfPlain(where) && maxLength == 0
+                && key.orElse(null) instanceof Shape.Text) {
             diagnostics.error(where, path + ": a String in an element of a list or map needs a bound; annotate "
                     + Members.path(getter) + " with @MaxLength, or keep the keys in a TextList or TextMap");
             return Optional.empty();
@@ -555,7 +565,8 @@ final class ShapeReader {
     List<String> formerNames(Element component) {
         List<String> names = mirrors.formerNames(component);
         return names.isEmpty() && component instanceof RecordComponentElement ofRecord
- ? mirrors.formerNames(ofRecord.getAccessor()) : names;
+                ? mirrors.formerNames(ofRecord.getAccessor())
+                : names;
     }
 
     /** Whether nothing that may be empty lies between a record and itself. */

@@ -93,7 +93,7 @@ final class SourceIndex {
                     .ifPresent(choice -> add(results, choice.getLeaf(), path, exit.getValue()));
             case CaseTree rule when rule.getBody() instanceof ExpressionTree body ->
                 add(results, path.getParentPath().getLeaf(), path, body);
-            case IdentifierTree _, MemberSelectTree _, MemberReferenceTree _ -> {
+            case IdentifierTree _,MemberSelectTree _,MemberReferenceTree _ -> {
                 if (!isAssigned(path)) {
                     add(uses, element(path), path.getParentPath(), path.getLeaf());
                 }

@@ -24,7 +24,8 @@ record ValueClasses(Mirrors mirrors) {
         return mirrors.hierarchy(type)
                 .stream()
                 .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
-                .filter(field -> Collections.disjoint(field.getModifiers(), Set.of(Modifier.STATIC, Modifier.TRANSIENT)))
+                .filter(field -> Collections.disjoint(field.getModifiers(),
+                        Set.of(Modifier.STATIC, Modifier.TRANSIENT)))
                 .toList();
     }
 
@@ -48,7 +49,8 @@ record ValueClasses(Mirrors mirrors) {
                     + ". A bean belongs into a final field");
         } else if (type.getAnnotationMirrors()
                 .stream()
-                .anyMatch(mark -> STEREOTYPES.contains(mark.getAnnotationType().asElement().getSimpleName().toString()))) {
+                .anyMatch(mark -> STEREOTYPES
+                        .contains(mark.getAnnotationType().asElement().getSimpleName().toString()))) {
             return Optional.of("is a bean, not a value; keep it in a final field that the constructor sets");
         } else if (type.getNestingKind().isNested() && !type.getModifiers().contains(Modifier.STATIC)) {
             return Optional.of("is an inner class, so it holds the object around it; make it static");

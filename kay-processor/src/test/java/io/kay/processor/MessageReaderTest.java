@@ -9,8 +9,8 @@ import io.kay.fixtures.Tier;
 class MessageReaderTest extends RefusalTest {
 
     private static final String ALLOWED = "; use a primitive, an enum, Id, String, BigDecimal, UUID,"
- + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
- + " these. Any other class needs a converter, named by @ConvertedBy";
+            + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
+            + " these. Any other class needs a converter, named by @ConvertedBy";
 
     private static final String KEYS = " cannot be the key of a map; use a whole number, an enum, Id, String, Instant,"
             + " Duration, LocalDate or UUID, or a List of records";

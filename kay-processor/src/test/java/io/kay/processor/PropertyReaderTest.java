@@ -117,7 +117,7 @@ class PropertyReaderTest extends RefusalTest {
                 abstract LongMap<Wheel> wheels(); // here
                 """, "Car.wheels.bytes: byte[] is not a type that an element of a list or map can have;"
                 + " use a primitive, an enum, Id, String with @MaxLength,"
- + " BigDecimal, UUID, a class of java.time, or a record of these");
+                + " BigDecimal, UUID, a class of java.time, or a record of these");
     }
 
     @Test

@@ -17,8 +17,8 @@ class PublishesCheckTest extends RefusalTest {
             "package io.kay.events; public @interface Publishes { Class<?>[] value(); }";
     private static final String ALLOWED = " is not a type that an event can have; use a primitive, an enum, Id, String,"
             + " BigDecimal, UUID,"
- + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
- + " these. Any other class needs a converter, named by @ConvertedBy";
+            + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
+            + " these. Any other class needs a converter, named by @ConvertedBy";
 
     private Map<String, String> library = Map.of("io/kay/events/Publishes.java", ANNOTATION);
 

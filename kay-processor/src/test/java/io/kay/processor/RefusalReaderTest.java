@@ -56,8 +56,8 @@ class RefusalReaderTest extends RefusalTest {
                 @Refusal record Leaky(List<Answer<Long>> handles) {} // here
                 """, "Odd.value: Object is not a type that a refusal can have; use a primitive, an enum, Id, String,"
                 + " BigDecimal, UUID,"
- + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
- + " these. Any other class needs a converter, named by @ConvertedBy",
+                + " a class of java.time, a record or a class of these, or an array, List, Set, Map or Optional of"
+                + " these. Any other class needs a converter, named by @ConvertedBy",
                 "Shipped.status: a problem detail has a member of this name already; rename the component",
                 "Leaky: clients see a refusal, so it cannot have an Answer; leave the handle out");
     }

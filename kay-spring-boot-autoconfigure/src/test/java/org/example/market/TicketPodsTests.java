@@ -67,7 +67,8 @@ class TicketPodsTests {
         private World world;
         @Key @GeneratedKey private long id;
 
-        @Spawn public void open() {}
+        @Spawn
+        public void open() {}
 
         public long split(@RequestId String request) { return world.create(Ticket.class, Long.class, Ticket::open); }
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-
 import javax.tools.ToolProvider;
 
 import org.springframework.core.io.ClassPathResource;

@@ -324,7 +324,9 @@ class ValueMatrixTests {
 
     @TestFactory
     Stream<DynamicTest> anImportReadsJson() {
-        return eachType("import", holders -> assertImported(holders, holders.row().samples().stream()
+        return eachType("import", holders -> assertImported(holders, holders.row()
+                .samples()
+                .stream()
                 .map(sample -> """
                         {"name": "%s", "item": %s, "list": %s}
                         """.formatted(sample.key(), sample.json(), allJson(holders)))

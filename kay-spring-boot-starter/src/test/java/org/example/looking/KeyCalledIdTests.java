@@ -46,7 +46,8 @@ class KeyCalledIdTests {
         @Autowired
         Visit(@Value("V") String prefix) { this.prefix = prefix; }
 
-        @Spawn public void book() { code = prefix + id; }
+        @Spawn
+        public void book() { code = prefix + id; }
     }
 
     @ActorType

@@ -40,7 +40,10 @@ final class Detached {
                 yield entries;
             }
             case ValueType.Composite whole -> whole
-                    .create(whole.components().stream().map(part -> copy(whole.get(value, part), part.type())).toList());
+                    .create(whole.components()
+                            .stream()
+                            .map(part -> copy(whole.get(value, part), part.type()))
+                            .toList());
         };
     }
 }

@@ -87,7 +87,8 @@ class GeneratedKeysTest {
     static class Seat {
         @Key @GeneratedKey(from = Integer.MAX_VALUE) private int number;
 
-        @Spawn public void open() {}
+        @Spawn
+        public void open() {}
     }
 
     private final ActorTestKitBuilder types = ActorTestKit.of(Ticket.class, Note.class, Seat.class);
@@ -198,7 +199,8 @@ class GeneratedKeysTest {
                     .forEach(CompletableFuture::join);
 
             List<CompletableFuture<List<Long>>> splits =
-                    IntStream.rangeClosed(1, 100).mapToObj(key -> all.ask(key, ticket -> ticket.split("s", 30)))
+                    IntStream.rangeClosed(1, 100)
+                            .mapToObj(key -> all.ask(key, ticket -> ticket.split("s", 30)))
                             .toList();
 
             assertThat(splits).flatMap(CompletableFuture::join)

@@ -80,17 +80,27 @@ class InitializersTest {
                 .isEqualTo(Shop.class.getDeclaredField(field).get(new Shop()));
     }
 
-    static class Now { LocalDateTime value = LocalDateTime.now(); }
+    static class Now {
+        LocalDateTime value = LocalDateTime.now();
+    }
 
-    static class NewDate { Date value = new Date(); }
+    static class NewDate {
+        Date value = new Date();
+    }
 
-    static class DefaultLocale { Optional<Locale> value = Optional.of(Locale.getDefault()); }
+    static class DefaultLocale {
+        Optional<Locale> value = Optional.of(Locale.getDefault());
+    }
 
-    static class DefaultZone { ZoneId[] value = {ZoneId.systemDefault()}; }
+    static class DefaultZone {
+        ZoneId[] value = {ZoneId.systemDefault()};
+    }
 
     static class Stamp extends NewDate {}
 
-    static class Stamped { Stamp value = new Stamp(); }
+    static class Stamped {
+        Stamp value = new Stamp();
+    }
 
     static class Counted {
         static final int[] COUNT = {0};

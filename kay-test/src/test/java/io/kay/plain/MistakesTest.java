@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.annotation.processing.SupportedAnnotationTypes;
@@ -20,6 +19,7 @@ import javax.annotation.processing.SupportedSourceVersion;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,42 +48,43 @@ class MistakesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            private final List<String> lines = new ArrayList<>();              | Cart.lines  | remove final
-            @io.kay.transaction.Unique private List<Long> all; | Cart.all | state that is one value
-            @io.kay.transaction.Unique(fields = "a") private long a; | Cart.a | on the class
-            @ActorType @io.kay.transaction.Unique(fields = "b") public static class In { private long a; } | In.b | [a]
-            public record Mail(@io.kay.transaction.Unique String text) {} | Mail.text | neither in a record
-            long total;                                                        | Cart.total  | add private
-            @interface Autowired {} @Autowired private Runnable mail;          | Cart.mail   | in the constructor
-            private TreeSet<String> lines;                                     | Cart.lines  | List, Set
-            sealed interface Pay {} record Cash() implements Pay {} private Pay pay; | Cart.pay | a @Nullable component
-            private Cart parent;                                               | Cart.parent | KeyAddress<Cart>
-            class Line { int count; } private Line line;                       | Cart.line   | make it static
-            @io.kay.value.ConvertedBy(Cart.class) static class Tax { int rate; } private Tax tax; | Cart.tax | S toStored(T value)
-            private StringBuilder note;                                        | Cart.note   | @ConvertedBy
-            private Map<Float, Long> seen;                                     | Cart.seen   | use String, a whole number
-            private transient long cache;                                      | Cart.cache  | remove transient
-            private static long all;                                           | Cart.all    | remove static
-            private Long id;                                                   | Cart.id     | add @Key
-            protected long total;                                              | Cart.total  | add private
-            Cart(int one) {} Cart(long other) {}                               | Cart        | @Autowired
-            @Key @io.kay.hidden.Hidden private String pin;                     | Cart.pin    | remove @Hidden
-            @io.kay.value.GeneratedKey private long n;                         | Cart.n      | add @Key
-            @Key @io.kay.value.GeneratedKey private Month n;                   | Cart.n      | use long, int, UUID
-            @Key @io.kay.value.GeneratedKey(from = 0) private int n;           | Cart.n      | use 1 to 2147483647
-            private Alarm bell;                                                | Cart.bell   | @OnAlarm
-            @OnAlarm("bell") void ring() {}                                    | Cart.ring   | private Alarm bell
-            public void add(int n) {} public void add(long n) {}               | Cart.add    | rename one
-            public final void add() {}                                         | Cart.add    | remove final
-            record Add() implements Message<Cart> {} public void add(int n) {} | Cart.add    | rename one of them
-            public void add(Runnable then) {}                                  | Add.then    | remove public
-            public Thread worker() { return null; }                            | Cart.Worker | remove public
-            public void add(World world) {}                                    | Cart.add    | private World world
-            @Essential void add() {}                                           | Cart.add    | make it public
-            @io.kay.stale.MayBeStale(seconds = 2) void add() {}                | Cart.add    | make it public
-            @Key private String name; @Spawn public void open(String name) {}  | Cart.open   | remove that parameter
-            """)
+    @CsvSource(delimiter = '|', quoteCharacter = '`',
+            textBlock = """
+                    private final List<String> lines = new ArrayList<>();              | Cart.lines  | remove final
+                    @io.kay.transaction.Unique private List<Long> all; | Cart.all | state that is one value
+                    @io.kay.transaction.Unique(fields = "a") private long a; | Cart.a | on the class
+                    @ActorType @io.kay.transaction.Unique(fields = "b") public static class In { private long a; } | In.b | [a]
+                    public record Mail(@io.kay.transaction.Unique String text) {} | Mail.text | neither in a record
+                    long total;                                                        | Cart.total  | add private
+                    @interface Autowired {} @Autowired private Runnable mail;          | Cart.mail   | in the constructor
+                    private TreeSet<String> lines;                                     | Cart.lines  | List, Set
+                    sealed interface Pay {} record Cash() implements Pay {} private Pay pay; | Cart.pay | a @Nullable component
+                    private Cart parent;                                               | Cart.parent | KeyAddress<Cart>
+                    class Line { int count; } private Line line;                       | Cart.line   | make it static
+                    @io.kay.value.ConvertedBy(Cart.class) static class Tax { int rate; } private Tax tax; | Cart.tax | S toStored(T value)
+                    private StringBuilder note;                                        | Cart.note   | @ConvertedBy
+                    private Map<Float, Long> seen;                                     | Cart.seen   | use String, a whole number
+                    private transient long cache;                                      | Cart.cache  | remove transient
+                    private static long all;                                           | Cart.all    | remove static
+                    private Long id;                                                   | Cart.id     | add @Key
+                    protected long total;                                              | Cart.total  | add private
+                    Cart(int one) {} Cart(long other) {}                               | Cart        | @Autowired
+                    @Key @io.kay.hidden.Hidden private String pin;                     | Cart.pin    | remove @Hidden
+                    @io.kay.value.GeneratedKey private long n;                         | Cart.n      | add @Key
+                    @Key @io.kay.value.GeneratedKey private Month n;                   | Cart.n      | use long, int, UUID
+                    @Key @io.kay.value.GeneratedKey(from = 0) private int n;           | Cart.n      | use 1 to 2147483647
+                    private Alarm bell;                                                | Cart.bell   | @OnAlarm
+                    @OnAlarm("bell") void ring() {}                                    | Cart.ring   | private Alarm bell
+                    public void add(int n) {} public void add(long n) {}               | Cart.add    | rename one
+                    public final void add() {}                                         | Cart.add    | remove final
+                    record Add() implements Message<Cart> {} public void add(int n) {} | Cart.add    | rename one of them
+                    public void add(Runnable then) {}                                  | Add.then    | remove public
+                    public Thread worker() { return null; }                            | Cart.Worker | remove public
+                    public void add(World world) {}                                    | Cart.add    | private World world
+                    @Essential void add() {}                                           | Cart.add    | make it public
+                    @io.kay.stale.MayBeStale(seconds = 2) void add() {}                | Cart.add    | make it public
+                    @Key private String name; @Spawn public void open(String name) {}  | Cart.open   | remove that parameter
+                    """)
     void theCompilerRefuses(String members, String thing, String wayOut) throws IOException {
         assertThat(compile("1", "@ActorType public class Cart { " + members + " }").lines())
                 .anySatisfy(line -> assertThat(line).contains("Cart.java", "error", thing + ":", wayOut))

@@ -187,7 +187,8 @@ final class RandomProgram {
                         private char letter = 'x';
                         private @org.jspecify.annotations.Nullable Integer unknown;
                         private LocalTime opens = LocalTime.of(9, 30);
-                        """ : "private long c;", upgraded ? "renamed, added, patience, usual, first, letter, \"\" + unknown, opens" : "c",
+                        """ : "private long c;",
+                        upgraded ? "renamed, added, patience, usual, first, letter, \"\" + unknown, opens" : "c",
                         program.methods);
     }
 

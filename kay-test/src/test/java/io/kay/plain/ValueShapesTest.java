@@ -24,8 +24,7 @@ import io.kay.fixtures.Tier;
 @FromTier(Tier.CI)
 class ValueShapesTest {
 
-    @TempDir
-    Path temp;
+    @TempDir Path temp;
 
     private static String repeated(int times, IntFunction<String> text) {
         return IntStream.range(0, times).mapToObj(text).collect(Collectors.joining("\n"));

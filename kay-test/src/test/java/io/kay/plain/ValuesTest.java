@@ -188,7 +188,10 @@ class ValuesTest {
             return lines.toString();
         }
 
-        public void read(List<@Nullable Integer> more) { readings.addAll(more); totals.put(YearMonth.of(2030, 1), null); }
+        public void read(List<@Nullable Integer> more) {
+            readings.addAll(more);
+            totals.put(YearMonth.of(2030, 1), null);
+        }
 
         public List<@Nullable Integer> readings() { return readings; }
 
@@ -205,7 +208,8 @@ class ValuesTest {
     void aValueIsAbsentUntilItIsSetAndAfterItIsCleared() {
         assertThat(order.optionals()).isEqualTo(NOTHING);
 
-        order.set(Role.ADMIN, "", Instant.EPOCH.atZone(ZoneId.of("Europe/Rome")), Pattern.compile("a+"), new Line(null));
+        order.set(Role.ADMIN, "", Instant.EPOCH.atZone(ZoneId.of("Europe/Rome")), Pattern.compile("a+"),
+                new Line(null));
         assertThat(order.optionals()).isEqualTo(
                 "[ADMIN, , Optional[1970-01-01T00:00:00Z], 1970-01-01T01:00+01:00[Europe/Rome], a+, null0nullnull]");
 
@@ -228,14 +232,16 @@ class ValuesTest {
                 .snapshots(SnapshotSettings.in(directory))
                 .commits(true)
                 .start();
-        for (Consumer<Order> step : List.<Consumer<Order>>of(it -> it.fill(Set.of("tea")), Order::changeInPlace, Order::raise)) {
+        for (Consumer<Order> step : List.<Consumer<Order>>of(it -> it.fill(Set.of("tea")), Order::changeInPlace,
+                Order::raise)) {
             try (Engine system = start.get()) {
                 step.accept(system.actors(Order.class).of("1"));
             }
         }
         try (Engine system = start.get()) {
             assertThat(system.actors(Order.class).of("1").mutables())
-                    .isEqualTo("[5, 7, [sea], 1, best0nullcard0nullnull, [tea01.50null], {GUEST=[bob], AUDITOR=[ann]}]");
+                    .isEqualTo(
+                            "[5, 7, [sea], 1, best0nullcard0nullnull, [tea01.50null], {GUEST=[bob], AUDITOR=[ann]}]");
         }
     }
 
@@ -269,14 +275,17 @@ class ValuesTest {
         Line cycle = new Line("tea");
         cycle.gift = cycle;
 
-        assertThatThrownBy(() -> order.set(null, null, null, null, cycle)).hasMessageContaining("Line refers back to itself");
-        assertThatThrownBy(() -> order.set(null, null, null, null, new Line("tea") {})).hasMessageContaining("where a Line is declared");
+        assertThatThrownBy(() -> order.set(null, null, null, null, cycle))
+                .hasMessageContaining("Line refers back to itself");
+        assertThatThrownBy(() -> order.set(null, null, null, null, new Line("tea") {}))
+                .hasMessageContaining("where a Line is declared");
         assertThat(order.optionals()).isEqualTo(NOTHING);
     }
 
     @Test
     void anAnswerMayBeNullOnEachWay() {
-        try (Engine system = new ActorSystemBuilder().actorType(Order.class).workers(1).failurePolicy(FailurePolicy.UNDO).start()) {
+        try (Engine system =
+                new ActorSystemBuilder().actorType(Order.class).workers(1).failurePolicy(FailurePolicy.UNDO).start()) {
             Actors<Order> orders = system.actors(Order.class);
             var note = orders.question(Order::note);
             ReactiveActorSystem reactive = new ReactiveActorSystem(system);
@@ -288,7 +297,9 @@ class ValuesTest {
             assertThat(reactive.askEach(orders.all(), note).collectList().block()).isEmpty();
 
             long before = NOTES_READ.get();
-            var first = reactive.watchAnswers(new KeyAddress<>(Order.class, "1"), note, Duration.ofMillis(1)).next().toFuture();
+            var first = reactive.watchAnswers(new KeyAddress<>(Order.class, "1"), note, Duration.ofMillis(1))
+                    .next()
+                    .toFuture();
             while (NOTES_READ.get() < before + 3 && !first.isDone()) {
                 Thread.yield();
             }
@@ -301,7 +312,8 @@ class ValuesTest {
     void aRepeatedRequestIsKnownByItsValues() {
         assertThat(order.add("a", new LinkedHashSet<>(List.of("tea", "jam")), new Line("card"))).isNull();
         assertThat(order.add("a", new LinkedHashSet<>(List.of("jam", "tea")), new Line("card"))).isNull();
-        assertThatThrownBy(() -> order.add("a", Set.of("tea", "jam"), new Line("bow"))).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> order.add("a", Set.of("tea", "jam"), new Line("bow")))
+                .isInstanceOf(RefusedException.class);
 
         order.rate("b", null);
         order.rate("b", null);

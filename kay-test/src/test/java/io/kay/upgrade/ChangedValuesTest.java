@@ -282,6 +282,7 @@ class ChangedValuesTest {
     @ConvertedBy(Code.class)
     record Code(int number) {
         static String toStored(Code code) { return Integer.toString(code.number); }
+
         static Code fromStored(String text) { return new Code(Integer.parseInt(text)); }
     }
 
@@ -289,6 +290,7 @@ class ChangedValuesTest {
     @Formerly("Code")
     record Pin(String digits) {
         static String toStored(Pin pin) { return pin.digits; }
+
         static Pin fromStored(String text) { return new Pin(text); }
     }
 
@@ -369,6 +371,7 @@ class ChangedValuesTest {
         private int[] marks = new int[2];
 
         public String initialized() { return text(since, locale, marks); }
+
         public String show() { return text(code, none, zero, point, never, empty, time, currency, other); }
     }
 
@@ -508,6 +511,7 @@ class ChangedValuesTest {
         private Year year;
 
         public void exist() { note = null; }
+
         public void fail() { note = ""; year = Year.of(2030); throw new IllegalStateException("Broken"); }
     }
 
@@ -546,6 +550,7 @@ class ChangedValuesTest {
         private boolean exists;
 
         public void exist() { exists = true; }
+
         public void fail() { time = Instant.ofEpochSecond(5); throw new IllegalStateException("Broken"); }
     }
 
@@ -557,7 +562,9 @@ class ChangedValuesTest {
         private boolean exists;
 
         public void exist() { exists = true; }
+
         public void fail() { time = null; }
+
         public String show() { return text(time); }
     }
 

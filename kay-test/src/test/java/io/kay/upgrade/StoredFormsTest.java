@@ -30,6 +30,7 @@ class StoredFormsTest {
 
     interface PatternText {
         static String toStored(Pattern pattern) { return pattern.pattern(); }
+
         static Pattern fromStored(String text) { return Pattern.compile(text); }
     }
 

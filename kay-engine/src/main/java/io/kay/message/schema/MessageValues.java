@@ -52,7 +52,8 @@ public final class MessageValues {
         return switch (schema) {
             case Schema.Fixed fixed when fixed.kind() == FieldKind.DOUBLE -> bytes.getDouble() + 0.0; // -0.0 + 0.0 is 0.0
             case Schema.Fixed fixed when fixed.kind() == FieldKind.FLOAT -> bytes.getFloat() + 0.0f;
-            case Schema.Fixed fixed when fixed.kind() == FieldKind.ANSWER -> Answer.ofBits(bytes.getLong(), bytes.getLong());
+            case Schema.Fixed fixed when fixed.kind() == FieldKind.ANSWER ->
+                Answer.ofBits(bytes.getLong(), bytes.getLong());
             case Schema.Fixed fixed -> take(fixed.bytes());
             case Schema.Enumeration _ -> bytes.getShort();
             case Schema.Text _ -> {
@@ -70,8 +71,9 @@ public final class MessageValues {
             case Schema.Option option -> bytes.get() == 0 ? List.of() : List.of(value(option.element()));
             case Schema.Composite composite ->
                 composite.components().stream().map(component -> value(component.schema())).toList();
-            case Schema.Named(String name, Schema.Sequence(Schema element)) when name.equals("Set") && !element.isEmpty() ->
- unordered(element);
+            case Schema.Named(String name, Schema.Sequence(Schema element)) when name.equals("Set")
+                    && !element.isEmpty() ->
+                unordered(element);
             case Schema.Named named -> value(named.stored());
             case Schema.Recursion recursion -> value(recursion.record());
         };

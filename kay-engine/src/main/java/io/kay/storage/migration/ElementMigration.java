@@ -38,8 +38,9 @@ final class ElementMigration {
         size = parts.stream().mapToInt(part -> part.offset() + part.size()).max().orElse(0);
         boolean plain = FieldSchemas.holdsPlainValues(now);
         if (plain != FieldSchemas.holdsPlainValues(before) && components.steps().isEmpty()) {
-            findings.problems().add(now.name() + (plain ? " held records and now holds plain values"
-                    : " held plain values and now holds records without a @Formerly(\"this\") component"));
+            findings.problems()
+                    .add(now.name() + (plain ? " held records and now holds plain values"
+                            : " held plain values and now holds records without a @Formerly(\"this\") component"));
         }
         if (FieldSchemas.textKey(before) instanceof Schema.Enumeration was
                 && FieldSchemas.textKey(now) instanceof Schema.Enumeration is && !was.equals(is)) {

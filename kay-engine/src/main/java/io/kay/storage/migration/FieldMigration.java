@@ -97,8 +97,9 @@ final class FieldMigration {
                 findings.fields().add(path, tree != null);
             }
             initial.addAll(FieldConstant.of(field, tree));
-            findings.changes().add(name + " is new and starts as "
-                    + (absent ? "absent" : findings.backfills().showInitial(path, false)));
+            findings.changes()
+                    .add(name + " is new and starts as "
+                            + (absent ? "absent" : findings.backfills().showInitial(path, false)));
         } catch (SnapshotException e) {
             findings.problems().add(name + " " + e.getMessage());
         }
@@ -141,8 +142,9 @@ final class FieldMigration {
         dropped.forEach((path, field) -> {
             MemorySegment value = field.kind().hasTail() ? Objects.requireNonNull(contents.get(field.name()))
                     : MemorySegment.ofArray(bytes).asSlice(field.offset(), field.size());
-            findings.fields().drop(path, !FieldBytes.isPresent(field, bytes) || (field.kind() != FieldKind.ENUM
-                    && !flags.dropsFlagOf(field) && FieldBytes.isZero(field, value)));
+            findings.fields()
+                    .drop(path, !FieldBytes.isPresent(field, bytes) || (field.kind() != FieldKind.ENUM
+                            && !flags.dropsFlagOf(field) && FieldBytes.isZero(field, value)));
         });
         flags.countDropped(bytes);
         for (FieldStep step : steps) {

@@ -50,8 +50,9 @@ final class FieldStep {
         } else if (now.isPacked()) {
             packed = Objects.equals(before.form(), now.form()) ? null : new SchemaMigration(from, to, path, findings);
         } else if (before.inRow() != now.inRow()) {
-            findings.changes().add(name + " now lies " + (now.inRow() == 0 ? "outside the row"
-                    : "in the row, up to " + now.inRow() + (now.isBoundedList() ? " elements" : " digits")));
+            findings.changes()
+                    .add(name + " now lies " + (now.inRow() == 0 ? "outside the row"
+                            : "in the row, up to " + now.inRow() + (now.isBoundedList() ? " elements" : " digits")));
         } else if (!FieldSchemas.isCollection(now) && !show(before).equals(show(now))) {
             findings.changes().add(change);
         } else {

@@ -165,7 +165,8 @@ final class ManifestReader {
             FieldForm form = isNext(ManifestWriter.FORM) ? FieldForms.named(text(take(ManifestWriter.FORM)[1])) : null;
             List<StateField> element = what.equals("field") ? fields("element") : List.of();
             fields.add(new StateField(text(words[1]), FieldKind.valueOf(words[2]), Integer.parseInt(words[3]),
-                    Integer.parseInt(words[4]), constants, Integer.parseInt(words[5]), element, List.of(), inRow, form, -1, null));
+                    Integer.parseInt(words[4]), constants, Integer.parseInt(words[5]), element, List.of(), inRow, form,
+                    -1, null));
         }
         return fields;
     }

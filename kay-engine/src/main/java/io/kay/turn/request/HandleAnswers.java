@@ -78,7 +78,8 @@ public final class HandleAnswers {
         MessageType asked = question(handle);
         Object value = given == null && (asked == null || asked.question().answersNothing()) ? true : given;
         if (value == null && !asked.question().mayAnswerNull()) {
- throw new NullPointerException("An answer must not be null: use an empty text or list, Id.none(), or a record that says so");
+            throw new NullPointerException(
+                    "An answer must not be null: use an empty text or list, Id.none(), or a record that says so");
         }
         if (asked != null && AnswerHandles.leadsToRecord(handle)) {
             send(handle, KeptOutcome.answered(asked, value));

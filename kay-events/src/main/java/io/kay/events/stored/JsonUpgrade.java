@@ -194,9 +194,9 @@ final class JsonUpgrade {
                 record.set(component.name(),
                         lacksValue(stored.get(name), part, component.type()) && isBackfilled(component)
                                 && part.present().becomes(component.type())
-                                ? initial(component, type)
-                                : upgraded(stored.get(name), part, component.type(),
-                                        type.type().getSimpleName() + "." + component.name()));
+                                        ? initial(component, type)
+                                        : upgraded(stored.get(name), part, component.type(),
+                                                type.type().getSimpleName() + "." + component.name()));
             }
         }
         if (!unused.isEmpty() && !added.isEmpty()) {

@@ -197,7 +197,7 @@ final class Shapes {
 
     private static boolean holdsHidden(ValueType type, Set<ValueType> seen) {
         return seen.add(type) && switch (type) {
-            case ValueType.Simple _, ValueType.Unsupported _ -> false;
+            case ValueType.Simple _,ValueType.Unsupported _ -> false;
             case ValueType.Option option -> holdsHidden(option.element(), seen);
             case ValueType.Sequence sequence -> holdsHidden(sequence.element(), seen);
             case ValueType.Mapping map -> holdsHidden(map.key(), seen) || holdsHidden(map.value(), seen);

@@ -112,7 +112,8 @@ record Cells(SqlValues values) {
             case MonthDay day -> day.toString();
             case String text when form.name().equals("Period") -> interval(Period.parse(text));
             default -> { // a column without a time zone ignores the offset in the text of an instant
-                Object stored = form.ofJdk().filter(Form::isShownAsItself).map(one -> one.toStored(shown)).orElse(shown);
+                Object stored =
+                        form.ofJdk().filter(Form::isShownAsItself).map(one -> one.toStored(shown)).orElse(shown);
                 yield of(stored instanceof Pair<?, ?> pair ? pair.first() : stored);
             }
         };

@@ -258,7 +258,8 @@ class AgreementWithPostgresTests {
         String by = pick(List.of("amount", "note", "rank", "serial", "price", "place.city"));
         String of = pick(List.of("amount", "price", "serial", "place.floor"));
         String select = ("select BY, count(*), count(OF), sum(OF), avg(OF::numeric(60, 30)), min(OF), max(OF) from"
-                + " things where ").replace("BY", quoted(by)).replace("OF", quoted(of)) + where + " group by 1 order by 1";
+                + " things where ").replace("BY", quoted(by)).replace("OF", quoted(of)) + where
+                + " group by 1 order by 1";
         List<String> expected = new ArrayList<>();
         try (ResultSet result = sql.executeQuery(select)) {
             while (result.next()) {
@@ -358,7 +359,7 @@ class AgreementWithPostgresTests {
     private Data data(int number) {
         return new Data(number, orNull(INTS), orNull(DECIMALS), orNull(TEXTS), orNull(List.of(Role.values())),
                 orNull(TIMES), orNull(ZONED), orNull(HOURS), Optional.ofNullable(orNull(LONGS)),
-                        orNull(List.of(place())),
+                orNull(List.of(place())),
                 some(TEXTS), some(DECIMALS), some(TIMES), some(List.of(place(), place())));
     }
 

@@ -76,9 +76,11 @@ class TypesInQueriesTests {
     interface View {
         Optional<Code> getCode();
 
-        @Nullable Money getTotal();
+        @Nullable
+        Money getTotal();
 
-        @Nullable String getAddressCity();
+        @Nullable
+        String getAddressCity();
     }
 
     static class Bean {
@@ -141,7 +143,7 @@ class TypesInQueriesTests {
                 Set.of(Bill.Role.AUDITOR));
         return new Bill.All(due, due.toLocalDateTime(), new Date(n), Year.of(n), n == 9 ? Locale.GERMANY : Locale.UK,
                 URI.create("urn:bill:" + n), BigInteger.valueOf(n), Period.ofWeeks(n), new Code(n), new Weight(n),
-                        money,
+                money,
                 n == 9 ? new Bill.Address("Rome", new Bill.Address("Pisa", new Bill.Address("Bari", null)))
                         : new Bill.Address(null, null),
                 new Bill.Photo(List.of(line), Map.of(Bill.Role.PAYER, due), List.of(money), List.of((byte) n)),
@@ -224,8 +226,11 @@ class TypesInQueriesTests {
 
     @Test
     void constantsTakeAndGiveTheDeclaredClasses() {
-        Row<Bill> row = all.where(CODES.contains(NINE.code()).and(TOTAL.is(NINE.total())).and(ADDRESS.isNotNull())
-                .and(LINES_SELLER.isNotNull()).and(SUMS.contains(YearMonth.of(2030, 9)))).list().join().getFirst();
+        Row<Bill> row = all.where(CODES.contains(NINE.code())
+                .and(TOTAL.is(NINE.total()))
+                .and(ADDRESS.isNotNull())
+                .and(LINES_SELLER.isNotNull())
+                .and(SUMS.contains(YearMonth.of(2030, 9)))).list().join().getFirst();
 
         assertThat(List.<Object>of(row.get(DUE), row.get(SEEN), row.get(LOCALE), row.get(SERIAL), row.get(CODE)))
                 .containsExactly(NINE.due(), NINE.seen(), NINE.locale(), NINE.serial(), NINE.code());

@@ -82,7 +82,8 @@ class UnsetReferencesTests {
     @CsvSource({"0", "1"})
     void anOptionalResultShowsTheKeyZeroUnlessTheFieldIsUnmarked(long number) {
         kit.actors(Dock.class).of(number).open();
-        kit.actors(Ship.class).of("Argo")
+        kit.actors(Ship.class)
+                .of("Argo")
                 .moor(new KeyAddress<>(Dock.class, number), kit.actors(Dock.class).find(number).join().orElseThrow());
         Berth berth = new Berth(number);
 

@@ -81,7 +81,8 @@ final class CommandCheck {
             throw refusal(given, "does not set " + setting.property, wayToSpell(given, setting));
         }
         LogFactory.getLog(CommandCheck.class)
-                .warn(given.name() + " does not set " + setting.property + ", so kay ignores it. " + wayToSpell(given, setting));
+                .warn(given.name() + " does not set " + setting.property + ", so kay ignores it. "
+                        + wayToSpell(given, setting));
     }
 
     private Given argument(String argument) {

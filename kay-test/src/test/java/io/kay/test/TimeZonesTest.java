@@ -28,7 +28,7 @@ class TimeZonesTest {
         public TimeZone zone() { return zone; }
     }
 
-    @AutoClose private final ActorTestKit kit = ActorTestKit.of(Office.class);
+    @AutoClose private final ActorTestKit kit = ActorTestKit.of(Office.class).seed(1);
     private final Office office = kit.actors(Office.class).of(1L);
 
     @Test

@@ -47,6 +47,14 @@ public class Application {
         static Code fromStored(String text) { return new Code(Integer.parseInt(text.substring(1))); }
     }
 
+    public interface Happened {}
+
+    @org.springframework.stereotype.Component
+    public record Listener(Consumer<Record> events) {
+        @KayListener("all")
+        void on(Happened event) { events.accept((Record) event); }
+    }
+
     @ActorType
     public static class Owner {
         @Key private long number;

@@ -1,10 +1,10 @@
 @ActorType
 @ConvertedBy(CodeText.class)
 @KeepHistory(value = "1d", arguments = true)
-@Publishes($Holder.Opened.class) // version 1
+@Publishes($Holder.Opened.class)
 public class $Holder {
 
-    public record Opened(String name, $Type item, List<$Marked> list) {}
+    public record Opened(String name, $Type item, List<$Marked> list) implements Happened {}
 
     public record View(String name, $Type item, List<$Marked> list) {}
 
@@ -37,7 +37,7 @@ public class $Holder {
             former = item; // version 1
             present.add(item);
         }
-        world.publish(new Opened(name, item, list)); // version 1
+        world.publish(new Opened(name, item, list));
     }
 
     public State state() { return new State(item, untouched, item, item, list, present, map); } // version 1
@@ -71,12 +71,9 @@ public class $Holder {
     }
 
     @RestController
-    public record Web(Actors<$Holder> holders, Consumer<Record> events) {
+    public record Web(Actors<$Holder> holders) {
 
         @GetMapping("/$Holder/{name}")
         State get(@PathVariable String name) { return holders.of(name).state(); }
-
-        @KayListener("$Holder")
-        void on(Opened event) { events.accept(event); }
     }
 }

@@ -4,8 +4,6 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
 import io.kay.Actor;
 import io.kay.Answer;
 import io.kay.Id;
@@ -28,7 +26,7 @@ abstract class Gate implements Actor<Gate> {
     record Toll(BigDecimal price, List<String> cards, Optional<Id<Gate>> other, int attempt) {}
 
     @Refusal
-    record Unnamed(@Nullable String name) {}
+    record Unnamed(String name) {}
 
     record Unmarked(int number) {}
 

@@ -1,5 +1,6 @@
 package io.kay.turn.transaction;
 
+import java.lang.annotation.Target;
 import java.lang.foreign.MemorySegment;
 import java.util.Objects;
 
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.message.MessageType;
+import io.kay.plain.Creation;
 import io.kay.route.KeyHomes;
 import io.kay.route.RegisteredType;
 import io.kay.state.KeyFormat;
@@ -111,7 +113,8 @@ final class IncomingCalls {
         /** A handler gives up its unique values only when it ends, so the instance still has the one of an audit. */
         private Outcome cycle() {
             Callees.Target owner = invocation.birth() != null && invocation.question() == null ? find() : null;
-            if (owner != null) { // a generated key may be that of the caller
+            // A generated key may be that of the caller, and its creator then tries the next one.
+            if (owner != null && Creation.declaredBy(site.turn.type().definition()).isPresent()) {
                 return Outcome.id(Outcome.Kind.KEY_TAKEN, owner.id());
             }
             return invocation.audit() != null ? Outcome.id(Outcome.Kind.ID, invocation.to())

@@ -164,7 +164,7 @@ public final class ObservedActorSystem implements ActorSystem, Watchable, Transa
         }
 
         @Override
-        public byte[] encode(R answer) {
+        public byte[] encode(@Nullable R answer) {
             return watched.encode(answer);
         }
 

@@ -40,10 +40,15 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
 
     void check() {
         for (Element member : source.assigned()) {
-            if (parts.isState(member) || parts.isHandler(member)) {
+            if (parts.isState(member) || (parts.isHandler(member) && !isNullableByItsField(member))) {
                 source.values(member).forEach(value -> check(value, member, member, new HashSet<>()));
             }
         }
+    }
+
+    private boolean isNullableByItsField(Element handler) {
+        return handler instanceof ExecutableElement getter
+                && new PlainAccessors(mirrors, Members.declaring(getter)).isOfNullable(getter);
     }
 
     /** Checks a value for a part of a field or answer: the member itself, or a component of its record. */

@@ -102,7 +102,8 @@ final class PageFiles {
         Map<TypeElement, Shape> keys = keys(types, messages);
         List<MessageModel> refusals = types.stream()
                 .flatMap(type -> new RefusalReader(mirrors, diagnostics, messageReader).read(type).stream())
-                .filter(this::fitsPages)
+                // Most refusals never reach a page, so one that pages cannot read is no error. They get its text.
+                .filter(refusal -> Shapes.beyondPages(refusal.shape()).isEmpty())
                 .toList();
         if (messages.isEmpty() && traits.isEmpty() && keys.isEmpty() && refusals.isEmpty()) {
             delete(target.resolve(file + ".js"), where);
@@ -136,13 +137,6 @@ final class PageFiles {
                 .distinct()
                 .forEach(type -> key(type).ifPresent(key -> keys.put(type, key)));
         return keys;
-    }
-
-    private boolean fitsPages(MessageModel refusal) {
-        Optional<Shape> foreign = Shapes.beyondPages(refusal.shape());
-        foreign.ifPresent(part -> diagnostics.error(refusal.declaration().record(),
-                Shapes.notForPages(refusal.declaration().name(), part)));
-        return foreign.isEmpty();
     }
 
     private Optional<Shape> key(TypeElement type) {

@@ -166,6 +166,7 @@ class ValueShapesTest {
                 }""")).contains("Clock.year: pages cannot have a Year;");
         assertThat(Compiler.JAVAC.compile(temp.resolve("refusal"), List.of(),
                 "public class Desk { @io.kay.failure.Refusal public record Closed(LocalTime until) {} }",
-                "-Akay.typescript=" + temp.resolve("static"))).contains("pages cannot have a LocalTime;");
+                "-Akay.typescript=" + temp.resolve("static"))).isEmpty();
+        assertThat(temp.resolve("static")).doesNotExist();
     }
 }

@@ -206,6 +206,7 @@ class KayPropertiesTests {
                 "kay.turn-messages", "kay.workers", "management.endpoint.kay.access",
                 "management.endpoint.kay.cache.time-to-live", "management.endpoint.kay.roles",
                 "management.endpoint.kay.show-values", "management.endpoint.kay.timeout",
+                "management.endpoint.kay.write-roles",
                 "management.endpoint.kaybrowsers.access", "management.endpoint.kaybrowsers.cache.time-to-live",
                 "management.health.kay-cluster.enabled", "management.health.kay.enabled");
     }

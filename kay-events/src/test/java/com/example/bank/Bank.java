@@ -30,7 +30,7 @@ import io.kay.fixtures.Pods;
 @SpringBootApplication(excludeName = "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration")
 public class Bank {
 
-    static final String MARKER = "marker-4711";
+    public static final String MARKER = "marker-4711";
 
     static SpringApplicationBuilder builder() {
         return new SpringApplicationBuilder(Bank.class).bannerMode(Banner.Mode.OFF)

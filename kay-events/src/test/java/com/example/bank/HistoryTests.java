@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 
 import brave.Tracing;
 import brave.handler.SpanHandler;
+import com.example.loans.Loan;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -164,6 +165,7 @@ class HistoryTests {
 
     private SpringApplicationBuilder application() {
         return Bank.builder()
+                .properties("kay.packages=com.example.bank,com.example.loans")
                 .properties("kay.snapshot.directory=" + data,
                         "spring.datasource.url=jdbc:h2:mem:history;DB_CLOSE_DELAY=-1", "kay.ask.timeout=1m");
     }

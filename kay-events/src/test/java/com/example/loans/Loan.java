@@ -1,4 +1,4 @@
-package com.example.bank;
+package com.example.loans;
 
 import java.time.Year;
 import java.time.ZonedDateTime;
@@ -6,6 +6,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 
+import com.example.bank.Bank;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Fate;
@@ -14,13 +15,14 @@ import io.kay.annotation.Key;
 import io.kay.events.history.KeepHistory;
 import io.kay.hidden.Hidden;
 
+/** It lies outside the bank, which also runs on tables without a column for arguments. */
 @ActorType
 @KeepHistory(value = "1d", arguments = true)
 @SuppressWarnings({"UnusedVariable", "JavaUtilDate"}) // the history reads the fields
 public class Loan {
 
     public static class Guarantor {
-        String name;
+        public String name;
         @Hidden String passport = Bank.MARKER;
     }
 

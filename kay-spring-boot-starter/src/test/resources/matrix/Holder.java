@@ -1,6 +1,7 @@
 @ActorType
 @ConvertedBy(CodeText.class)
-@KeepHistory(value = "1d", arguments = true)
+@KeepHistory("1d")
+@KeepArguments
 @Publishes($Holder.Opened.class)
 public class $Holder {
 

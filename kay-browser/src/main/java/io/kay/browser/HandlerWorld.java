@@ -329,6 +329,9 @@ final class HandlerWorld implements World {
     public <A> Id<A> create(Class<A> type, Consumer<? super A> call) { throw noCalls(); }
 
     @Override
+    public <A, K> K create(Class<A> type, Class<K> keyClass, Consumer<? super A> call) { throw noCalls(); }
+
+    @Override
     public <A> Message<A> message(Class<A> type, Consumer<? super A> call) { throw noCalls(); }
 
     @Override

@@ -2,14 +2,13 @@ package io.kay.transaction;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
-import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
  * Marks a field whose value no two living instances of its actor type may share, in the whole cluster. With accessors,
- * it goes on the getter. On the class, it names fields that are unique together.
+ * it goes on the getter. For several fields, use {@link UniqueTogether}.
  *
  * <pre>{@code
  * @Unique(ignoreCase = true) private String email;
@@ -25,27 +24,10 @@ import java.lang.annotation.Target;
  * <p>The type has the failure policy undo, whatever the default is.
  */
 @Documented
-@Target({ElementType.METHOD, ElementType.FIELD, ElementType.TYPE})
+@Target({ElementType.METHOD, ElementType.FIELD})
 @Retention(RetentionPolicy.RUNTIME)
-@Repeatable(Unique.List.class)
 public @interface Unique {
-
-    /**
-     * {@return the fields that are unique together, in any order} Only for the annotation of a class. A name such as
-     * {@code address.city} stands for a part of a field.
-     */
-    String[] fields() default {};
 
     /** {@return whether texts are equal that differ only in case, or in forms such as full-width letters} */
     boolean ignoreCase() default false;
-
-    /** Holds the rules of a class that has several. */
-    @Documented
-    @Target(ElementType.TYPE)
-    @Retention(RetentionPolicy.RUNTIME)
-    @interface List {
-
-        /** {@return the rules} */
-        Unique[] value();
-    }
 }

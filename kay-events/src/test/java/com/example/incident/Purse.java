@@ -16,19 +16,22 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.events.history.ErasesHistory;
+import io.kay.events.history.KeepArguments;
 import io.kay.events.history.KeepHistory;
 import io.kay.hidden.Hidden;
 
 /** It rounds deposits down. */
 @ActorType
-@KeepHistory(value = "9999d", arguments = true)
+@KeepHistory("9999d")
+@KeepArguments
 @SuppressWarnings("UnusedVariable") // the history reads the fields
 public class Purse {
 
     public record Card(String label, @Hidden String number) {}
 
     @ActorType
-    @KeepHistory(value = "1d", arguments = true)
+    @KeepHistory("1d")
+    @KeepArguments
     @ExpireWhenIdle("1s")
     public static class Voucher {
 

@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Fate;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.events.history.KeepArguments;
 import io.kay.events.history.KeepHistory;
 import io.kay.hidden.Hidden;
 
 /** It lies outside the bank, which also runs on tables without a column for arguments. */
 @ActorType
-@KeepHistory(value = "1d", arguments = true)
+@KeepHistory("1d")
+@KeepArguments
 @SuppressWarnings({"UnusedVariable", "JavaUtilDate"}) // the history reads the fields
 public class Loan {
 

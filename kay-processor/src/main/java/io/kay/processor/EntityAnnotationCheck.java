@@ -73,7 +73,8 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
 
     /** The counterparts of attributes that state a rule, by patterns for {@code name=value}. */
     private static final Map<String, String> RULES = Map.of(
-            "unique=true|uniqueConstraints=.+", UNIQUE,
+            "unique=true", UNIQUE,
+            "uniqueConstraints=.+", "use @UniqueTogether instead",
             "indexes=.+", INDEX,
             "length=.+", "use @MaxLength",
             "scale=.+", "round by setScale in the handler",

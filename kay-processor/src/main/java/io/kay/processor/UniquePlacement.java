@@ -23,6 +23,7 @@ import com.palantir.javapoet.ClassName;
 final class UniquePlacement {
 
     private static final ClassName UNIQUE = ClassName.get("io.kay.transaction", "Unique");
+    private static final ClassName TOGETHER = UNIQUE.peerClass("UniqueTogether");
     private static final List<ClassName> NO_VALUES = Stream.concat(
             Stream.of(ClassName.get(Collection.class), ClassName.get(Map.class)),
             Stream.of("Alarm", "Answer", "External", "World", "IntList", "LongList", "DoubleList", "IdList", "TextList",
@@ -48,10 +49,11 @@ final class UniquePlacement {
                             + " of an actor type on the server");
                     return;
                 }
-                List<String> fields = values(rule, "fields").map(String::valueOf).toList();
-                if (fields.isEmpty() == marked.equals(type)) {
+                List<String> fields =
+                        marked.equals(type) ? values(rule, "fields").map(String::valueOf).toList() : List.of();
+                if (fields.isEmpty() && marked.equals(type)) {
                     diagnostics.error(marked, path + ": put @Unique on one field, or"
-                            + " @Unique(fields = {\"row\", \"number\"}) on the class");
+                            + " @UniqueTogether(fields = {\"row\", \"number\"}) on the class");
                 } else if (fields.isEmpty()) {
                     checkState(marked, marked, path);
                     warnOfFirstValue(marked, path);
@@ -67,8 +69,8 @@ final class UniquePlacement {
     }
 
     private List<AnnotationMirror> rules(Element marked) {
-        return Stream.concat(mirrors.annotation(marked, UNIQUE).stream(),
-                mirrors.annotation(marked, UNIQUE.nestedClass("List"))
+        return Stream.concat(mirrors.annotation(marked, marked instanceof TypeElement ? TOGETHER : UNIQUE).stream(),
+                mirrors.annotation(marked, TOGETHER.nestedClass("List"))
                         .stream()
                         .flatMap(list -> values(list, "value"))
                         .map(AnnotationMirror.class::cast))

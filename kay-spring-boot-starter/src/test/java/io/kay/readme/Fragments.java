@@ -20,6 +20,7 @@ final class Fragments {
             Map.entry("failures.md", "ActorSystem system, Panic panic"),
             Map.entry("history.md", "History history"),
             Map.entry("import.md", "Imports imports"),
+            Map.entry("keys.md", "Actors<Ticket> tickets, World world, String request, String subject"),
             Map.entry("parked-messages.md", ""),
             Map.entry("performance.md", "Actors<Product> products, List<String> skus"),
             Map.entry("placement.md", "Bookings bookings, String event, List<Hold> seats"),

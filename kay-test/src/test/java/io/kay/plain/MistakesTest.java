@@ -52,8 +52,8 @@ class MistakesTest {
             textBlock = """
                     private final List<String> lines = new ArrayList<>();              | Cart.lines  | remove final
                     @io.kay.transaction.Unique private List<Long> all; | Cart.all | state that is one value
-                    @io.kay.transaction.Unique(fields = "a") private long a; | Cart.a | on the class
-                    @ActorType @io.kay.transaction.Unique(fields = "b") public static class In { private long a; } | In.b | [a]
+                    @ActorType @io.kay.transaction.UniqueTogether(fields = {}) public static class In {} | Cart.In | on the class
+                    @ActorType @io.kay.transaction.UniqueTogether(fields = "b") public static class In { private long a; } | In.b | [a]
                     public record Mail(@io.kay.transaction.Unique String text) {} | Mail.text | neither in a record
                     long total;                                                        | Cart.total  | add private
                     @interface Autowired {} @Autowired private Runnable mail;          | Cart.mail   | in the constructor

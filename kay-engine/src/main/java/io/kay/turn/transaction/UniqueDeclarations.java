@@ -23,6 +23,7 @@ import io.kay.extension.Spelling;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.transaction.Unique;
+import io.kay.transaction.UniqueTogether;
 
 /** Reads the rules of an actor type from its annotations, and refuses those that could not hold. */
 final class UniqueDeclarations {
@@ -38,7 +39,7 @@ final class UniqueDeclarations {
                 above(type).forEach(above -> found.putAll(get(above)));
                 Stream.of(type.getDeclaredFields()).forEach(field -> add(field, field.getName(), found));
                 Stream.of(type.getDeclaredMethods()).forEach(getter -> add(getter, getter.getName(), found));
-                for (Unique unique : type.getDeclaredAnnotationsByType(Unique.class)) {
+                for (UniqueTogether unique : type.getDeclaredAnnotationsByType(UniqueTogether.class)) {
                     Declared rule = new Declared(Stream.of(unique.fields()).distinct().toList(), unique.ignoreCase());
                     found.put(rule.toString(), rule);
                 }
@@ -120,7 +121,7 @@ final class UniqueDeclarations {
         };
         if (!isValue) {
             throw new IllegalArgumentException(type.name() + "." + field.name() + " has @Unique, but is a collection or"
-                    + " a handle; name single values in @Unique(fields = ...) on the class");
+                    + " a handle; name single values in @UniqueTogether(fields = ...) on the class");
         }
     }
 

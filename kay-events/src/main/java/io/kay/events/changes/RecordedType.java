@@ -18,6 +18,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.events.history.Change;
 import io.kay.events.history.ErasesHistory;
+import io.kay.events.history.KeepArguments;
 import io.kay.events.history.KeepHistory;
 import io.kay.events.runtime.SetupException;
 import io.kay.extension.CallRecorder;
@@ -75,11 +76,15 @@ public final class RecordedType implements CallRecorder {
     }
 
     public static boolean isRecorded(Class<?> type) {
+        if (recordsArguments(type) && !type.isAnnotationPresent(KeepHistory.class)) {
+            throw new IllegalStateException(
+                    type.getSimpleName() + " has @KeepArguments, but no history; add @KeepHistory");
+        }
         return type.isAnnotationPresent(KeepHistory.class);
     }
 
     static boolean recordsArguments(Class<?> type) {
-        return type.getAnnotation(KeepHistory.class).arguments();
+        return type.isAnnotationPresent(KeepArguments.class);
     }
 
     private void add(StateField field) {

@@ -20,7 +20,7 @@ public interface History {
      * @param change what the call has done
      * @param version the {@code spring.application.version} that ran the call; null if unknown
      * @param arguments by name, with values as in {@link Change.Difference}; null unless they were
-     *        {@linkplain KeepHistory#arguments recorded}. One that was too large is an empty map
+     *        {@linkplain KeepArguments recorded}. One that was too large is an empty map
      */
     record Call(Change change, @Nullable String version, @Nullable Map<String, @Nullable Object> arguments) {}
 

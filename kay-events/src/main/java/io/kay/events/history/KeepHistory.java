@@ -19,11 +19,4 @@ public @interface KeepHistory {
 
     /** {@return how long a change is kept, with its unit, such as {@code 90d}; or a placeholder for a property} */
     String value();
-
-    /**
-     * {@return whether rows have the arguments of their calls} A call with a request id then has a row even if it
-     * changes nothing. Left out are hidden values, parameters with the name of a hidden field, and the arguments of a
-     * handler with {@link ErasesHistory}.
-     */
-    boolean arguments() default false;
 }

@@ -33,6 +33,7 @@ import io.kay.annotation.Spawn;
 import io.kay.index.Index;
 import io.kay.index.OrderedIndex;
 import io.kay.transaction.Unique;
+import io.kay.transaction.UniqueTogether;
 
 /** The actor types of the seeded runs. A cell plays {@link Script}s, and exists in two versions with different rows. */
 public final class Cells {
@@ -107,7 +108,7 @@ public final class Cells {
         world.send(new Sink.Open(text.length() % Sink.COUNT), new Sink.Add(text));
     }
 
-    @Unique(fields = {"mail", "value"})
+    @UniqueTogether(fields = {"mail", "value"})
     public abstract static class Cell implements Playing {
 
         private final Witness witness;

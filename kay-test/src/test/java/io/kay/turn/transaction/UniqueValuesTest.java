@@ -42,6 +42,7 @@ import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
+import io.kay.transaction.UniqueTogether;
 import io.kay.turn.request.RequestHash;
 
 /** Rules for values other than one text, and for several fields. */
@@ -128,8 +129,8 @@ class UniqueValuesTest {
     }
 
     @ActorType
-    @Unique(fields = {"row", "number"})
-    @Unique(fields = {"code.show", "row", "guest"}, ignoreCase = true)
+    @UniqueTogether(fields = {"row", "number"})
+    @UniqueTogether(fields = {"code.show", "row", "guest"}, ignoreCase = true)
     public static class Ticket {
 
         public record Code(String show, int serial) {}
@@ -157,7 +158,7 @@ class UniqueValuesTest {
     }
 
     @ActorType(name = "Desk")
-    @Unique(fields = {"floor", "number"})
+    @UniqueTogether(fields = {"floor", "number"})
     public static class Ruled {
 
         @Key private int key;
@@ -168,7 +169,7 @@ class UniqueValuesTest {
     }
 
     @ActorType(name = "Desk")
-    @Unique(fields = {"number", "floor"})
+    @UniqueTogether(fields = {"number", "floor"})
     public static class Widened {
 
         @Key private int key;
@@ -179,7 +180,7 @@ class UniqueValuesTest {
     }
 
     @ActorType(name = "Desk")
-    @Unique(fields = {"floor", "number"})
+    @UniqueTogether(fields = {"floor", "number"})
     public static class Marked {
 
         @Key private int key;

@@ -5,12 +5,14 @@ import java.util.List;
 import io.kay.*;
 import io.kay.annotation.*;
 import io.kay.events.*;
+import io.kay.events.history.KeepArguments;
 import io.kay.events.history.KeepHistory;
 import io.kay.failure.Refusal;
 import io.kay.imports.correction.Correction;
 
 @ActorType
-@KeepHistory(value = "90d", arguments = true)
+@KeepHistory("90d")
+@KeepArguments
 @Publishes({Wallet.Charge.class, Wallet.Paid.class})
 public class Wallet implements TaskPublisher {
 

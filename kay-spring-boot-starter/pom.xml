@@ -194,6 +194,13 @@
                             <execution>
                                 <id>default-testCompile</id>
                                 <configuration>
+                                    <annotationProcessorPaths>
+                                        <path>
+                                            <groupId>io.kay</groupId>
+                                            <artifactId>kay-processor</artifactId>
+                                            <version>${project.version}</version>
+                                        </path>
+                                    </annotationProcessorPaths>
                                     <compilerArgs combine.children="append">
                                         <!-- japicmp has annotations of an older JAXB than Spring Boot manages. -->
                                         <arg>-Xlint:-classfile</arg>

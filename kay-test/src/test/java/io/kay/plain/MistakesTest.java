@@ -214,6 +214,8 @@ class MistakesTest {
             Class<?> cart = first.actorTypes().getFirst().type();
             Method add = cart.getMethod("add", long.class);
             kay.actors(cart).send("ann", one -> ReflectionSupport.invokeMethod(add, one, 7L));
+            // Closing does not wait for the message, and the next start would handle one that is still unread.
+            await().until(() -> kay.parked().count().join() == 1);
         }
 
         ActorSystemBuilder second =

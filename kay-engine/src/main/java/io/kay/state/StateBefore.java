@@ -153,12 +153,21 @@ public final class StateBefore {
 
         /** Restores this state of the instance, in a row. Companions that it has got since are given up. */
         public void restore(MemorySegment chunk, long at, Tails tails) {
+            restore(chunk, at, tails, false);
+        }
+
+        /** As {@link #restore}, but as a part of the current handler call, whose undo then covers it. */
+        public void redo(MemorySegment chunk, long at, Tails tails) {
+            restore(chunk, at, tails, true);
+        }
+
+        private void restore(MemorySegment chunk, long at, Tails tails, boolean inCall) {
             int growing = 0;
             for (StateField field : layout.fields()) {
                 if (field.hasTail()) {
                     TailUndo.Image undo = contents.get(growing++);
                     if (undo != null) {
-                        tails.rewind(chunk, at, field, undo);
+                        tails.rewind(chunk, at, field, undo, inCall);
                     }
                 } else if (field.kind() != FieldKind.EXTERNAL) {
                     layout.write(row, field.offset(), chunk, at, field);

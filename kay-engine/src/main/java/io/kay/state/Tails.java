@@ -480,20 +480,27 @@ public abstract class Tails {
         return kept.getOrDefault(StateReader.id(chunk, row), List.of());
     }
 
-    /** Restores a growing value to its earlier content. */
-    final void rewind(MemorySegment chunk, long row, StateField field, TailUndo.Image undo) {
+    /**
+     * Restores a growing value to its earlier content.
+     *
+     * @param inCall whether that counts as a change by the current handler call
+     */
+    final void rewind(MemorySegment chunk, long row, StateField field, TailUndo.Image undo, boolean inCall) {
         int offset = field.offset();
         if (field.packsDecimals()) {
             byte[] content = new byte[undo.used()]; // a decimal is always saved whole
             undo.copySaved(MemorySegment.ofArray(content), 0, 0, content.length);
             long word = DecimalWords.ofContent(content);
-            replaceDecimal(chunk, row, offset, word, null);
+            replaceDecimal(chunk, row, offset, word, inCall ? undo(chunk, row, offset) : null);
             if (DecimalWords.isPacked(word)) {
                 return;
             }
         }
         int used = size(chunk, row, offset) * field.elementBytes();
         int ref = ref(chunk, row, offset);
+        if (inCall) {
+            undo.tell(undo(chunk, row, offset), ref, used);
+        }
         for (StateBefore other : kept(chunk, row)) {
             undo.tell(other.undo(offset, this), ref, used);
         }

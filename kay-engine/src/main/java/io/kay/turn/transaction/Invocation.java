@@ -21,14 +21,19 @@ import io.kay.route.Registry;
 import io.kay.turn.Bytes;
 
 /**
- * What a call asks of whom: a question, a birth, both, or an audit.
+ * What a call asks of whom: a question, a birth, both, an audit, or a read for a query.
  *
  * @param to the recipient as in an envelope; for a birth without a key, all instances of its type until it has an id
  * @param suffix the {@link KeySuffix}; empty if an id names the recipient
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by isSameAs
 record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
-        @Nullable Audit audit) {
+        @Nullable Audit audit, @Nullable Read read) {
+
+    Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
+            @Nullable Audit audit) {
+        this(to, suffix, birth, question, audit, null);
+    }
 
     /** Asks whether an instance has the unique value with a digest. No handler runs, and the instance does not count as used. */
     record Audit(String rule, UUID digest) {
@@ -78,7 +83,7 @@ record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nulla
     }
 
     Invocation at(long recipient) {
-        return new Invocation(recipient, suffix, birth, question, audit);
+        return new Invocation(recipient, suffix, birth, question, audit, read);
     }
 
     boolean isByKey() {
@@ -93,7 +98,7 @@ record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nulla
         return Arrays.copyOf(suffix, KeySuffix.length(MemorySegment.ofArray(suffix), suffix.length));
     }
 
-    /** The question, or without one the birth; null for an audit. */
+    /** The question, or without one the birth; null for an audit or a read. */
     @Nullable
     EncodedMessage message() {
         return question == null ? birth : question;

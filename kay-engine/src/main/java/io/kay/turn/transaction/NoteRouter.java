@@ -38,6 +38,7 @@ final class NoteRouter {
     private static final int DOMAIN_BITS = Integer.bitCount(Id.MAX_DOMAIN);
 
     final NoteCodec codec;
+    final DomainQueries queries;
     private final Registry registry;
     private final TimeSource time;
     private final List<Queue<Note>> inboxes;
@@ -53,6 +54,7 @@ final class NoteRouter {
         this.time = time;
         this.calls = calls;
         this.codec = new NoteCodec(registry);
+        this.queries = new DomainQueries(registry.mailboxes().size());
         this.inboxes =
                 Stream.<Queue<Note>>generate(ConcurrentLinkedQueue::new).limit(registry.mailboxes().size()).toList();
         calls.serve(SERVICE, request -> CompletableFuture.completedFuture(Bytes.parse(request, this::receive)));
@@ -78,7 +80,7 @@ final class NoteRouter {
         }
         Mailbox mailbox = registry.mailboxOf(to);
         if (mailbox == null || (note instanceof Note.Call call && call.invocation().message() == null
-                && call.invocation().audit() == null)) {
+                && call.invocation().audit() == null && call.invocation().read() == null)) {
             notUnderstood(to, note);
             return;
         }

@@ -25,6 +25,11 @@ public final class FieldIndexes {
         all[index].mark(row);
     }
 
+    /** Some bytes of an indexed list are about to change, from one offset up to another. */
+    void markWritten(int index, int row, int from, int to) {
+        all[index].mark(row);
+    }
+
     /** The number of the index that must learn of changes to the list at an offset of a row, or -1. */
     int ofList(int offset) {
         int index = all.length - 1;

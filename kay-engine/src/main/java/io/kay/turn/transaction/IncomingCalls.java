@@ -1,5 +1,6 @@
 package io.kay.turn.transaction;
 
+import java.lang.annotation.Target;
 import java.lang.foreign.MemorySegment;
 import java.util.Objects;
 
@@ -25,6 +26,7 @@ final class IncomingCalls {
     private final Locks locks;
     private final Callees callees;
     private final BirthWaitlist waitlist;
+    private final IncomingReads reads;
     private int awaitingBirths;
 
     IncomingCalls(Site site, Locks locks, Callees callees, BirthWaitlist waitlist) {
@@ -34,14 +36,19 @@ final class IncomingCalls {
         this.locks = locks;
         this.callees = callees;
         this.waitlist = waitlist;
+        this.reads = new IncomingReads(site, locks, waitlist);
     }
 
     /** Whether a call waits until the inbox has been read. */
     boolean needsInbox() {
-        return awaitingBirths > 0;
+        return awaitingBirths > 0 || reads.needsInbox();
     }
 
     void arrive(Note.Call note, Branch branch) {
+        if (note.invocation().read() != null) {
+            reads.arrive(note, branch);
+            return;
+        }
         Incoming call = new Incoming(note, branch);
         branch.open.add(call);
         site.ready.add(call::begin);

@@ -132,6 +132,10 @@ final class NoteCodec {
         long[] byTag = fingerprints(Objects.requireNonNull(registry.typeAnywhere(call.to()))).byTag;
         out.writeLong(call.to());
         Bytes.write(out, call.suffix());
+        if (call.read() != null) {
+            call.read().write(out);
+            return;
+        }
         for (EncodedMessage message : Arrays.asList(call.birth(), call.question())) {
             out.writeLong(message == null ? NO_MESSAGE : byTag[message.type().tag()]);
             Bytes.write(out, message == null ? Bytes.NONE : message.payload());
@@ -154,6 +158,9 @@ final class NoteCodec {
         long ofBirth = in.readLong();
         EncodedMessage birth = checked(known.get(ofBirth), Bytes.read(in));
         long ofQuestion = in.readLong();
+        if (ofQuestion == Read.FINGERPRINT) {
+            return Read.read(type, to, suffix, in);
+        }
         EncodedMessage question = checked(known.get(ofQuestion), Bytes.read(in));
         Invocation.Audit audit =
                 in.readBoolean() ? new Invocation.Audit(in.readUTF(), new UUID(in.readLong(), in.readLong())) : null;

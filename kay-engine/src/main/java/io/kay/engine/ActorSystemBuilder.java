@@ -60,6 +60,7 @@ import io.kay.turn.transaction.CallingTypes;
 import io.kay.turn.transaction.ClaimType;
 import io.kay.turn.transaction.DomainTransactions;
 import io.kay.turn.transaction.KeyEntryType;
+import io.kay.turn.transaction.ReceiptType;
 import io.kay.turn.transaction.UniqueRule;
 
 /**
@@ -225,6 +226,22 @@ public final class ActorSystemBuilder {
         if (Creation.declaredBy(type).isPresent()) {
             types.put(KeyEntryType.INSTANCE, dependencies);
         }
+        return this;
+    }
+
+    /**
+     * Lets transactions have {@linkplain io.kay.transaction.Transactions#request request ids}. This adds the built-in
+     * actor type {@code KayRequest}, whose instances remember them.
+     *
+     * @return this
+     */
+    public ActorSystemBuilder transactionRequestIds() {
+        types.put(ReceiptType.INSTANCE, new Dependencies() {
+            @Override
+            public <T> T get(int index, Class<T> parameter) {
+                throw new AssertionError("A receipt has no constructor arguments");
+            }
+        });
         return this;
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -44,6 +45,7 @@ import io.kay.link.DomainStreams;
 import io.kay.parking.ParkedMessages;
 import io.kay.parking.run.ParkingLot;
 import io.kay.persistence.Snapshots;
+import io.kay.plain.OpenTransaction.Options;
 import io.kay.remote.ClaimedDomain;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -292,8 +294,14 @@ final class DeferredEngine extends Engine {
     }
 
     @Override
-    public <R extends @Nullable Object> R transact(Supplier<R> calls, boolean readOnly) {
-        return claimed().transact(calls, readOnly);
+    public <R extends @Nullable Object> R transact(Supplier<R> calls, Options options, boolean forcesRepetition) {
+        return claimed().transact(calls, options, forcesRepetition);
+    }
+
+    /** The preview keeps the choice, which thus outlasts a restart. */
+    @Override
+    public AtomicBoolean repeatsEach() {
+        return preview.repeatsEach();
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -53,6 +54,7 @@ import io.kay.message.MessageType;
 import io.kay.parking.ParkedMessages;
 import io.kay.parking.run.ParkingLot;
 import io.kay.persistence.Snapshots;
+import io.kay.plain.OpenTransaction.Options;
 import io.kay.remote.ClaimedDomain;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.MessageFinder;
@@ -80,6 +82,7 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
     final MessageLimits limits;
     private final Shutdown shutdown;
     private final List<Actors<?>> actors;
+    private final AtomicBoolean repeatsEach = new AtomicBoolean();
 
     Engine(Assembly parts) {
         this.parts = parts;
@@ -588,12 +591,18 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Internal
     @Override
-    public <R extends @Nullable Object> R transact(Supplier<R> calls, boolean readOnly) {
+    public AtomicBoolean repeatsEach() {
+        return repeatsEach;
+    }
+
+    @Internal
+    @Override
+    public <R extends @Nullable Object> R transact(Supplier<R> calls, Options options, boolean forcesRepetition) {
         if (shown().stream().anyMatch(domain -> domain.workers.isCurrent())) {
             throw new IllegalStateException(
                     "A handler is a transaction already, and must not wait for another; call by world.of");
         }
-        return parts.lambdas.run(calls, readOnly, limits::checked);
+        return parts.lambdas.run(calls, options, forcesRepetition, limits::checked);
     }
 
     /** {@return the transactions of the domains that this system shows} */

@@ -1,5 +1,10 @@
 package io.kay.engine;
 
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -7,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import io.kay.api.Internal;
 import io.kay.plain.Caller;
 import io.kay.plain.CallingActors;
+import io.kay.plain.KeptValues;
+import io.kay.plain.LambdaRequest;
 import io.kay.plain.OpenTransaction;
+import io.kay.plain.OpenTransaction.Options;
 import io.kay.transaction.Transactions;
 
 /** The transactions of lambdas, as users get them. Any thread. */
@@ -21,7 +29,10 @@ public final class SystemTransactions extends Caller implements Transactions {
     @Internal
     public interface Backend {
 
-        <R extends @Nullable Object> R transact(Supplier<R> calls, boolean readOnly);
+        <R extends @Nullable Object> R transact(Supplier<R> calls, Options options, boolean forcesRepetition);
+
+        /** Whether each lambda is undone once and repeated, as a test has asked. */
+        AtomicBoolean repeatsEach();
     }
 
     /** Asks for the system at each transaction, as it may start later or be replaced. */
@@ -31,18 +42,65 @@ public final class SystemTransactions extends Caller implements Transactions {
 
     @Override
     public <R extends @Nullable Object> R get(Supplier<R> calls) {
-        return backend().transact(calls, false);
+        return execute(new Options(false, null), calls);
     }
 
     @Override
     public <R extends @Nullable Object> R read(Supplier<R> calls) {
-        return backend().transact(calls, true);
+        return execute(new Options(true, null), calls);
+    }
+
+    /** Runs a lambda as a transaction, or as a part of the one that is open. */
+    public <R extends @Nullable Object> R execute(Options options, Supplier<R> calls) {
+        Backend backend = backend();
+        return backend.transact(calls, options, backend.repeatsEach().get());
+    }
+
+    /** Has the system undo the first attempt of each lambda at its end, and repeat it. For tests. */
+    public void repeatEach(boolean repeats) {
+        system.get().repeatsEach().set(repeats);
+    }
+
+    @Override
+    public Request request(String operation, Object id) {
+        return new SystemRequest(this, new LambdaRequest(Objects.requireNonNull(operation, "operation"), id,
+                Duration.ofHours(24), List.of(), KeptValues.typeOf(void.class)));
+    }
+
+    private record SystemRequest(Transactions transactions, LambdaRequest of) implements Request {
+
+        @Override
+        public Request content(@Nullable Object... values) {
+            return new SystemRequest(transactions,
+                    new LambdaRequest(of.operation(), of.id(), of.keep(), Arrays.asList(values.clone()), of.answer()));
+        }
+
+        @Override
+        public Request keep(Duration time) {
+            return new SystemRequest(transactions,
+                    new LambdaRequest(of.operation(), of.id(), time, of.content(), of.answer()));
+        }
+
+        @Override
+        public void run(Runnable calls) {
+            var _ = once(of, () -> {
+                calls.run();
+                return calls;
+            });
+        }
+
+        @Override
+        public <R> R get(Class<R> answer, Supplier<R> calls) {
+            return once(new LambdaRequest(of.operation(), of.id(), of.keep(), of.content(), KeptValues.typeOf(answer)),
+                    calls);
+        }
+
+        private <R> R once(LambdaRequest request, Supplier<R> calls) {
+            return transactions.get(() -> Objects.requireNonNull(OpenTransaction.current()).once(request, calls));
+        }
     }
 
     private Backend backend() {
-        if (OpenTransaction.current() != null) {
-            throw new IllegalStateException("Transactions cannot be nested; make the calls in the outer lambda");
-        }
         if (CallingActors.isOnEventLoop()) {
             throw new IllegalStateException(
                     "A transaction waits for its calls, which the thread " + Thread.currentThread().getName()

@@ -3,6 +3,8 @@ package io.kay.plain;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
@@ -14,9 +16,26 @@ import io.kay.World;
 public abstract class CallingWorld extends Caller implements World {
 
     private final CallChecks checks;
+    private @Nullable CallingWorld callee;
+    private boolean calleeOnlyReads;
 
     protected CallingWorld(CallChecks checks) {
         this.checks = checks;
+    }
+
+    /** Tells the world of a worker that a callee runs with a world of its own, or with null that it has ended. */
+    public final void standIn(@Nullable CallingWorld ofCallee, boolean onlyReads) {
+        callee = ofCallee;
+        calleeOnlyReads = onlyReads;
+    }
+
+    /** The world of the callee that this world's worker runs; null if it runs none. */
+    public final @Nullable CallingWorld callee() {
+        return callee;
+    }
+
+    public final boolean calleeOnlyReads() {
+        return calleeOnlyReads;
     }
 
     public final CallChecks checks() {

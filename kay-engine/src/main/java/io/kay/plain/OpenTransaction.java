@@ -1,23 +1,61 @@
 package io.kay.plain;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-/** The transaction whose lambda the current thread runs. References of {@code Actors} take part in it. */
-public final class OpenTransaction {
+import io.kay.guard.PlaceWarnings;
 
-    private static final ScopedValue<Optional<Caller>> CURRENT = ScopedValue.newInstance();
+/**
+ * One attempt of the transaction whose lambda the current thread runs. References of {@code Actors} take part in it, and
+ * so do nested lambdas. The lambda's thread only.
+ */
+public abstract class OpenTransaction extends Caller {
 
-    private OpenTransaction() {}
+    private static final ScopedValue<Optional<OpenTransaction>> CURRENT = ScopedValue.newInstance();
 
-    public static @Nullable Caller current() {
-        return CURRENT.isBound() ? CURRENT.get().orElse(null) : null;
+    /** Spares the senders of a process without lambdas the lookup. A thread needs to see only its own write. */
+    private static boolean used;
+
+    /**
+     * How a lambda is run. A nested one ignores them, as in Spring.
+     *
+     * @param timeout shortens that of the system
+     */
+    public record Options(boolean readOnly, @Nullable Duration timeout) {}
+
+    /** How an attempt has ended. */
+    public enum End {
+        COMMITTED, ROLLED_BACK,
+        /** It is undone, and another attempt follows if there is time. */
+        REPEATED,
+        /** Its commit was not confirmed. */
+        UNKNOWN
+    }
+
+    /** Follows one attempt on its thread. */
+    public interface Listener {
+
+        /** The outermost lambda has returned, and may commit. This may still call, or throw to roll back. */
+        void beforeCommit();
+
+        /** Is called once, outside the transaction. What it throws goes to the caller of the lambda. */
+        void ended(End end);
+    }
+
+    protected OpenTransaction() {}
+
+    public static @Nullable OpenTransaction current() {
+        return used && CURRENT.isBound() ? CURRENT.get().orElse(null) : null;
     }
 
     /** Runs code within a transaction, or with null outside any. */
-    public static <R extends @Nullable Object> R within(@Nullable Caller transaction, Supplier<R> code) {
+    public static <R extends @Nullable Object> R within(@Nullable OpenTransaction transaction, Supplier<R> code) {
+        if (!used) {
+            used = true;
+        }
         return ScopedValue.where(CURRENT, Optional.ofNullable(transaction)).call(code::get);
     }
 
@@ -28,4 +66,24 @@ public final class OpenTransaction {
                     + " cannot be part of a transaction; call a method of of(key) instead, or do it after the transaction");
         }
     }
+
+    public abstract boolean isReadOnly();
+
+    /** Has the attempt undone at its end. If the outermost lambda returns all the same, its caller gets an exception. */
+    public abstract void setRollbackOnly();
+
+    public abstract boolean isRollbackOnly();
+
+    /** Whether the attempt is lost, whatever its lambda still does. */
+    public abstract boolean hasSetback();
+
+    public abstract @Nullable Listener listener();
+
+    public abstract void listen(Listener listener);
+
+    /** The warnings of its system. */
+    public abstract PlaceWarnings warnings();
+
+    /** Runs a part of the transaction, unless its request is known: then the first answer or refusal comes back. */
+    public abstract <R extends @Nullable Object> R once(LambdaRequest request, Supplier<R> calls);
 }

@@ -1,6 +1,7 @@
 package io.kay.transaction;
 
 import java.lang.IllegalArgumentException;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,11 @@ import io.kay.api.Internal;
  * });
  * }</pre>
  *
- * <p>The lambda runs on the caller's thread, and again after a conflict, so it should do nothing but call. If it throws,
- * all its calls are undone and the caller gets the exception. Transactions cannot be nested.
+ * <p>The lambda runs on the caller's thread, and again after a conflict, so it should do nothing but call and send. Its
+ * sends, spawns and timers leave with its commit. If it throws, all is undone and the caller gets the exception.
+ *
+ * <p>A nested lambda is a part of the outer transaction, which also decides whether it may change anything. If the nested
+ * lambda throws, the outer one can only roll back.
  */
 public interface Transactions {
 
@@ -34,6 +38,61 @@ public interface Transactions {
 
         /** {@return the transactions of this system} */
         Transactions transactions();
+    }
+
+    /** A transaction that takes effect once, however often it is run with its request id. Immutable. */
+    interface Request {
+
+        /**
+         * {@return this request with what a repetition must bring again} Other content causes a
+         * {@link io.kay.RequestConflictException}. It is compared by value, and only its hash is stored.
+         *
+         * @param values of types that a handler could take
+         */
+        Request content(@Nullable Object... values);
+
+        /**
+         * {@return this request with another time than 24 hours, after which its id counts as new}
+         *
+         * @param time more than zero; downtime may prolong it
+         */
+        Request keep(Duration time);
+
+        /**
+         * As {@link Transactions#run}. A repetition does not run the lambda, but returns or throws the first refusal.
+         *
+         * @param calls what the transaction does
+         */
+        void run(Runnable calls);
+
+        /**
+         * {@return the result of the lambda, or for a repetition the first result}
+         *
+         * @param <R> the result
+         * @param answer a class without type parameters that a handler could return; put a list into a record
+         * @param calls what the transaction does
+         */
+        <R> R get(Class<R> answer, Supplier<R> calls);
+    }
+
+    /**
+     * {@return a transaction with a request id} Its answer or {@link io.kay.RefusedException} is remembered. After any
+     * other exception, a repetition runs it again. Without Spring, the system needs
+     * {@code ActorSystemBuilder.transactionRequestIds()}.
+     *
+     * <pre>{@code
+     * transactions.request("order", requestId).content(count).run(() -> stocks.of("pear").take(count));
+     * }</pre>
+     *
+     * <p>Requests are instances of the built-in type {@code KayRequest}. During the rolling update that brings it, a
+     * request may fail with status 503 and without effect. A kept answer outlasts an erasure until its time is over.
+     *
+     * @param operation names what is done; each operation has one set of ids for all its callers
+     * @param id a {@code String}, {@code UUID} or {@code long}
+     * @throws io.kay.InvalidIdException if the id is null or empty
+     */
+    default Request request(String operation, Object id) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no request ids; use kay's Transactions");
     }
 
     /**

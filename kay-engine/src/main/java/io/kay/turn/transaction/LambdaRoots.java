@@ -24,6 +24,10 @@ final class LambdaRoots {
         this.coordinator = coordinator;
     }
 
+    void serve(Request request, CompletableFuture<Response> response, Participant participant) {
+        serve(request, response);
+    }
+
     void serve(Request request, CompletableFuture<Response> response) {
         Root root = request.begins() ? new Root(request) : open.get(request.attempt());
         if (root == null) {
@@ -59,6 +63,8 @@ final class LambdaRoots {
                 if (!coordinator.askForVotes(transaction, request.keeps())) {
                     voted();
                 }
+            } else if (call.read() != null) {
+                coordinator.call(transaction, call);
             } else if (call.message() == null) {
                 returned(Outcome.text(Outcome.Kind.UNAVAILABLE, NoteRouter.otherVersion(Id.domain(site.address))),
                         progress);

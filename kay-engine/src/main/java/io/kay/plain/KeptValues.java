@@ -1,0 +1,228 @@
+package io.kay.plain;
+
+import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Answer;
+import io.kay.Id;
+import io.kay.KeyAddress;
+import io.kay.extension.KeyText;
+import io.kay.form.Form;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
+
+/**
+ * Writes the answers and the content of lambdas' requests as text, since no codec is generated for them. An answer names
+ * no class, and fields go by their names, so another build can read it. It is a stored format. Any thread.
+ *
+ * <pre>
+ * value = "-" (null) | "=" text of a simple value | "[" part* (elements) | "{" part* (names or keys, and values)
+ * part  = its length ":" its text
+ * </pre>
+ */
+public final class KeptValues {
+
+    private static final String NULL = "-";
+    private static final int MAX_DEPTH = 200;
+    private static final ValueType ANY = new ValueType.Unsupported(Object.class, Object.class);
+
+    private static final ClassValue<ValueType> TYPES = new ClassValue<>() {
+        @Override
+        protected ValueType computeValue(Class<?> type) {
+            return ValueTypes.of(type);
+        }
+    };
+
+    private static final Map<Class<?>, Function<String, Object>> PARSERS = Map.ofEntries(
+            Map.entry(String.class, text -> text), Map.entry(Boolean.class, Boolean::valueOf),
+            Map.entry(Character.class, text -> text.charAt(0)), Map.entry(Byte.class, Byte::valueOf),
+            Map.entry(Short.class, Short::valueOf), Map.entry(Integer.class, Integer::valueOf),
+            Map.entry(Long.class, Long::valueOf), Map.entry(Float.class, Float::valueOf),
+            Map.entry(Double.class, Double::valueOf), Map.entry(BigDecimal.class, BigDecimal::new),
+            Map.entry(Instant.class, Instant::parse), Map.entry(Duration.class, Duration::parse),
+            Map.entry(LocalDate.class, LocalDate::parse), Map.entry(UUID.class, UUID::fromString),
+            Map.entry(Id.class, text -> new Id<>(Long.parseLong(text))),
+            Map.entry(byte[].class, text -> Base64.getDecoder().decode(text)));
+
+    /** Whether equal values must give one text: 10.50 is then 10.5, and sets and maps have no order. */
+    private final boolean byValue;
+    private int depth;
+
+    private KeptValues(boolean byValue) {
+        this.byValue = byValue;
+    }
+
+    public static ValueType typeOf(Class<?> type) {
+        return TYPES.get(type);
+    }
+
+    /** Refuses a type whose values could not be read again. The subject begins the message. */
+    public static void requireKeepable(ValueType type, String subject) {
+        requireKeepable(type, subject, new HashSet<>());
+    }
+
+    private static void requireKeepable(ValueType type, String subject, Set<ValueType> seen) {
+        Stream<ValueType> parts = switch (type) {
+            case ValueType.Option option -> Stream.of(option.element());
+            case ValueType.Converted converted -> Stream.of(converted.stored());
+            case ValueType.Sequence sequence -> Stream.of(sequence.element());
+            case ValueType.Mapping mapping -> Stream.of(mapping.key(), mapping.value());
+            case ValueType.Composite composite -> composite.components().stream().map(ValueType.Component::type);
+            case ValueType.Simple simple when simple.type() != KeyAddress.class && simple.type() != Answer.class ->
+                Stream.empty();
+            default -> throw new IllegalArgumentException(subject + " has a " + type.type().getName()
+                    + ", which cannot be kept for a repeated request; return a record that declares the values");
+        };
+        parts.filter(seen::add).forEach(part -> requireKeepable(part, subject, seen));
+    }
+
+    public static String ofAnswer(ValueType type, @Nullable Object answer) {
+        return new KeptValues(false).write(type, boxed(type) == Void.class ? null : answer);
+    }
+
+    /** A text that is the same for equal content. It is only compared. */
+    public static String ofContent(List<? extends @Nullable Object> content) {
+        return new KeptValues(true).write(ANY, content);
+    }
+
+    private String write(ValueType type, @Nullable Object value) {
+        if (value == null) {
+            return NULL;
+        } else if (++depth > MAX_DEPTH) {
+            throw new IllegalArgumentException("A " + value.getClass().getSimpleName() + " in a request refers back"
+                    + " to itself, or is nested too deeply; make the field that points back transient");
+        }
+        String text = switch (type) {
+            // Two records of one interface may differ only in their classes.
+            case ValueType.Unsupported _ -> (value instanceof Record ? value.getClass().getSimpleName() : "")
+                    + write(actualType(value), value);
+            case ValueType.Simple _ -> "=" + simple(value);
+            case ValueType.Option option -> write(option.element(), option.unwrap(value));
+            case ValueType.Converted converted -> write(converted.stored(), converted.form().toStored(value));
+            case ValueType.Sequence sequence -> join("[", value instanceof Set,
+                    sequence.elements(value).stream().map(each -> part(write(sequence.element(), each))));
+            case ValueType.Mapping map -> join("{", true, ((Map<?, ?>) value).entrySet()
+                    .stream()
+                    .map(each -> part(write(map.key(), each.getKey())) + part(write(map.value(), each.getValue()))));
+            case ValueType.Composite composite -> join("{", true, composite.components().stream().map(each -> {
+                String field = write(each.type(), composite.get(value, each));
+                return byValue && field.equals(NULL) ? "" : part(each.name()) + part(field);
+            }));
+        };
+        depth--;
+        return text;
+    }
+
+    private static ValueType actualType(Object value) {
+        ValueType type = switch (value) {
+            case Collection<?> _ -> new ValueType.Sequence(List.class, ANY);
+            case Map<?, ?> _ -> new ValueType.Mapping(Map.class, ANY, ANY);
+            case Optional<?> _ -> new ValueType.Option(Optional.class, ANY);
+            case Enum<?> constant -> typeOf(constant.getDeclaringClass());
+            default -> typeOf(Form.ofJdkValue(value).<Class<?>>map(Form::type).orElse(value.getClass()));
+        };
+        if (type instanceof ValueType.Unsupported) {
+            throw new IllegalArgumentException("A " + value.getClass().getName() + " cannot be compared with that of"
+                    + " a repeated request; pass texts, numbers, records and collections of them");
+        }
+        return type;
+    }
+
+    private String simple(Object value) {
+        return switch (value) {
+            case byte[] bytes -> Base64.getEncoder().encodeToString(bytes);
+            case Id<?> id -> Long.toString(id.bits());
+            case BigDecimal number when byValue -> number.stripTrailingZeros().toString();
+            case Number number when byValue && number.doubleValue() == 0 -> "0";
+            default -> KeyText.of(value);
+        };
+    }
+
+    private String join(String mark, boolean unordered, Stream<String> parts) {
+        return (byValue && unordered ? parts.sorted() : parts).collect(Collectors.joining("", mark, ""));
+    }
+
+    private static String part(String text) {
+        return text.length() + ":" + text;
+    }
+
+    /** Reads what {@link #ofAnswer} has written. Throws a runtime exception if that does not fit the type. */
+    public static @Nullable Object read(ValueType type, String text) {
+        if (boxed(type) == Void.class || (text.equals(NULL) && !type.type().isPrimitive())) {
+            return type instanceof ValueType.Option option ? option.wrap(null) : null;
+        }
+        return switch (type) {
+            case ValueType.Option option -> option.wrap(read(option.element(), text));
+            case ValueType.Converted converted ->
+                converted.form().fromStored(Objects.requireNonNull(read(converted.stored(), text)));
+            case ValueType.Sequence sequence ->
+                sequence.create(parts(after("[", text)).stream().map(each -> read(sequence.element(), each)).toList());
+            case ValueType.Mapping mapping -> {
+                Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+                pairs(text).forEach((key, value) -> map.put(read(mapping.key(), key), read(mapping.value(), value)));
+                yield map;
+            }
+            case ValueType.Composite composite -> {
+                Map<String, String> fields = pairs(text);
+                yield composite.create(composite.components().stream().map(each -> read(each, fields)).toList());
+            }
+            default -> type.type().isEnum() ? KeyText.parse(type.type(), after("=", text))
+                    : Objects.requireNonNull(PARSERS.get(boxed(type))).apply(after("=", text));
+        };
+    }
+
+    /** A field that the writing build did not have must be one that may be absent. */
+    private static @Nullable Object read(ValueType.Component field, Map<String, String> fields) {
+        return read(field.type(), field.type() instanceof ValueType.Option ? fields.getOrDefault(field.name(), NULL)
+                : Objects.requireNonNull(fields.get(field.name()), field.name()));
+    }
+
+    private static Class<?> boxed(ValueType type) {
+        return MethodType.methodType(type.type()).wrap().returnType();
+    }
+
+    private static String after(String mark, String text) {
+        if (!text.startsWith(mark)) {
+            throw new IllegalArgumentException("The kept value is of another kind");
+        }
+        return text.substring(1);
+    }
+
+    private static Map<String, String> pairs(String text) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        for (Iterator<String> parts = parts(after("{", text)).iterator(); parts.hasNext();) {
+            pairs.put(parts.next(), parts.next());
+        }
+        return pairs;
+    }
+
+    private static List<String> parts(String text) {
+        List<String> parts = new ArrayList<>();
+        for (int end = 0; end < text.length();) {
+            int colon = text.indexOf(':', end);
+            end = colon + 1 + Integer.parseInt(text.substring(end, colon));
+            parts.add(text.substring(colon + 1, end));
+        }
+        return parts;
+    }
+}

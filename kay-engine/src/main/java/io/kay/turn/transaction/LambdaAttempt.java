@@ -1,0 +1,351 @@
+package io.kay.turn.transaction;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.AskTimeoutException;
+import io.kay.Id;
+import io.kay.KayException;
+import io.kay.KeyAddress;
+import io.kay.RefusedException;
+import io.kay.Spawning;
+import io.kay.guard.PlaceWarnings;
+import io.kay.lifecycle.LifeCycle;
+import io.kay.lifecycle.TimeSource;
+import io.kay.plain.Creation;
+import io.kay.plain.LambdaRequest;
+import io.kay.plain.OpenTransaction;
+import io.kay.reply.Throttled;
+import io.kay.route.Registry;
+import io.kay.turn.Suspended;
+import io.kay.turn.transaction.LambdaProtocol.Request;
+import io.kay.turn.transaction.LambdaProtocol.Response;
+
+/** One attempt of a lambda, as its thread sees it. That thread only. */
+public final class LambdaAttempt extends OpenTransaction implements GeneratedKeys.Creator, TransactionReads.Source {
+
+    private static final Duration PAUSE = Duration.ofMillis(50);
+    private static final Setback UNHEARD = Setback.busy("its coordinator");
+
+    private final LambdaTransactions system;
+    private final DomainTransactions domain;
+    private final Registry registry;
+    private final TimeSource time;
+    private final Series series;
+    private final Retries retries;
+    private final List<Refused> refused = new ArrayList<>(0);
+    private @Nullable Attempt attempt;
+    private @Nullable Setback setback;
+    private @Nullable Listener listener;
+    private @Nullable Throwable nestedFailure;
+    private End end = End.ROLLED_BACK;
+    private boolean rollbackOnly;
+    private @Nullable TransactionReads reads;
+
+    /** What the attempts of one lambda share. */
+    static final class Series {
+
+        final Options options;
+        final Consumer<Object> check;
+        final Retries retries;
+        long age = LambdaProtocol.NO_AGE;
+
+        /** Whether the next attempt that comes to its end is repeated all the same, for a test. */
+        boolean forcesRepetition;
+
+        Series(Options options, Consumer<Object> check, Retries retries) {
+            this.options = options;
+            this.check = check;
+            this.retries = retries;
+        }
+    }
+
+    /** A request that this attempt has refused. A rollback undoes its receipt too. */
+    record Refused(Receipts receipt, RefusedException refusal) {}
+
+    LambdaAttempt(LambdaTransactions system, Series series) {
+        this.system = system;
+        this.domain = system.domain;
+        this.registry = domain.routing.registry();
+        this.time = system.ingress.time();
+        this.series = series;
+        this.retries = series.retries;
+    }
+
+    public boolean belongsTo(LambdaTransactions transactions) {
+        return system.equals(transactions);
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return series.options.readOnly();
+    }
+
+    @Override
+    public void setRollbackOnly() {
+        rollbackOnly = true;
+    }
+
+    @Override
+    public boolean isRollbackOnly() {
+        return rollbackOnly;
+    }
+
+    @Override
+    public boolean hasSetback() {
+        return setback != null;
+    }
+
+    @Override
+    public @Nullable Listener listener() {
+        return listener;
+    }
+
+    @Override
+    public void listen(Listener only) {
+        listener = only;
+    }
+
+    @Override
+    public TransactionReads reads() {
+        if (reads == null) {
+            reads = new TransactionReads(registry, () -> attempt, this::exchange);
+        }
+        return reads;
+    }
+
+    @Override
+    public PlaceWarnings warnings() {
+        return system.warnings();
+    }
+
+    // Lambdas
+
+    /** Runs the outermost lambda, and throws unless the attempt may commit. */
+    <R extends @Nullable Object> R runOutermost(Supplier<R> calls) {
+        R result = calls.get();
+        if (listener != null && !rollbackOnly && setback == null) {
+            listener.beforeCommit();
+        }
+        if (rollbackOnly) {
+            throw new IllegalStateException("The transaction is rolled back, as a nested one has thrown or asked for"
+                    + " that. Let its exception pass, or catch it inside the nested transaction", nestedFailure);
+        }
+        if (series.options.timeout() != null) {
+            requireTime();
+        }
+        return result;
+    }
+
+    <R extends @Nullable Object> R runNested(Supplier<R> calls) {
+        try {
+            return calls.get();
+        } catch (Throwable thrown) { // any of them: half of the nested lambda must not be committed
+            rollbackOnly = true;
+            nestedFailure = thrown;
+            throw thrown;
+        }
+    }
+
+    // Requests
+
+    @Override
+    @SuppressWarnings({"unchecked", "NullAway"}) // the request declares the type of the answer
+    public <R extends @Nullable Object> R once(LambdaRequest request, Supplier<R> calls) {
+        system.requireReceipts(request);
+        if (isReadOnly()) {
+            throw new IllegalStateException(
+                    request + " has a request id, but its transaction only reads; remove one of the two");
+        }
+        Receipts receipt = new Receipts(request);
+        long[] known = receipt.read(this);
+        if (known.length > 0) {
+            return (R) receipt.outcome(known, system.classOfApplication());
+        }
+        R answer;
+        try {
+            answer = calls.get();
+        } catch (Throwable thrown) { // any of them: the caller may catch it, and commit
+            if (thrown instanceof RefusedException refusal) {
+                refused.add(new Refused(receipt, refusal));
+            }
+            keepOrRollBack(() -> receipt.keepThrown(this, thrown));
+            throw thrown;
+        }
+        keepOrRollBack(() -> receipt.keepAnswer(this, answer));
+        return answer;
+    }
+
+    private void keepOrRollBack(Runnable keeping) {
+        var _ = runNested(() -> {
+            keeping.run();
+            return true;
+        });
+    }
+
+    /** The requests whose refusal has ended the outermost lambda. */
+    List<Refused> refusedBy(Throwable thrown) {
+        return refused.stream().filter(each -> each.refusal.equals(thrown)).toList();
+    }
+
+    // Calls
+
+    @Override
+    public @Nullable Object invoke(Object to, @Nullable Object question) {
+        if (setback != null) {
+            throw Suspended.SIGNAL;
+        }
+        if (to instanceof Creation creation) {
+            return domain.keys.create(creation, this);
+        }
+        if (!(to instanceof Id || to instanceof KeyAddress)) {
+            series.check.accept(to);
+        }
+        if (question != null) {
+            series.check.accept(question);
+        }
+        Invocation call = Invocation.of(registry, system.blocks, to instanceof Spawning ? birthplace() : registry.domain(),
+                to, question);
+        Outcome outcome = exchange(call);
+        if (outcome.kind() == Outcome.Kind.UNAVAILABLE) {
+            throw new Throttled.Unavailable(outcome.text()).forAsker();
+        }
+        if (outcome.kind() == Outcome.Kind.THROTTLED) {
+            throw new Throttled(outcome.text()).forAsker();
+        }
+        return outcome.get(registry, system.blocks, call);
+    }
+
+    private Outcome exchange(Invocation call) {
+        Outcome outcome =
+                setback != null ? null : send(attempt == null ? beginAt(call.to()) : attempt, call, false).outcome();
+        if (outcome == null) {
+            throw Suspended.SIGNAL;
+        }
+        return outcome;
+    }
+
+    private Attempt beginAt(long coordinator) {
+        return new Attempt(coordinator, 0, 0, series.age, isReadOnly());
+    }
+
+    @Override
+    public @Nullable Object call(Object to, @Nullable Object question) {
+        return invoke(to, question);
+    }
+
+    @Override
+    public UUID draw(Creation creation) {
+        UUID bits;
+        while ((bits = domain.keys.draw(creation, Runnable::run)) == null) {
+            KeyNumbers numbers = domain.keys.numbers(creation);
+            long now = time.nanoTime();
+            if (retries.nanosLeft(now) <= 0) {
+                retries.note(numbers.setback(creation.type().name()));
+                requireTime();
+            }
+            domain.lifeCycle.requireBefore(LifeCycle.Phase.STOPPING);
+            if (!system.await(numbers.refill(Runnable::run), Duration.ofNanos(retries.nanosLeft(now))).orElse(true)) {
+                var _ = system.await(new CompletableFuture<>(), PAUSE);
+            }
+        }
+        return bits;
+    }
+
+    private void requireTime() {
+        RuntimeException failure = retries.failure(time.nanoTime());
+        Duration timeout = series.options.timeout();
+        if (failure instanceof Throttled && timeout != null) {
+            failure = new Throttled.Unavailable("The transaction did not end within its timeout of " + timeout
+                    + ", and nothing was changed. Try again");
+        }
+        if (failure != null) {
+            throw failure instanceof Throttled late ? late.forAsker() : failure;
+        }
+    }
+
+    private int birthplace() {
+        if (attempt != null) {
+            return Id.domain(attempt.root());
+        }
+        List<Integer> all = registry.homes().all();
+        return all.isEmpty() || all.contains(registry.domain()) ? registry.domain()
+                : all.get(Math.floorMod(system.births.getAndIncrement(), all.size()));
+    }
+
+    // The end
+
+    /** Returns whether the attempt has come to its end without a setback. */
+    boolean end(boolean returned) {
+        try {
+            if (series.forcesRepetition && setback == null) {
+                series.forcesRepetition = false;
+                abort(Setback.WOUNDED);
+            }
+            if (setback == null && attempt != null) {
+                boolean keeps = returned && !isReadOnly();
+                end = keeps ? End.UNKNOWN : end;
+                var _ = send(attempt, null, keeps);
+            }
+            end = setback != null ? End.REPEATED : returned ? End.COMMITTED : End.ROLLED_BACK;
+            return setback == null;
+        } finally {
+            if (listener != null) {
+                listener.ended(end);
+            }
+        }
+    }
+
+    /** Undoes the attempt, so that another one follows. */
+    private void abort(Setback reason) {
+        if (attempt != null) {
+            var _ = send(attempt, null, false);
+        }
+        setback = reason;
+    }
+
+    private Response send(Attempt known, @Nullable Invocation call, boolean keeps) {
+        long nanosLeft = retries.nanosLeft(time.nanoTime());
+        Request request = new Request(known, nanosLeft, retries.patienceNanos(), call, keeps);
+        Duration timeout = keeps ? domain.options.timeout()
+                : domain.options.timeout().dividedBy(10).plusNanos(Math.max(0, nanosLeft));
+        int home = Id.domain(known.root());
+        attempt = known;
+        setback = UNHEARD; // stays if the wait throws, which the lambda may catch
+        Optional<Response> heard = system.await(home == registry.domain() ? system.serve(request)
+                : domain.calls
+                        .callBriefly(home, LambdaProtocol.SERVICE, request.bytes(domain.router.codec), timeout)
+                        .thenApply(Response::of),
+                timeout);
+        if (heard.isEmpty() && keeps) {
+            throw KayException.inDoubt(
+                    new AskTimeoutException("Domain " + home + " has not confirmed the commit of a transaction."
+                            + " It may take effect or not, but only as a whole; repeat it only with request ids"));
+        }
+        Response response = heard.orElseGet(() -> new Response(known, null,
+                Setback.busy("domain " + home + ", which does not answer, or runs an older kay")));
+        attempt = response.attempt();
+        setback = response.setback();
+        return response;
+    }
+
+    /** Throws if there is no time for another attempt. */
+    void prepareNext() {
+        Setback last = Objects.requireNonNull(setback);
+        retries.note(last);
+        requireTime();
+        if (retries.needsPause(time)) {
+            var _ = system.await(new CompletableFuture<>(), PAUSE);
+        }
+        series.age = attempt == null ? series.age : attempt.age();
+    }
+}

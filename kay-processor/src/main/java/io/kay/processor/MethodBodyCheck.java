@@ -67,7 +67,7 @@ final class MethodBodyCheck implements TaskListener {
             new RefusalScanner(trees, mirrors, this::refuse).scan(path, null);
             new HiddenFlowScanner(trees, mirrors, this::warn).scan(path, null);
             new PublishScanner(trees, mirrors, this::refuse).scan(path, null);
-            plainChecks.checkCode(trees, path);
+            plainChecks.checkCode(trees, path, asynchronousCalls, warnsOfUnrepeatable);
         }
     }
 

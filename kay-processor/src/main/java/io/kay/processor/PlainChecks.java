@@ -35,12 +35,13 @@ final class PlainChecks {
     }
 
     /** Checks the code of any top-level class, since a controller too can test the result of a getter for null. */
-    void checkCode(Trees trees, TreePath type) {
+    void checkCode(Trees trees, TreePath type, AsynchronousCalls asynchronous, boolean warnsOfUnrepeatable) {
         SourceIndex source = new SourceIndex(trees, type);
         new NullTestCheck(mirrors, source, parts, neverNull, warnings).check(type);
         new NullValueCheck(mirrors, source, parts, neverNull, warnings).check();
         new FinalValueCheck(mirrors, source, parts, sharedFields, warnings).check();
         new CollectionClassCheck(mirrors, source, parts, warnings).check();
         new ChangedParameterCheck(source, parts, warnings).check();
+        new RepeatedHandlerCheck(mirrors, source, parts, asynchronous, warnings, warnsOfUnrepeatable).check(type);
     }
 }

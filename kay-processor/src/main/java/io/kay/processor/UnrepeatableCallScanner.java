@@ -74,7 +74,7 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
         }
     }
 
-    private static Optional<String> alternative(ExecutableElement callee) {
+    static Optional<String> alternative(ExecutableElement callee) {
         String name = Members.declaring(callee).getQualifiedName() + "." + callee.getSimpleName();
         boolean bare = callee.getParameters().isEmpty();
         if (name.startsWith("java.time.") && name.endsWith(".now")) {
@@ -102,7 +102,7 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
         });
     }
 
-    private static String name(ExecutableElement callee) {
+    static String name(ExecutableElement callee) {
         return (callee.getKind() == ElementKind.CONSTRUCTOR ? "new " + Names.display(Members.declaring(callee))
                 : Members.path(callee)) + "()";
     }

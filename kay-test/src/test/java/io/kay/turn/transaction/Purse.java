@@ -69,6 +69,7 @@ public class Purse {
         payFee();
     }
 
+    @SuppressWarnings("kay") // the calls are meant to differ
     public void giveByChance(String to) {
         world.of(Purse.class, to).book(System.nanoTime());
     }

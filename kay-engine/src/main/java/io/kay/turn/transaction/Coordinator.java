@@ -160,12 +160,8 @@ final class Coordinator {
         assert transaction.voting && transaction.voters.isEmpty() : Invariants.broken("a commit has all votes");
         Attempt attempt = transaction.attempt;
         close(transaction);
-
-        for (long participant : transaction.progress.sites()) {
-            if (site.isHere(participant)) {
-                site.send(participant, new Note.Commit(attempt, transaction.progress.undone()));
-            }
-        }
+        DomainQueries.of(site.domain)
+                .announce(site, transaction.progress.sites(), new Note.Commit(attempt, transaction.progress.undone()));
         if (!transaction.prepared.isEmpty()) {
             remember(attempt, transaction.prepared, site.now() + Site.REPEAT_NANOS);
             transaction.prepared.forEach(participant -> tellDecision(attempt, participant));

@@ -31,6 +31,8 @@ final class Lock {
     long since;
     /** Whether many have waited while a transaction of another domain held it. */
     boolean contended;
+    /** Whether a reader has made it exclusive to guard a query. Those who wait would do the same, so they do not share it. */
+    boolean guardsQueries;
 
     interface Waiter {
 

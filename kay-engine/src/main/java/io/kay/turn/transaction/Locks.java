@@ -92,7 +92,7 @@ final class Locks {
         if (lock.holders.isEmpty()) {
             lock.since = now;
         }
-        lock.exclusive |= exclusive;
+        lock.exclusive |= exclusive || (lock.guardsQueries && !attempt.readOnly() && !lock.isHeldByOthers(attempt));
         return !lock.holders.contains(attempt) && lock.holders.add(attempt);
     }
 

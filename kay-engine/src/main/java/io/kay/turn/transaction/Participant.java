@@ -165,6 +165,15 @@ final class Participant {
         }
     }
 
+    /** Installs what a lambda itself has sent, in the turn of its decision. The attempt has no branch yet. */
+    void commitSends(Attempt attempt, WriteSet writes) {
+        Branch branch = new Branch(attempt, site.now());
+        branch.state = Branch.State.COMMITTED;
+        branch.writes = writes;
+        branches.put(attempt, branch);
+        install(branch);
+    }
+
     boolean isInstalling() {
         return installing;
     }

@@ -142,7 +142,7 @@ public final class PartitionTransactions implements TransactionHooks {
 
     void serve(LambdaProtocol.Request request, CompletableFuture<LambdaProtocol.Response> response) {
         turn.enlist(this);
-        lambdas.serve(request, response);
+        lambdas.serve(request, response, participant);
     }
 
     /** Runs the handlers that can go on, after the messages of a turn. Returns whether more remain. */

@@ -49,6 +49,9 @@ public final class CallProbe {
     private @Nullable MessageBatch batch;
     private int first;
 
+    /** How many calls of the running batch came before its last one. */
+    private int earlier;
+
     CallProbe(Mailbox mailbox, Routing routing, TimeSource time) {
         this.mailbox = mailbox;
         this.ownOrigin = Origin.ofType(mailbox.type().number());
@@ -125,18 +128,10 @@ public final class CallProbe {
         }
     }
 
-    /** The calls that follow are for the messages of a batch from one on. Only {@link #after} tells how many. */
-    public void receives(MessageBatch messages, int from) {
+    /** The calls that follow are for the messages of a batch from one on. Only {@link #earlier} tells how many. */
+    void receives(MessageBatch messages, int from) {
         batch = messages;
         first = from;
-    }
-
-    /** Counts a message or a question to one instance. */
-    public void called(long recipient) {
-        Second second = sampling.current();
-        if (second != null) {
-            recipients().called(second, recipient);
-        }
     }
 
     private RecipientSampler recipients() {
@@ -147,15 +142,15 @@ public final class CallProbe {
     }
 
     /** Calls of one handler follow. Returns whether they are traced, or rare enough to be timed, one by one. */
-    public boolean before(MessageKind kind, int subject, boolean watched) {
-        boolean traced = trace != null && kind != MessageKind.ALARM && trace.beforeCall((short) subject);
-        return sample(kind, subject, watched) || traced;
-    }
-
-    private boolean sample(MessageKind kind, int subject, boolean watched) {
+    boolean before(Way way, int subject, long recipient, boolean watched) {
+        boolean traced = trace != null && way != Way.ALARM && trace.beforeCall((short) subject);
         Second second = sampling.current();
+        earlier = 0;
         if (second == null || runner == null) {
-            return false;
+            return traced;
+        }
+        if (batch == null && way.addressed && way != Way.BIRTH) {
+            recipients().called(second, recipient);
         }
         if (watched) {
             runner.publishSent(); // so all blocks until the end of the call hold only its messages
@@ -166,12 +161,12 @@ public final class CallProbe {
         if (thinning == null) {
             thinning = new Thinning(subjects * KINDS, EXACT_CALLS);
         }
-        weight = thinning.weight(second, source(kind, subject), 1);
+        weight = thinning.weight(second, source(way.kind, subject), 1);
         if (weight > 0) {
-            timed = new Second.Handler(mailbox.type().number(), kind, subject);
+            timed = new Second.Handler(mailbox.type().number(), way.kind, subject);
             began = time.nanoTime();
         }
-        return weight == 1;
+        return weight == 1 || traced;
     }
 
     @SuppressWarnings("EnumOrdinal") // never stored
@@ -179,41 +174,37 @@ public final class CallProbe {
         return subject * KINDS + kind.ordinal();
     }
 
-    /** A number of calls have returned or thrown. Does nothing if none was announced. */
-    public void after(int calls) {
-        if (runner != null) {
-            end(runner, calls);
+    void earlier(int calls) {
+        earlier = calls;
+    }
+
+    /** What is sent from now on is not the handler's. */
+    void stopRecording() {
+        if (recording && runner != null) {
+            recording = false;
+            runner.publishSent();
+            runner.outbox().tap().recordTo(null);
         }
     }
 
-    /** The running call has thrown; {@link #after} follows. */
-    public void failed(Throwable thrown) {
-        if (trace != null) {
-            trace.afterCall(thrown);
-        }
-    }
-
-    private void end(Runner worker, int calls) {
+    /** The calls have ended. Does nothing if none was announced. */
+    void after(@Nullable Throwable thrown) {
         if (timed != null) {
             long took = time.nanoTime() - began;
             Second second = sampling.current();
             if (second != null) {
                 long waited = queuedSince == 0 ? 0 : Math.max(0, began - queuedSince);
-                second.of(timed).add(Math.max(1, calls), took, waited, weight);
+                second.of(timed).add(earlier + 1, took, waited, weight);
             }
             timed = null;
         }
         if (batch != null) {
-            count(batch, calls);
+            count(batch, earlier + 1);
             batch = null;
         }
-        if (recording) {
-            recording = false;
-            worker.publishSent();
-            worker.outbox().tap().recordTo(null);
-        }
+        stopRecording();
         if (trace != null) {
-            trace.afterCall(null);
+            trace.afterCall(thrown);
         }
     }
 
@@ -230,7 +221,7 @@ public final class CallProbe {
     }
 
     /** What the last call has sent, if it was watched. */
-    public SentMessages takeSent() {
+    SentMessages takeSent() {
         SentMessages taken = sent == null ? new SentMessages() : sent;
         sent = null;
         return taken;

@@ -14,7 +14,6 @@ import io.kay.door.OutputGate;
 import io.kay.inbox.InboxReader;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
-import io.kay.message.MessageKind;
 import io.kay.panic.PanicEvidence;
 import io.kay.redact.HiddenFields;
 import io.kay.route.Counters;
@@ -47,7 +46,7 @@ public final class TurnState {
     private final DeferredMessages deferred;
     private final PartitionTime clock;
     private final Alarms alarms;
-    public final GuardedDeaths deaths;
+    private final HandlerRun run;
     private final PausedInstances paused = new PausedInstances();
     private final Watches watches = new Watches(this);
     private final Cause cause;
@@ -63,7 +62,7 @@ public final class TurnState {
     /** The handler call that read the wall clock last: its message within a batch, and its instance. */
     private int timedMessage;
     private long timedInstance;
-    private @Nullable TransactionHooks transactions;
+    @Nullable TransactionHooks transactions;
 
     public TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
             OutputGate gate) {
@@ -76,7 +75,7 @@ public final class TurnState {
         this.undoes = type.undoes();
         this.counters = mailbox.counters();
         this.store = store;
-        this.deaths = new GuardedDeaths(type.definition(), store);
+        this.run = new HandlerRun(this, routing);
         this.alarms = new Alarms(type.definition(), store, paused, clock);
         this.user = new InboxReader(mailbox.user(), false);
         this.essential = new InboxReader(mailbox.essential(), true);
@@ -188,68 +187,20 @@ public final class TurnState {
         return probe;
     }
 
-    /**
-     * Announces calls of one handler, the first on a row; {@link CallProbe#after} ends them.
-     *
-     * @param subject the tag of the message, or the number of the alarm
-     * @return whether the probe would rather time a single call
-     */
-    public boolean beforeCalls(MessageKind kind, int subject, int first) {
-        return probe.isOn() && probe.before(kind, subject, !watches.isEmpty() && watches.contains(store.id(first)));
+    public HandlerRun run() {
+        return run;
     }
 
-    /** Whether the type has the policy undo. Without it, the next four methods do nothing. */
+    /** Whether the type has the policy undo. */
     public boolean undoes() {
         return undoes;
     }
 
-    /** A call follows whose effects can be undone, or a batch of them. The dispatcher moves to its row, or is there. */
-    public void beginCall() {
-        if (undoes) {
-            runner().call().begin(dispatcher(), false);
-        }
-    }
-
-    /** As {@link #beginCall}, for the calls of one message on consecutive rows. */
-    public void beginCallsOnRows() {
-        if (undoes) {
-            runner().call().begin(dispatcher(), true);
-        }
-    }
-
-    /** Nothing can fail the last call any longer, so its effects happen. */
-    public void endCall() {
-        if (undoes) {
-            runner().call().end();
-        }
-    }
-
-    /**
-     * Withdraws the effects of the call that has failed; {@link #undo} restores its state.
-     *
-     * @return false if the type lacks the policy, or if the engine has failed outside a call
-     */
-    public boolean undoEffects() {
-        return undoes && runner().call().undo();
-    }
-
-    /** The partition takes part in transactions from now on. Until then, the next three methods change nothing. */
+    /** The partition takes part in transactions from now on. */
     public void enlist(TransactionHooks hooks) {
         if (transactions == null) {
             transactions = hooks;
         }
-    }
-
-    /** See {@link TransactionHooks#returned}. */
-    public void returned(int handled, boolean dies) {
-        if (transactions != null) {
-            transactions.returned(handled, dies);
-        }
-    }
-
-    /** See {@link TransactionHooks#threw}. */
-    public Throwable threw(Throwable thrown) {
-        return transactions == null ? thrown : transactions.threw(thrown);
     }
 
     /** See {@link TransactionHooks#queueIfLocked}. */

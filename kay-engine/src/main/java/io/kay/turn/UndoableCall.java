@@ -22,7 +22,7 @@ import io.kay.route.RunningCalls;
  * The effects of the handler call that a worker runs for a type with the policy undo. Messages stay in the outbox, which
  * can truncate them. Any other effect either waits for the success of the call, or leaves an action that withdraws it.
  *
- * <p>A call is open from {@link #begin} to {@link #end} or {@link #undo}. It does not end when its handler returns, as its
+ * <p>A call is open from {@link #begin} to {@link #end} or {@link #undoKeeping}. It does not end when its handler returns, as its
  * answer may still fail. No call is open at a cut or at the end of a turn.
  *
  * <p>Generated loops run many calls without telling where one ends. So each effect first {@linkplain #follow follows} the
@@ -147,11 +147,6 @@ public final class UndoableCall implements RunningCalls.Call {
         }
     }
 
-    /** The open call has failed: none of its effects happens. Returns whether there was one. */
-    boolean undo() {
-        return undoKeeping(List.of());
-    }
-
     /** Hands over the actions that wait for the success of the open call. */
     public void moveActionsTo(List<Runnable> later) {
         if (!onSuccess.isEmpty()) {
@@ -160,7 +155,7 @@ public final class UndoableCall implements RunningCalls.Call {
         }
     }
 
-    /** As {@link #undo}, but some of the ids that the call has spawned stay reserved. */
+    /** Undoes the effects of the open call, but some of its ids stay reserved. Returns whether there was one. */
     public boolean undoKeeping(List<Long> ids) {
         if (!open) {
             return false;

@@ -86,13 +86,11 @@ public final class Watches {
     }
 
     /** Records that a watched instance has handled a message. Its state before is still available. */
-    public void handled(int row, Object message, boolean died) {
-        InstanceStore store = turn.store();
+    void handled(int row, Object message, boolean died, @Nullable Throwable thrown) {
         try {
-            seen(store.id(row), message, died, null, turn.viewBefore(row),
-                    turn.view(row));
-        } catch (Throwable thrown) { // any of them: an inspection must not panic the system
-            LOG.error("A watch failed", thrown);
+            seen(turn.store().id(row), message, died, thrown, turn.viewBefore(row), turn.view(row));
+        } catch (Throwable failure) { // any of them: an inspection must not panic the system
+            LOG.error("A watch failed", failure);
         }
     }
 
@@ -101,16 +99,10 @@ public final class Watches {
         UserCode.run("A watch", subject, () -> seen(turn.store().id(row), subject, died, null, before, turn.view(row)));
     }
 
-    /** Records that an instance's handler threw. */
-    public void panicked(long id, Object message, Throwable thrown, RowView before, RowView after) {
-        if (contains(id)) {
-            seen(id, message, false, thrown, before, after);
-        }
-    }
-
     private void seen(long id, Object message, boolean died, @Nullable Throwable thrown, RowView before,
             RowView after) {
-        SentMessages sent = turn.probe().takeSent();
+        SentMessages recorded = turn.probe().takeSent();
+        SentMessages sent = thrown != null && turn.undoes() ? new SentMessages() : recorded; // these have never left
         for (Watch watch : List.copyOf(Objects.requireNonNull(byId.get(id)))) {
             watch.handled(message, died, thrown, before, after, sent);
             if (watch.end() != null) {

@@ -10,7 +10,6 @@ import io.kay.RefusedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
-import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
 import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
@@ -22,6 +21,7 @@ import io.kay.turn.AnswerCopy;
 import io.kay.turn.Answers;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
+import io.kay.turn.Way;
 import io.kay.turn.run.Partition;
 
 /**
@@ -99,33 +99,28 @@ public final class PageOperation<R> implements Operation {
                     turn.store().touchOnly(row, 1);
                 }
                 Dispatcher dispatcher = turn.at(row);
-                turn.beginCall();
+                turn.run().begin(Way.COLLECT, row, question);
                 if (partition.requests().takes(handler) && partition.transactions().isLocked(row)) {
                     throw Suspended.SIGNAL; // remembering the request would change the instance
                 }
                 if (decoded == null || asked.codec().carriesArrays()) {
                     decoded = question.decode(blocks);
                 }
-                turn.beforeCalls(MessageKind.COLLECT, asked.tag(), row);
                 @SuppressWarnings("unchecked") // the handler returns the question's answer type
                 R answer = (R) AnswerCopy.of(blocks, asked, Answers.present(
                         partition.requests().takes(handler) ? partition.requests().collect(row, asked, decoded)
                                 : dispatcher.answer(handler, decoded, turn.world()),
                         turn.type(), asked));
                 if (!partition.requests().takes(handler)) {
-                    turn.returned(row, false);
+                    turn.run().returned(row, false);
                 }
-                turn.probe().after(1);
                 answers.add(answer);
-                turn.endCall();
-                turn.counters().handled++;
-                if (turn.watches().contains(turn.store().id(row))) {
-                    turn.watches().handled(row, question.shown(blocks), false);
-                }
+                turn.run().keep(row, false);
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too
-            turn.probe().after(1);
-            KayException reason = partition.failures().askedOfMany(causeOf(thrown), turn.store().id(row), question);
+            Throwable cause = causeOf(thrown);
+            turn.run().threw(cause, turn.store().id(row), () -> question);
+            KayException reason = partition.failures().askedOfMany(cause, turn.store().id(row), question);
             turn.completions().afterTurn(() -> results.release(result, null, reason, turn.watermark().commit()));
             return;
         }
@@ -135,7 +130,7 @@ public final class PageOperation<R> implements Operation {
     }
 
     private Throwable causeOf(Throwable caught) {
-        Throwable thrown = turn.threw(caught);
+        Throwable thrown = turn.run().causeOf(caught);
         if (!(thrown instanceof Suspended)) {
             return thrown;
         }

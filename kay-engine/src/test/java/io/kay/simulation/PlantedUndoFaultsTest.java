@@ -36,7 +36,7 @@ class PlantedUndoFaultsTest {
         NO_BOUNDARY_WITHIN_A_BATCH(IN_MEMORY, without("turn.UndoableCall", "follow"),
                 without("world.TurnWorld", "follow")),
         ANSWERS_LEAVE_AT_ONCE(IN_MEMORY, instead("turn.Completions", "whenKept", "runAtOnce")),
-        A_WATCH_PUBLISHES(IN_MEMORY, instead("turn.CallProbe#end", "publishSent", "publishForWatch")),
+        A_WATCH_PUBLISHES(IN_MEMORY, instead("turn.CallProbe#stopRecording", "publishSent", "publishForWatch")),
         BLOCKS_STAY_HELD_OVER_A_CUT(CRASHES, instead("simulation.SteppedWorker#publishForCut", "flush", "holdAtCut"),
                 instead("simulation.SteppedOutbox#publishOne", "outbox", "publishHeld")),
         AN_UNDONE_ID_IS_ONLY_DECLINED(IN_MEMORY, instead("turn.UndoableCall$Withdrawal", "retire", "decline")),

@@ -48,7 +48,7 @@ public final class UndoFaults {
         if (thrown instanceof NullPointerException) {
             var turn = FailedCalls.class.getDeclaredField("turn");
             turn.setAccessible(true);
-            ((TurnState) turn.get(failures)).beginCall();
+            ((TurnState) turn.get(failures)).run().savepoint();
         }
         return failures.message(thrown, instance, block, offset, essential);
     }

@@ -1,6 +1,7 @@
 package io.kay.turn.failure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -111,7 +112,7 @@ public final class FailedCalls {
                 : BirthPair.isAsked(block, offset) ? offset + Envelope.length(block, offset) : NOBODY_ASKS;
         Subject subject = question != NOBODY_ASKS ? Subject.ASKED
                 : pair ? Subject.BIRTH_WITH_MESSAGE : kind == Envelope.SPAWN ? Subject.BIRTH : Subject.MESSAGE;
-        boolean withdrawn = turn.undoEffects();
+        boolean withdrawn = turn.run().withdraw(List.of());
         Call call = decide(cause, withdrawn, instance,
                 EncodedMessage.at(messages.of(Envelope.tag(block, offset)), block, offset), subject,
                 Envelope.isFromGuest(block, offset) ? Route.BROWSER : Route.DIRECT);
@@ -136,12 +137,11 @@ public final class FailedCalls {
 
     /** Ends the call of one of many instances that are asked. The result is for the asker, and says that other instances may have changed. */
     public KayException askedOfMany(Throwable cause, long instance, EncodedMessage question) {
-        FailureRedaction.apply(turn, cause, instance, question);
         return KayException.inDoubt(Objects.requireNonNull(ofMany(cause, instance, question, Subject.ASKED)));
     }
 
     private @Nullable KayException ofMany(Throwable cause, long instance, EncodedMessage message, Subject subject) {
-        return carryOut(decide(cause, turn.undoEffects(), instance, message, subject, Route.BROADCAST),
+        return carryOut(decide(cause, turn.run().withdraw(List.of()), instance, message, subject, Route.BROADCAST),
                 () -> message.letter(Envelope.MESSAGE, instance));
     }
 
@@ -154,14 +154,14 @@ public final class FailedCalls {
 
     /** Ends the call of an alarm. */
     public void alarm(Throwable cause, long instance, int alarm) {
-        Ending ending = decide(cause, turn.undoEffects(), Subject.ALARM);
+        Ending ending = decide(cause, turn.run().withdraw(List.of()), Subject.ALARM);
         String name = turn.alarms().rules().subject(alarm);
-        FailureRedaction.apply(turn, cause, instance, null);
         if (ending == Ending.PANICKED) {
             var _ = panics.panic(cause, instance, name, null, PanicEvidence.Kind.ALARM);
             return;
         }
-        rollBackFailure(cause, instance, () -> name);
+        rollBack(instance);
+        turn.counters().failed();
         turn.counters().handled++;
         Duration pause = AlarmBackoff.postpone(turn, instance, alarm);
         log.failed(cause, instance, name, "the alarm fires again in " + pause.toSeconds() + " s");
@@ -182,7 +182,7 @@ public final class FailedCalls {
 
     /** The engine itself has thrown during some work, which is a panic under each policy. */
     public void engine(Throwable cause, String work) {
-        var _ = turn.undoEffects();
+        var _ = turn.run().withdraw(List.of());
         var _ = panics.panic(PanicEvidence.without(cause, work));
     }
 
@@ -253,7 +253,8 @@ public final class FailedCalls {
     }
 
     private HandlerFailedException fail(Call call) {
-        rollBackFailure(call.cause, call.instance, () -> call.message.shown(blocks));
+        rollBack(call.instance);
+        turn.counters().failed();
         turn.counters().handled++;
         if (!(call.cause instanceof Throttled)) { // the limit has its own line in the log
             log.failed(call.cause, call.instance, StoredName.of(call.messageClass()),
@@ -264,7 +265,7 @@ public final class FailedCalls {
 
     /** Parks a letter, or without one holds the instance. Returns the panic that keeps the message; null if it is parked. */
     private @Nullable PanickedException keep(Call call, byte @Nullable [] letter) {
-        PanicRecorder.States states = lookAtUndone(call.cause, call.instance, () -> call.message.shown(blocks));
+        PanicRecorder.States states = panics.look(call.cause, call.instance);
         rollBack(call.instance);
         turn.counters().failed();
         Scope scope = log.enterTrace();
@@ -319,22 +320,6 @@ public final class FailedCalls {
             case PanickedException panic -> answers.panicked(asked, asker, number, essential, panic);
             case null, default -> answers.failed(asked, asker, number);
         }
-    }
-
-    /** Unlike a refusal, a failure is counted, and shown to those who watch its instance. */
-    private void rollBackFailure(Throwable cause, long instance, Supplier<Object> subject) {
-        if (turn.watches().contains(instance)) {
-            var _ = lookAtUndone(cause, instance, subject);
-        }
-        rollBack(instance);
-        turn.counters().failed();
-    }
-
-    private PanicRecorder.States lookAtUndone(Throwable cause, long instance, Supplier<Object> subject) {
-        if (turn.watches().contains(instance)) {
-            var _ = turn.probe().takeSent(); // a watcher must not see messages that have never left
-        }
-        return panics.look(cause, instance, subject);
     }
 
     private void rollBack(long instance) {

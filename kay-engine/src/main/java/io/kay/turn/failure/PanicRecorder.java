@@ -1,7 +1,5 @@
 package io.kay.turn.failure;
 
-import java.util.function.Supplier;
-
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
@@ -72,23 +70,15 @@ public final class PanicRecorder {
         }
     }
 
-    /** Reads the states of an instance whose handler has just thrown, and shows the call to those who watch it. Never throws. */
-    States look(Throwable thrown, long instance, Supplier<Object> subject) {
-        States states = States.UNKNOWN;
+    /** Reads the states of an instance whose handler has just thrown. Never throws. */
+    States look(Throwable thrown, long instance) {
         try {
             int row = turn.store().find(instance);
-            if (row != InstanceStore.NONE) {
-                RowView before = turn.viewBefore(row);
-                RowView after = turn.view(row);
-                states = new States(before, after);
-                if (turn.watches().contains(instance)) {
-                    turn.watches().panicked(instance, subject.get(), thrown, before, after);
-                }
-            }
+            return row == InstanceStore.NONE ? States.UNKNOWN : new States(turn.viewBefore(row), turn.view(row));
         } catch (Throwable whileLooking) { // the call must come to its ending all the same
             PanicEvidence.noteFailure(thrown, whileLooking);
+            return States.UNKNOWN;
         }
-        return states;
     }
 
     /**
@@ -99,7 +89,7 @@ public final class PanicRecorder {
      */
     PanickedException panic(Throwable thrown, long instance, Object message, @Nullable EncodedMessage handled,
             PanicEvidence.Kind kind) {
-        States states = look(thrown, instance, () -> message);
+        States states = look(thrown, instance);
         StateBefore state = null;
         try {
             int row = turn.store().find(instance);

@@ -250,6 +250,8 @@ public final class Requests {
             requireRoom(row, predecessors, type, asked);
         } else if (!isSame(found.known.request(), request, type, message)) {
             throw conflict(found.known.request(), type);
+        } else {
+            turn.run().answers();
         }
         return found;
     }
@@ -365,10 +367,7 @@ public final class Requests {
         int survivors =
                 turn.dispatcher()
                         .broadcast(handler(type), message, store.chunk(row), store.offset(row), 1, turn.world());
-        if (survivors == 0) {
-            turn.deaths.check(row);
-        }
-        turn.returned(row, survivors == 0);
+        turn.run().returned(row, survivors == 0);
         if (request != null) {
             remember(row, type, request, NO_OUTCOME);
         }
@@ -379,7 +378,7 @@ public final class Requests {
         try {
             Object answer = Answers.present(turn.dispatcher().answer(handler(type), question, turn.world()),
                     turn.type(), type);
-            turn.returned(row, false);
+            turn.run().returned(row, false);
             if (request != null) {
                 remember(row, type, request, KeptOutcome.answered(type, answer).bytes());
             }
@@ -396,10 +395,7 @@ public final class Requests {
                 request == null ? asker : awaited.handle(row, request, RequestHash.asWritten(type.codec(), question));
         try {
             Fate fate = turn.dispatcher().answerLater(handler(type), question, handle, turn.world());
-            if (fate == Fate.DIE) {
-                turn.deaths.check(row);
-            }
-            turn.returned(row, fate == Fate.DIE);
+            turn.run().returned(row, fate == Fate.DIE);
             answers.owed().handled(handle, fate);
             if (request != null) {
                 long expiry = expiry(row, type);
@@ -427,7 +423,7 @@ public final class Requests {
 
     /** A transaction may have to wait for votes before its refusal counts. */
     private RuntimeException unlessSuspended(RuntimeException caught) {
-        if (turn.threw(caught) instanceof RuntimeException thrown) {
+        if (turn.run().causeOf(caught) instanceof RuntimeException thrown) {
             return thrown;
         }
         throw Suspended.SIGNAL;

@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Fate;
 import io.kay.dispatch.AlarmRules;
-import io.kay.message.MessageKind;
 import io.kay.store.AlarmIndex;
 import io.kay.store.InstanceStore;
 import io.kay.turn.Alarms;
@@ -165,16 +164,12 @@ final class AlarmPass {
             if (rules.isIdle(alarm) && alarms.postponeExpiry(row)) {
                 return;
             }
-            turn.beforeCalls(MessageKind.ALARM, alarm, row);
-            turn.beginCall();
+            turn.run().beginAlarm(row, alarm);
             died = rules.fire(alarm, store.chunk(row), store.offset(row), turn.dispatcher(), turn.world()) == Fate.DIE;
-            if (died) {
-                turn.deaths.check(row);
-            }
-            turn.returned(row, died);
+            turn.run().returned(row, died);
         } catch (Throwable caught) { // any of them: JVM errors are panics too
-            turn.probe().after(1);
-            Throwable thrown = turn.threw(caught);
+            Throwable thrown = turn.run().causeOf(caught);
+            turn.run().threw(thrown, firing, () -> null);
             if (thrown instanceof Suspended) {
                 transactions.suspend(firing, () -> new QueuedAlarm(firing));
             } else {
@@ -182,12 +177,7 @@ final class AlarmPass {
             }
             return;
         }
-        turn.endCall();
-        turn.probe().after(1);
-        turn.counters().handled++;
-        if (turn.watches().contains(firing)) {
-            turn.watches().handled(row, rules.subject(alarm), died);
-        }
+        turn.run().keep(row, died);
         if (died && rules.isIdle(alarm)) {
             idle.expire(row);
         } else if (died) {

@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
-import io.kay.dispatch.Dispatcher;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.panic.Panics;
@@ -25,6 +23,7 @@ import io.kay.turn.BirthWaitlist;
 import io.kay.turn.NamedRecipients;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.TurnState;
+import io.kay.turn.Way;
 import io.kay.turn.request.Requests;
 
 /**
@@ -57,8 +56,8 @@ final class Births {
         this.requests = requests;
     }
 
-    /** Creates the recipient of the message at an offset. Returns its row, {@link InstanceStore#NONE} if it was not born. */
-    int spawn(Block block, int offset) {
+    /** Creates the recipient of the message at an offset. */
+    void spawn(Block block, int offset) {
         long id = Envelope.recipient(block, offset);
         byte kind = Envelope.kind(block, offset);
         boolean unborn = store.unborn(id);
@@ -70,26 +69,20 @@ final class Births {
             turn.counters().dead++;
             deadLetters.dead(turn.type().name(), id, null, type(block, offset), block, offset);
             requests.handles().dead(block, offset);
-            return InstanceStore.NONE;
+            return;
         } else if (keys != null && defer(keys, block, offset)) {
-            return InstanceStore.NONE;
+            return;
         } else if (keys != null
                 && (isTaken(keys, block, offset) || isRepeated(block, offset) || forwarder.pass(block, offset))) {
             store.decline(id);
-            return InstanceStore.NONE;
+            return;
         }
         row = place(row, id, block, offset);
-        turn.alarms().renew(row);
-        Dispatcher dispatcher = turn.dispatcher();
-        dispatcher.at(store.chunk(row), store.offset(row));
-        turn.beforeCalls(MessageKind.SPAWNING, Envelope.tag(block, offset), row);
-        turn.beginCall();
-        dispatcher.spawn(turn.type().handler(Envelope.tag(block, offset)), block, offset + Envelope.size(kind),
-                turn.world());
-        turn.returned(row, false);
-        turn.probe().after(1);
-        turn.endCall();
-        turn.counters().handled++;
+        int handler = turn.type().handler(Envelope.tag(block, offset));
+        turn.run().begin(Way.BIRTH, row, block, offset);
+        turn.dispatcher().spawn(handler, block, offset + Envelope.size(kind), turn.world());
+        turn.run().returned(row, false);
+        turn.run().keep(row, false);
         waitlist.born(id);
         if (keys != null) {
             waitlist.born(turn.type().keyedIn(Id.domain(id), hash(block, offset)));
@@ -97,7 +90,6 @@ final class Births {
         if (Envelope.isAwaitedSpawn(kind)) {
             answers.instance(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset), id);
         }
-        return row;
     }
 
     /**
@@ -143,7 +135,7 @@ final class Births {
             if (row != InstanceStore.NONE) { // or the rollback would bring the state from before the previous call
                 turn.dispatcher().at(store.chunk(row), store.offset(row));
             }
-            turn.beginCall();
+            turn.run().savepoint();
             throw e;
         }
     }

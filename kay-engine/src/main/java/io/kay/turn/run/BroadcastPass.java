@@ -16,14 +16,14 @@ import io.kay.dispatch.Dispatcher;
 import io.kay.inbox.InboxReader;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.message.MessageKind;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
 import io.kay.store.InstanceStore;
 import io.kay.turn.AnswerCopy;
+import io.kay.turn.HandlerRun;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
-import io.kay.turn.failure.FailureRedaction;
+import io.kay.turn.Way;
 import io.kay.turn.transaction.Job;
 import io.kay.turn.transaction.PartitionTransactions;
 
@@ -199,11 +199,6 @@ public final class BroadcastPass {
         return message.decode(passes.blocks());
     }
 
-    /** The message for display, safe from changes by an instance. */
-    private Object shown() {
-        return shared == null ? message.shown(passes.blocks()) : shared;
-    }
-
     private boolean rows() {
         InstanceStore store = turn.store();
         CallBudget budget = passes.budget(handler);
@@ -241,32 +236,23 @@ public final class BroadcastPass {
             try {
                 count = touch(row, count);
                 handled = call(row, count);
-                turn.probe().after(Math.min(count, handled + 1));
                 clock = measured ? passes.time().nanoTime() : 0;
                 if (measured) {
                     budget.took(Math.max(1, handled), clock - begin);
                 }
             } catch (Throwable caught) { // any of them: JVM errors are panics too
-                Throwable thrown = turn.threw(caught);
                 clock = 0;
                 int failed = count == 1 ? row
                         : row + (int) ((turn.dispatcher().row() - store.offset(row)) / store.layout().step());
-                show(thrown, store.id(failed));
-                turn.probe().after(failed - row + 1);
-                turn.counters().handled += failed - row;
-                if (failed(thrown, store.id(failed), () -> idsFrom(store, failed + 1))) {
+                turn.run().keepEarlier(failed - row);
+                if (failed(caught, store.id(failed), () -> idsFrom(store, failed + 1))) {
                     return false;
                 }
                 row = failed + 1;
                 continue;
             }
-            if (watched == row) {
-                turn.watches().handled(row, shown(), handled == 0);
-            }
             row += handled;
-            turn.counters().handled += handled;
             if (handled < count) {
-                turn.counters().handled++;
                 store.remove(row);
             }
         }
@@ -307,28 +293,12 @@ public final class BroadcastPass {
         long id = turn.store().id(row);
         try {
             touch(row, 1);
-            int handled = call(row, 1);
-            turn.probe().after(1);
-            turn.counters().handled++;
-            if (turn.watches().contains(id)) {
-                turn.watches().handled(row, shown(), handled == 0);
-            }
-            if (handled == 0) {
+            if (call(row, 1) == 0) {
                 turn.store().remove(row);
             }
             return false;
         } catch (Throwable caught) { // any of them: JVM errors are panics too
-            Throwable thrown = turn.threw(caught);
-            show(thrown, id);
-            turn.probe().after(1);
-            return failed(thrown, id, rest);
-        }
-    }
-
-    private void show(Throwable thrown, long id) {
-        if (!(thrown instanceof Suspended)) {
-            FailureRedaction.apply(turn, thrown, id, message);
-            turn.probe().failed(thrown);
+            return failed(caught, id, rest);
         }
     }
 
@@ -416,29 +386,29 @@ public final class BroadcastPass {
         if (handled == null || turn.undoes()) {
             dispatcher.at(chunk, row); // if the next steps throw, a rollback must not undo what the previous call wrote
         }
-        turn.beginCallsOnRows();
+        HandlerRun run = turn.run();
+        run.begin(isBroadcast() ? Way.BROADCAST : Way.COLLECT, first, message);
         if (handled == null) {
             handled = decoded();
         }
-        turn.beforeCalls(isBroadcast() ? MessageKind.BROADCAST : MessageKind.COLLECT, message.type().tag(), first);
         int living = count;
         if (passes.requests().takes(handler)) {
             living = request(first, handled) == Fate.DIE ? 0 : 1;
         } else if (answers == null) {
             living = dispatcher.broadcast(handler, handled, chunk, row, count, turn.world());
-            if (living < count) {
-                turn.deaths.check(first + living);
-            }
-            turn.returned(first + Math.min(living, count - 1), living < count);
+            run.returned(first + Math.min(living, count - 1), living < count);
         } else if (goesSingly()) {
             dispatcher.at(chunk, row);
             Object answer = dispatcher.answer(handler, handled, turn.world());
-            turn.returned(first, false);
+            run.returned(first, false);
             taken(answers).accept(answer);
         } else {
             dispatcher.collect(handler, handled, chunk, row, count, turn.world(), taken(answers));
+            run.answers();
         }
-        turn.endCall();
+        int earlier = Math.min(living, count - 1);
+        run.keepEarlier(earlier);
+        run.keep(first + earlier, living < count);
         return living;
     }
 
@@ -493,7 +463,9 @@ public final class BroadcastPass {
     }
 
     /** Handles what a handler threw. Returns whether the pass ends or waits because of it. */
-    private boolean failed(Throwable thrown, long id, Supplier<long[]> rest) {
+    private boolean failed(Throwable caught, long id, Supplier<long[]> rest) {
+        Throwable thrown = turn.run().causeOf(caught);
+        turn.run().threw(thrown, id, () -> message);
         if (thrown instanceof Suspended) {
             if (answers == null) {
                 passes.transactions().suspend(id, letterTo(id), 0);

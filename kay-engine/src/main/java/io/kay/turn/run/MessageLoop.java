@@ -14,7 +14,6 @@ import io.kay.inbox.InboxReader;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
-import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.message.Moment;
@@ -35,15 +34,16 @@ import io.kay.timer.Tick;
 import io.kay.turn.Answers;
 import io.kay.turn.BirthWaitlist;
 import io.kay.turn.CallProbe;
+import io.kay.turn.HandlerRun;
 import io.kay.turn.MessageBatch;
 import io.kay.turn.NamedRecipients;
 import io.kay.turn.Parking;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
+import io.kay.turn.Way;
 import io.kay.turn.failure.ExitDetector;
 import io.kay.turn.failure.FailedCalls;
-import io.kay.turn.failure.FailureRedaction;
 import io.kay.turn.request.Requests;
 import io.kay.turn.transaction.PartitionTransactions;
 
@@ -61,7 +61,7 @@ final class MessageLoop {
     private final Passes passes;
     private final Firings firings;
     private final PartitionTime time;
-    private final boolean hasAlarms;
+    private final HandlerRun run;
     private final BirthWaitlist waitlist;
     private final PendingReplies replies;
     private final Answers answers;
@@ -99,7 +99,7 @@ final class MessageLoop {
         this.passes = passes;
         this.firings = firings;
         this.time = turn.time();
-        this.hasAlarms = !type.definition().alarms().isEmpty();
+        this.run = turn.run();
         this.waitlist = waitlist;
         this.replies = replies;
         this.routing = services.routing();
@@ -181,16 +181,17 @@ final class MessageLoop {
     }
 
     private void threw(Throwable caught, InboxReader from, Block block) {
-        Throwable thrown = turn.threw(caught);
-        if (thrown instanceof Suspended) {
-            probe.after(1);
-            suspend(block);
-            return;
+        Throwable thrown = run.causeOf(caught);
+        byte kind = Envelope.kind(block, current);
+        if (kind != Envelope.TICK && kind != Envelope.ANSWER && kind != Envelope.OPERATION) {
+            run.threw(thrown, named.id(block, current),
+                    () -> EncodedMessage.at(messages.of(Envelope.tag(block, current)), block, current));
         }
-        FailureRedaction.apply(turn, thrown, messages, named, block, current);
-        probe.failed(thrown);
-        probe.after(1);
-        failed(thrown, from, block, current);
+        if (thrown instanceof Suspended) {
+            suspend(block);
+        } else {
+            failed(thrown, from, block, current);
+        }
     }
 
     private void suspend(Block block) {
@@ -250,16 +251,10 @@ final class MessageLoop {
         start = 0;
         leftBefore = left = block.messages();
         while (block.readOffset() < block.end() && from.isCurrent(block)) {
-            int offset = block.readOffset();
             try {
                 time.expire();
                 probe.reads(block);
-                if (batch.decode(block, offset, 1) > 0) {
-                    receive(from, block, 1);
-                } else {
-                    reached(block, offset, offset + Envelope.length(block, offset), 1);
-                    handle(from, block, offset);
-                }
+                handleNext(from, block);
             } catch (Throwable thrown) { // as in readBlocks
                 threw(thrown, from, block);
             }
@@ -405,18 +400,10 @@ final class MessageLoop {
                 turn.deferred().add(batch.recipient(message), block, batch.offset(message));
                 message++;
             } else {
-                boolean alone = probe.isOn() && announceMessages(block, message);
                 message = requests.takes(batch.handler(message)) ? receive(block, message)
-                        : receive(block, message, alone ? message + 1 : batch.sameHandler(message));
-                turn.endCall();
+                        : receive(block, message, turn.dispatcher());
             }
         }
-    }
-
-    /** Tells the probe of the calls from a message on. Returns whether it would rather time a single one. */
-    private boolean announceMessages(Block block, int first) {
-        probe.receives(batch, first);
-        return turn.beforeCalls(MessageKind.MESSAGE, Envelope.tag(block, batch.offset(first)), batch.rows[first]);
     }
 
     private boolean isDeferred(InboxReader from, long recipient) {
@@ -429,72 +416,42 @@ final class MessageLoop {
         int offset = batch.offset(message);
         MessageType sent = messages.of(Envelope.tag(block, offset));
         turn.dispatcher().reached(message);
-        turn.alarms().renew(row);
-        turn.dispatcher().at(store.chunk(row), store.offset(row));
-        turn.beginCall();
         Fate fate;
         try {
+            run.begin(Way.MESSAGE, row, block, offset);
             fate = requests.handleSent(row, sent, sent.untyped().read(block, batch.payloads[message]));
         } finally {
             reached(block, offset, batch.end(message), 1);
         }
-        handled(row, block, offset, fate);
+        run.keep(row, fate == Fate.DIE);
         if (fate == Fate.DIE) {
             batch.died(message, store.count());
         }
         return message + 1;
     }
 
-    private void handled(int row, Block block, int offset, Fate fate) {
-        probe.after(1);
-        counters.handled++;
-        if (turn.watches().contains(store.id(row))) {
-            watched(row, block, offset, fate == Fate.DIE);
-        }
-        if (fate == Fate.DIE) {
-            store.remove(row);
-        }
-    }
-
     /** Handles messages with one handler until an instance dies or the worker is wanted at a safepoint. */
-    private int receive(Block block, int first, int to) {
-        Dispatcher dispatcher = turn.dispatcher();
-        int end;
+    private int receive(Block block, int first, Dispatcher dispatcher) {
         dispatcher.reached(first);
-        if (hasAlarms) {
-            turn.alarms().renew(batch.rows, first, to);
-        }
-        turn.beginCall();
+        int to = run.beginBatch(batch, block, first);
+        int last;
+        boolean died;
         try {
-            end = dispatcher.receive(batch.handler(first), block, batch.payloads, batch.rows, store, first, to,
+            int end = dispatcher.receive(batch.handler(first), block, batch.payloads, batch.rows, store, first, to,
                     turn.world());
-            if (end >= 0 && end < to) {
-                turn.deaths.check(batch.rows[end]);
-            }
-            if (turn.isEnlisted()) {
-                turn.returned(batch.rows[end < 0 ? ~end : Math.min(end, to - 1)], end >= 0 && end < to);
-            }
+            died = end >= 0 && end < to;
+            last = end < 0 ? ~end : Math.min(end, to - 1);
+            run.returned(batch.rows[last], died);
         } catch (Throwable thrown) { // rethrown, after recording which message failed
             int failed = dispatcher.reached();
-            if (!(thrown instanceof Suspended)) {
-                FailureRedaction.apply(turn, thrown, messages, named, block, batch.offset(failed));
-                probe.failed(thrown);
-            }
-            probe.after(failed - first + 1);
-            counters.handled += failed - first;
+            run.keepEarlier(failed - first);
             reached(block, batch.offset(failed), batch.end(failed), failed - first + 1);
             throw thrown;
         }
-        boolean died = end >= 0 && end < to;
-        int last = end < 0 ? ~end : Math.min(end, to - 1);
-        probe.after(last - first + 1);
-        counters.handled += last - first + 1;
+        run.keepEarlier(last - first);
         reached(block, batch.offset(last), batch.end(last), last - first + 1);
-        if (turn.watches().contains(batch.recipient(last))) {
-            watched(batch.rows[last], block, batch.offset(last), died);
-        }
+        run.keep(batch.rows[last], died);
         if (died) {
-            store.remove(batch.rows[last]);
             batch.died(last, store.count());
         }
         return last + 1;
@@ -531,29 +488,21 @@ final class MessageLoop {
     }
 
     private void spawn(InboxReader from, Block block, int offset) {
-        int row = births.spawn(block, offset);
-        if (row != InstanceStore.NONE && turn.watches().contains(Envelope.recipient(block, offset))) {
-            watched(row, block, offset, false);
-        }
+        births.spawn(block, offset);
         if (BirthPair.isAt(block, offset) && from.isCurrent(block)) { // else earlier messages waited for this birth
-            follow(from, block, block.readOffset());
+            handleNext(from, block);
         }
     }
 
-    /** Handles the follower of a birth, even if the turn should end or a cut waits. */
-    private void follow(InboxReader from, Block block, int offset) {
+    /** Handles one message, even if the turn should end or a cut waits. */
+    private void handleNext(InboxReader from, Block block) {
+        int offset = block.readOffset();
         if (batch.decode(block, offset, 1) > 0) {
             receive(from, block, 1);
         } else {
             reached(block, offset, offset + Envelope.length(block, offset), 1);
-            ask(from, block, offset);
+            handle(from, block, offset);
         }
-    }
-
-    private void watched(int row, Block block, int offset, boolean died) {
-        MessageType message = messages.of(Envelope.tag(block, offset));
-        int payload = offset + Envelope.size(Envelope.kind(block, offset));
-        turn.watches().handled(row, EncodedMessage.shown(message, block, payload), died);
     }
 
     private void ask(InboxReader from, Block block, int offset) {
@@ -576,37 +525,18 @@ final class MessageLoop {
         if (batch.writes(handler)) {
             store.touch(row);
         }
-        if (hasAlarms) {
-            turn.alarms().renew(row);
-        }
-        Dispatcher dispatcher = turn.dispatcher();
-        dispatcher.at(store.chunk(row), store.offset(row));
-        turn.beginCall();
+        run.begin(Way.QUESTION, row, block, offset);
         Object question = asked.untyped().read(block, offset + Envelope.size(Envelope.QUESTION));
-        if (probe.isOn()) {
-            announceQuestion(asked, row);
-        }
         if (requests.takes(handler)) {
-            handled(row, block, offset, requests.handleAsked(row, asked, question,
-                    requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset))));
-            turn.endCall();
+            Fate fate = requests.handleAsked(row, asked, question,
+                    requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset)));
+            run.keep(row, fate == Fate.DIE);
             return;
         }
-        Object answer = Answers.present(dispatcher.answer(handler, question, turn.world()), type, asked);
-        turn.returned(row, false);
-        probe.after(1);
-        counters.handled++;
-        if (turn.watches().contains(recipient)) {
-            int payload = offset + Envelope.size(Envelope.QUESTION); // the handler may have changed the object
-            turn.watches().handled(row, EncodedMessage.shown(asked, block, payload), false);
-        }
+        Object answer = Answers.present(turn.dispatcher().answer(handler, question, turn.world()), type, asked);
+        run.returned(row, false);
         answers.answer(asked, Envelope.asker(block, offset), Envelope.number(block, offset), answer);
-        turn.endCall();
-    }
-
-    private void announceQuestion(MessageType asked, int row) {
-        probe.called(store.id(row));
-        turn.beforeCalls(MessageKind.QUESTION, asked.tag(), row);
+        run.keep(row, false);
     }
 
     /** A question meets a paused instance. It waits for the resume, unless its type has the policy undo. */

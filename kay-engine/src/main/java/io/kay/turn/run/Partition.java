@@ -341,7 +341,7 @@ public final class Partition implements Asker {
      * runs again only when it is scheduled, at the latest by a resume.
      */
     public void leaveAfterFailure(Runner runner) {
-        turn.endCall(); // its state stays too
+        turn.run().keepEffects(); // its state stays too
         handlerTimers.start();
         if (runner.runsNext(mailbox)) {
             return;
@@ -399,7 +399,7 @@ public final class Partition implements Asker {
      */
     public void cutShort(StackTraceElement[] stack) {
         turn.dispatcher().flush();
-        var _ = turn.undoEffects(); // this closes the call, so it panics: a retry might end the process again
+        var _ = turn.run().withdraw(List.of()); // this closes the call, so it panics: a retry might end the process again
         ExitDetector.Call call = transactions.cutCalleeShort() ? ExitDetector.Call.OTHER : ExitDetector.call(stack);
         Throwable panic = durability.panicOnExit(() -> ExitDetector.cause(stack));
         if (call == ExitDetector.Call.BROADCAST) {

@@ -1,5 +1,6 @@
 package io.kay.turn.transaction;
 
+import java.util.List;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -11,8 +12,8 @@ import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.failure.HandlerFailedException;
 import io.kay.message.Block;
-import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
+import io.kay.plain.CallingWorld;
 import io.kay.reply.Throttled;
 import io.kay.route.EncodedMessage;
 import io.kay.state.KeyFormat;
@@ -25,7 +26,7 @@ import io.kay.turn.Answers;
 import io.kay.turn.Ending;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
-import io.kay.turn.failure.FailureRedaction;
+import io.kay.turn.Way;
 
 /** Runs the handlers that are called on one partition, and undoes each run. Owner only. */
 final class Callees {
@@ -75,7 +76,6 @@ final class Callees {
         try {
             return run.succeed();
         } catch (Throwable thrown) { // any of them: the caller is told
-            turn.probe().after(1);
             return run.fail(thrown);
         } finally {
             cutShort();
@@ -86,7 +86,7 @@ final class Callees {
     boolean cutShort() {
         Run run = running;
         if (run != null) {
-            var _ = turn.undoEffects();
+            var _ = turn.run().withdraw(List.of());
             running = null;
             run.rollBack();
         }
@@ -123,11 +123,14 @@ final class Callees {
         }
 
         Result succeed() {
+            ((CallingWorld) turn.world()).standIn(world, readOnly);
             enter();
             Outcome outcome = handle();
             frame.requireAllCalls();
             requireNotSuspended();
-            turn.probe().after(1);
+            if (call.message() != null) {
+                turn.run().keepTentatively(row, dies);
+            }
             if (readOnly && (changed || !world.writes.isEmpty())) {
                 return new Result(Outcome.text(Outcome.Kind.ILLEGAL,
                         turn.type().name() + " changes or sends something for "
@@ -146,13 +149,15 @@ final class Callees {
         private void enter() {
             store.settle();
             turn.time().expire();
-            turn.beginCall();
+            turn.run().savepoint();
             row = target.born ? store.spawn(target.id) : store.find(target.id);
             store.touch(row);
-            if (call.audit() == null) {
-                turn.alarms().renew(row);
+            EncodedMessage message = call.message();
+            if (message == null) {
+                moveToRow();
+            } else {
+                turn.run().begin(Way.CALLEE, row, message);
             }
-            moveToRow();
             dirty = true;
             if (!isOneStep()) {
                 stored = store.tails().keep(store.chunk(row), store.offset(row));
@@ -187,15 +192,12 @@ final class Callees {
             EncodedMessage question = call.question();
             if (question == null) {
                 changed = true;
+                turn.run().returned(row, false);
                 return Outcome.id(Outcome.Kind.ID, target.id);
             }
             MessageType asked = question.type();
             moveToRow();
             Object decoded = question.decode(site.routing.blocks());
-            if (turn.probe().isOn()) {
-                turn.probe().called(target.id);
-                turn.probe().before(MessageKind.QUESTION, asked.tag(), false);
-            }
             Object answer = asked.codec().requestIdName() == null ? answer(asked, decoded)
                     : parts.requests().call(row, asked, decoded, () -> answer(asked, decoded));
             changed = dies || turn.hasChanged(row);
@@ -223,6 +225,7 @@ final class Callees {
             } else {
                 answer = Answers.present(turn.dispatcher().answer(handler, question, world), turn.type(), asked);
             }
+            turn.run().returned(row, dies);
             returned();
             return answer;
         }
@@ -231,9 +234,6 @@ final class Callees {
             requireNotSuspended();
             if (store.tails().hasChangedCompanions()) {
                 throw world.cannot("a new External");
-            }
-            if (dies) {
-                turn.deaths.check(row);
             }
             unique.update(row, dies, () -> frame);
         }
@@ -273,6 +273,7 @@ final class Callees {
 
         void rollBack() {
             world.end();
+            ((CallingWorld) turn.world()).standIn(null, false);
             restoreRow();
             turn.dispatcher().leave();
             if (target.born && row != InstanceStore.NONE) {
@@ -286,6 +287,7 @@ final class Callees {
                 frame.requireAllCalls();
             }
             EncodedMessage message = call.message();
+            turn.run().threw(frame.isSuspended() ? Suspended.SIGNAL : thrown, target.id, call::message);
             if (frame.isSuspended()) {
                 return new Result(null, null);
             }
@@ -294,9 +296,6 @@ final class Callees {
         }
 
         private Outcome outcomeOf(Throwable thrown, EncodedMessage message) {
-            if (!(thrown instanceof RefusedException)) {
-                FailureRedaction.apply(turn, thrown, target.id, message);
-            }
             Throwable passed = passedOn(thrown);
             if (Ending.Thrown.of(passed, message.type()).refuses()) {
                 return Outcome.refused(Ending.refusal(passed));

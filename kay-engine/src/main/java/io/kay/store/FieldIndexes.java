@@ -25,9 +25,14 @@ public final class FieldIndexes {
         all[index].mark(row);
     }
 
-    /** Some bytes of an indexed list are about to change, from one offset up to another. */
-    void markWritten(int index, int row, int from, int to) {
+    /** A leaf of an indexed list changes. */
+    void markLeaf(int index, int row, int leaf) {
         all[index].mark(row);
+    }
+
+    /** The leaf of a list in which the last lookup has found its element, or 0 if that is not known. */
+    int foundLeaf(int offset, int row) {
+        return 0;
     }
 
     /** The number of the index that must learn of changes to the list at an offset of a row, or -1. */

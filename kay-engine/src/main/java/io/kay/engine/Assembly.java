@@ -86,6 +86,7 @@ import io.kay.turn.run.PanicResolver;
 import io.kay.turn.run.PanicRetries;
 import io.kay.turn.run.Partitions;
 import io.kay.turn.run.QueueChanges;
+import io.kay.turn.transaction.DomainQueries;
 import io.kay.turn.transaction.DomainTransactions;
 import io.kay.turn.transaction.GeneratedKeys;
 import io.kay.turn.transaction.KeyEntry;
@@ -274,7 +275,8 @@ final class Assembly {
         // Workers, the stored state, and those who look at it
         hire();
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
-                execution, new Courtesy(workers, pendingAsks, execution), queryBudget), calls,
+                execution, new Courtesy(workers, pendingAsks, execution), queryBudget,
+                DomainQueries.of(transactions)), calls,
                 settings.readOnly() ? null : new ClaimLookup(transactions.rules(), asks));
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution, durability);

@@ -3,6 +3,7 @@ package io.kay.query;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,10 +22,14 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.api.Internal;
+import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Durations;
 import io.kay.index.Explanation;
+import io.kay.plain.OpenTransaction;
 import io.kay.query.QuerySource.Scope;
 import io.kay.stale.StaleReads;
+import io.kay.state.KeyFormat;
+import io.kay.state.StateField;
 
 /**
  * A query over the instances of one actor type, on all machines. Immutable; any thread may run it, any number of times.
@@ -40,6 +45,12 @@ import io.kay.stale.StaleReads;
  *
  * <p>All queries of a process share a budget of heap. A query waits while others have it, and fails with an
  * {@link InvalidQueryException} if it alone needs too much.
+ *
+ * <h2>In a transaction</h2>
+ *
+ * <p>If the condition lists keys, ids or unique values, the query locks them, also absent ones, and sees the changes of
+ * its transaction. Any other query reads what is committed, and first makes the locks of its transaction exclusive
+ * unless that only reads. Either blocks, and returns a future that is complete.
  *
  * <h2>Speed</h2>
  *
@@ -122,6 +133,12 @@ public final class Query<A> {
         return source.now();
     }
 
+    /** {@return whether this thread is running a handler or the lambda of a transaction} */
+    @Internal
+    public boolean isInTransaction() {
+        return OpenTransaction.current() != null || source.isInHandler();
+    }
+
     /** {@return the names of the fields in its rows} */
     public List<String> selected() {
         return selected;
@@ -150,6 +167,36 @@ public final class Query<A> {
     public Query<A> where(Condition<A> condition) {
         return with(new Scope(condition().and(schema().checked(condition)), scope.domain(), scope.inspecting(),
                 scope.timeout()));
+    }
+
+    /**
+     * {@return this query for some instances only}
+     *
+     * @param keys their keys or ids
+     */
+    @Internal
+    public Query<A> withKeys(Collection<?> keys) {
+        Condition<A> ids = Referent.among(null, List.of(QuerySchema.INSTANCE_ID),
+                keys.stream().filter(Id.class::isInstance).toList());
+        List<?> others = keys.stream().filter(one -> !(one instanceof Id)).toList();
+        if (others.isEmpty()) {
+            return where(ids);
+        }
+        KeyDefinition key = schema().definition.key();
+        if (key == null) {
+            throw new IllegalArgumentException(schema().type() + " has no key; annotate one with @Key");
+        }
+        for (Object one : others) {
+            if (!key.type().isInstance(one) && !(one instanceof Integer && key.type() == Long.class)) {
+                throw new IllegalArgumentException("The key of " + schema().type() + " is of type "
+                        + key.type().getSimpleName() + ", but the given one is of type "
+                        + one.getClass().getSimpleName());
+            }
+        }
+        Condition<A> listed = Referent.among(key,
+                KeyFormat.fields(schema().definition.layout(), key.name()).stream().map(StateField::name).toList(),
+                others);
+        return where(others.size() == keys.size() ? listed : listed.or(ids));
     }
 
     /**

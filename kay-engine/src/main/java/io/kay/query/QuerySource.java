@@ -23,6 +23,11 @@ public interface QuerySource {
     /** {@return the time of day by the clock of the system} */
     Instant now();
 
+    /** {@return whether this thread is running a handler} */
+    default boolean isInHandler() {
+        return false;
+    }
+
     /**
      * {@return what runs the queries of another type of the same system}
      *
@@ -105,39 +110,63 @@ public interface QuerySource {
      * @param staleness see {@link io.kay.stale.MayBeStale}
     * @param counts whether a page needs the number of all matches
     * @param caller the repository method that asks, for the log; empty for other callers
+    * @param transaction null unless a transaction waits for the result
     */
     record Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout, Duration staleness,
-            boolean counts, String caller) {
+            boolean counts, String caller, @Nullable InTransaction transaction) {
 
         /** A scope whose result is fresh. */
         @SuppressWarnings("doclint:missing")
         public Scope(Condition<?> where, int domain, boolean inspecting, Duration timeout) {
-            this(where, domain, inspecting, timeout, Duration.ZERO, false, "");
+            this(where, domain, inspecting, timeout, Duration.ZERO, false, "", null);
         }
 
         /** The same scope, whose result may be so stale. */
         @SuppressWarnings("doclint:missing")
         public Scope allowing(Duration allowed) {
-            return new Scope(where, domain, inspecting, timeout, allowed, counts, caller);
+            return new Scope(where, domain, inspecting, timeout, allowed, counts, caller, transaction);
         }
 
         /** The same scope with another condition. */
         @SuppressWarnings("doclint:missing")
         public Scope matching(Condition<?> condition) {
-            return new Scope(condition, domain, inspecting, timeout, staleness, counts, caller);
+            return new Scope(condition, domain, inspecting, timeout, staleness, counts, caller, transaction);
+        }
+
+        /** The same scope for a transaction, which needs a fresh result. */
+        @SuppressWarnings("doclint:missing")
+        public Scope within(InTransaction open) {
+            return new Scope(where, domain, inspecting, timeout, Duration.ZERO, counts, caller, open);
+        }
+
+        /** Whether the result need not wait for a commit of a domain, as the end of its transaction will. */
+        @SuppressWarnings("doclint:missing")
+        public boolean isCommittedLaterIn(int number) {
+            return transaction != null && transaction.coordinator == number;
         }
 
         Scope in(int other) {
-            return new Scope(where, other, inspecting, timeout, staleness, counts, caller);
+            return new Scope(where, other, inspecting, timeout, staleness, counts, caller, transaction);
         }
 
         Scope counting() {
-            return new Scope(where, domain, inspecting, timeout, staleness, true, caller);
+            return new Scope(where, domain, inspecting, timeout, staleness, true, caller, transaction);
         }
 
         Scope calledBy(String method) {
-            return new Scope(where, domain, inspecting, timeout, staleness, counts, method);
+            return new Scope(where, domain, inspecting, timeout, staleness, counts, method, transaction);
         }
+    }
+
+    /**
+     * Marks a query that must not wait for locks.
+     *
+     * @param coordinator the domain that asks, if that also coordinates the transaction
+     */
+    record InTransaction(int coordinator) {
+
+        /** Another domain coordinates it, or none does yet. */
+        public static final InTransaction ELSEWHERE = new InTransaction(Integer.MIN_VALUE);
     }
 
     /**

@@ -90,7 +90,7 @@ final class Referent<R> {
 
     private CompletableFuture<Void> fetch(Query<Object> all, List<Object> wanted, int from, Map<Object, R> found,
             Consumer<List<? extends Row<?>>> sizeCheck) {
-        return all.where(among(wanted.subList(from, Math.min(from + BATCH, wanted.size()))))
+        return all.where(among(key, identity.fields(), wanted.subList(from, Math.min(from + BATCH, wanted.size()))))
                 .list()
                 .thenCompose(rows -> {
                     sizeCheck.accept(rows);
@@ -102,15 +102,15 @@ final class Referent<R> {
                 });
     }
 
-    private Condition<Object> among(List<Object> wanted) {
-        List<String> fields = identity.fields();
+    /** The condition for some keys, or without a definition for some ids. */
+    static <A> Condition<A> among(@Nullable KeyDefinition key, List<String> fields, List<?> wanted) {
         List<Object[]> parts = wanted.stream().map(one -> key == null ? new Object[] {one} : key.parts(one)).toList();
         if (fields.size() == 1) {
             return Condition.of(fields.getFirst(), Operator.IN, parts.stream().map(one -> one[0]).toArray());
         }
         return new Condition.AnyOf<>(parts.stream()
                 .map(one -> IntStream.range(0, one.length)
-                        .mapToObj(i -> Condition.of(fields.get(i), Operator.IN, one[i]))
+                        .mapToObj(i -> Condition.<A>of(fields.get(i), Operator.IN, one[i]))
                         .reduce(Condition.always(), Condition::and))
                 .toList());
     }

@@ -14,9 +14,17 @@ public interface Operation {
         return false;
     }
 
-    /** Whether it reads rows without their locks, and so waits a little for the transactions that are ahead of it. */
+    /** Whether it reads rows without their locks, and so waits for the transactions that are ahead of it. */
     default boolean isQuery() {
         return false;
+    }
+
+    /**
+     * For a query that has waited long for the decision of a transaction: whether it must go on waiting. It need not if
+     * it has timed out, or reads no locked instance. Owner only.
+     */
+    default boolean needsDecisions() {
+        return true;
     }
 
     /** Whether it calls a handler on each instance. */

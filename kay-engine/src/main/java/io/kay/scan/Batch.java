@@ -1,12 +1,14 @@
 package io.kay.scan;
 
 import java.lang.foreign.MemorySegment;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.query.FieldPath;
 import io.kay.state.FieldAccess;
 import io.kay.state.FieldForm;
+import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.Tails;
 
@@ -29,6 +31,8 @@ final class Batch {
     Tails tails;
     /** Must have room for a growing value before that becomes an object; null if none does. */
     @Nullable HeapAccount heap;
+    /** Reads the row of which this is a copy, as a copy lacks its {@code External}s; null for other rows. */
+    @Nullable Function<StateField, Object> externals;
 
     Batch() {
         this(ROWS);
@@ -60,6 +64,9 @@ final class Batch {
     Object stored(FieldPath field, int row) {
         if (isAbsent(field, row)) {
             return null;
+        }
+        if (externals != null && field.kind() == FieldKind.EXTERNAL) {
+            return externals.apply(field.stored());
         }
         if (heap != null && field.stored().hasTail() && field.part() != FieldPath.Part.SIZE) {
             heap.requireRoom(bytesToBuild(field.stored(), row));

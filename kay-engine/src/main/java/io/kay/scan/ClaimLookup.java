@@ -40,13 +40,24 @@ public final class ClaimLookup {
             Map<String, List<Object>> wanted = new HashMap<>();
             addEqualities(all, wanted);
             for (UniqueRule rule : filters.rules()) {
-                List<UUID> digests = digests(rule, combinations(rule, wanted, filters));
+                List<UUID> digests = digests(rule, combinations(rule, wanted, filters, ShortPass.MOST_ROWS));
                 if (!digests.isEmpty() && rules.isInForce(rule)) {
                     return owners(digests, plan.scope()).thenApply(owners -> among(owners, plan));
                 }
             }
         }
         return CompletableFuture.completedFuture(plan);
+    }
+
+    boolean isInForce(UniqueRule rule) {
+        return rules.isInForce(rule);
+    }
+
+    /** The claims of which each match has one; empty if the condition does not list the values of a rule. */
+    static List<UUID> digests(UniqueRule rule, Conjunction parts, Filters filters) {
+        Map<String, List<Object>> wanted = new HashMap<>();
+        parts.comparisons().forEach(comparison -> addEqualities(comparison, wanted));
+        return digests(rule, combinations(rule, wanted, filters, Lookup.MOST));
     }
 
     /** Collects, by field, the values of which each matching row has one. */
@@ -60,7 +71,7 @@ public final class ClaimLookup {
 
     /** The values that the parts of a rule can have in a matching row; none if they are unknown or too many. */
     private static List<Map<StateField, Object>> combinations(UniqueRule rule, Map<String, List<Object>> wanted,
-            Filters filters) {
+            Filters filters, int most) {
         List<Map<StateField, Object>> found = List.of(Map.of());
         for (UniquePart part : rule.parts()) {
             List<Object> values = wanted.getOrDefault(part.field().name(), List.of());
@@ -68,7 +79,7 @@ public final class ClaimLookup {
             UniqueRule own = filters.ruleOf(filters.schema().path(part.field().name()));
             boolean matchesMore =
                     own != null && own.spelling() != part.spelling() && part.spelling() != Spelling.IGNORING_CASE;
-            if (matchesMore || (long) found.size() * values.size() > ShortPass.MOST_ROWS) {
+            if (matchesMore || (long) found.size() * values.size() > most) {
                 return List.of();
             }
             found = found.stream().flatMap(others -> values.stream().map(value -> {

@@ -14,7 +14,8 @@ import io.kay.state.Tails;
 import io.kay.store.InstanceStore;
 
 /**
- * A copy of one row that is rolled back to an earlier state. It shares the growing values of the instance, and copies
+ * A copy of one row that is rolled back to an earlier state, or forward to a tentative one.
+ * It shares the growing values of the instance, and copies
  * only those that the rollback writes to. So it is valid until the next handler runs. Owner only.
  */
 final class EarlierRow extends Tails {
@@ -32,16 +33,21 @@ final class EarlierRow extends Tails {
 
     /** Points a batch at the earlier state of the instance in a row, which then has the offset 0. */
     static void show(InstanceStore store, int row, StateBefore before, Batch batch) {
+        show(store, store.id(row), row, before.image(), batch);
+    }
+
+    /** The same for any state, which without a row is relative to a blank one. */
+    static void show(InstanceStore store, long id, int row, StateBefore.Image state, Batch batch) {
         EarlierRow earlier = new EarlierRow(store, batch.heap);
         batch.chunk = earlier.allocate(store.layout().distance(store.layout().stride()));
         batch.tails = earlier;
-        batch.chunk.set(RowAccess.LONG, 0, store.id(row));
+        batch.chunk.set(RowAccess.LONG, 0, id);
         for (StateField field : store.layout().fields()) {
-            if (field.hasTail()) {
+            if (field.hasTail() && row != InstanceStore.NONE) {
                 earlier.share(store.tails(), store.chunk(row), store.offset(row), field, batch.chunk);
             }
         }
-        before.image().restore(batch.chunk, 0, earlier);
+        state.restore(batch.chunk, 0, earlier);
     }
 
     private void share(Tails current, MemorySegment chunk, long row, StateField field, MemorySegment copy) {

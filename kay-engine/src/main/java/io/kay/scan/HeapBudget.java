@@ -102,6 +102,11 @@ public final class HeapBudget {
         return lease;
     }
 
+    /** A lease of the same limit that never waits for other queries, for the few rows that a transaction locks. */
+    Lease openApart() {
+        return new HeapBudget(total).open();
+    }
+
     /** A lease for a query that found too few bytes. {@link Lease#granted} says when it may begin again. */
     Lease queue(long needed) {
         Lease lease;

@@ -71,6 +71,8 @@ final class Pass<S extends BatchSink, R> {
     private final AtomicInteger finished = new AtomicInteger();
     private final AtomicLong commit = new AtomicLong(OutputGate.NO_COMMIT);
     private SlotCursor next = SlotCursor.END;
+    /** Volatile: set by a worker, read by the clock for the message of the timeout. */
+    private volatile boolean undecided;
 
     Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, AccessPath access, Attempt attempt,
             PassJob<S, R> job) {
@@ -103,7 +105,7 @@ final class Pass<S extends BatchSink, R> {
                 .limit(walks ? 1 : all.size())
                 .toList();
         this.result = job.newResult(() -> finished.get() == partitions.size() ? "It waits for a commit"
-                : host.results.diagnosis().of(type.mailboxes()));
+                : undecided ? QueryHost.UNDECIDED : host.results.diagnosis().of(type.mailboxes()));
     }
 
     CompletableFuture<R> start() {
@@ -113,7 +115,7 @@ final class Pass<S extends BatchSink, R> {
             }
             UserCode.whenDone(result, (_, _) -> dropSinks());
             attempt.include(result);
-            begin();
+            host.begin(plan.scope(), this::begin);
         });
         if (failure != null) {
             result.completeExceptionally(failure);
@@ -158,7 +160,7 @@ final class Pass<S extends BatchSink, R> {
     private void sendMarker(Partition partition) {
         try {
             partition.fetchFromIngress();
-            host.ingress.post(partition.mailbox(), new Marker());
+            host.post(partition, new Marker(partition), plan.scope().transaction() != null);
         } catch (OutOfMemoryError e) {
             fail(e);
         }
@@ -186,7 +188,7 @@ final class Pass<S extends BatchSink, R> {
     }
 
     private void release(@Nullable R found, @Nullable Throwable failure, long needed) {
-        if (plan.scope().inspecting()) {
+        if (plan.scope().inspecting() || plan.scope().isCommittedLaterIn(host.registry.domain())) {
             UserCode.complete(result, new UserCode.Outcome<>(found, failure));
         } else {
             host.results.release(result, found, failure, needed, plan.scope().staleness());
@@ -194,6 +196,21 @@ final class Pass<S extends BatchSink, R> {
     }
 
     private final class Marker implements Operation {
+
+        private final Partition partition;
+
+        Marker(Partition partition) {
+            this.partition = partition;
+        }
+
+        @Override
+        public boolean needsDecisions() {
+            if (result.isDone() || !access.route().meetsWriter(partition)) {
+                return false;
+            }
+            undecided = true;
+            return true;
+        }
 
         @Override
         public void run() {

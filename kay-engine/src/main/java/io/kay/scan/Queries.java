@@ -14,6 +14,7 @@ import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.link.DomainCalls;
 import io.kay.query.InvalidQueryException;
+import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
 import io.kay.route.RegisteredType;
 import io.kay.scan.HeapBudget.Lease;
@@ -33,6 +34,7 @@ public final class Queries implements DomainCalls.Service {
         this.claims = claims;
         this.host = host;
         this.calls = calls;
+        host.transactions.readBy(new LockedRows(this));
         calls.serve(QueryProtocol.SERVICE, this);
         calls.serve(QueryProtocol.SERVICE_OF_MACHINE, this);
     }
@@ -50,7 +52,7 @@ public final class Queries implements DomainCalls.Service {
         return queries(type).newScan();
     }
 
-    private TypeQueries queries(RegisteredType<?> type) {
+    TypeQueries queries(RegisteredType<?> type) {
         return types.computeIfAbsent(type.name(), _ -> new TypeQueries(this, calls, claims, type));
     }
 
@@ -80,7 +82,7 @@ public final class Queries implements DomainCalls.Service {
                 });
     }
 
-    private static byte[] refusal(Throwable failure) {
+    static byte[] refusal(Throwable failure) {
         if (!(failure instanceof KayException || failure instanceof InvalidQueryException
                 || failure instanceof Shortage)) {
             LOG.error("A query of another domain failed", failure);
@@ -100,9 +102,13 @@ public final class Queries implements DomainCalls.Service {
                     ? plan.run(domains).thenApply(part -> QueryProtocol.response(part, out))
                     : CompletableFuture.completedFuture(QueryProtocol.oneByOne());
         } catch (InvalidQueryException e) {
-            return CompletableFuture.failedFuture(new InspectionException("it has another version of "
-                    + type.schema().type() + ". " + e.getMessage() + ". Try again when all machines are updated"));
+            return CompletableFuture.failedFuture(otherVersion(type.schema(), e));
         }
+    }
+
+    static InspectionException otherVersion(QuerySchema schema, InvalidQueryException mismatch) {
+        return new InspectionException("it has another version of " + schema.type() + ". " + mismatch.getMessage()
+                + ". Try again when all machines are updated");
     }
 
     /** Null if this domain lacks the type. */

@@ -13,20 +13,28 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.InspectionException;
 import io.kay.door.Ingress;
+import io.kay.guard.PlaceWarnings;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.Panics;
 import io.kay.query.InvalidQueryException;
+import io.kay.query.QuerySource.Scope;
 import io.kay.reply.Results;
+import io.kay.route.Operation;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.timer.Timers;
+import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
+import io.kay.turn.transaction.DomainQueries;
 
 /** What queries use of their domain. It ends those that take too long, or outlive the system. Any thread. */
 public final class QueryHost {
+
+    static final String UNDECIDED = "It has waited for a transaction that may have changed its instances, and whose"
+            + " domain has not told the decision; see that all domains run";
 
     private static final Logger LOG = LoggerFactory.getLogger(QueryHost.class);
 
@@ -40,6 +48,8 @@ public final class QueryHost {
     final TimeSource time;
     final Courtesy courtesy;
     final HeapBudget budget;
+    final DomainQueries transactions;
+    final PlaceWarnings warnings = new PlaceWarnings();
     private final LifeCycle lifeCycle;
     private final AtomicBoolean hasRefused = new AtomicBoolean();
     private final Deadlines passes;
@@ -47,7 +57,8 @@ public final class QueryHost {
     private final Deadlines waits;
 
     public QueryHost(Partitions partitions, Ingress ingress, Panics panics, Results results, Callbacks callbacks,
-            Timers timers, LifeCycle lifeCycle, TimeSource time, Courtesy courtesy, HeapBudget budget) {
+            Timers timers, LifeCycle lifeCycle, TimeSource time, Courtesy courtesy, HeapBudget budget,
+            DomainQueries transactions) {
         this.registry = ingress.routing().registry();
         this.partitions = partitions;
         this.ingress = ingress;
@@ -59,6 +70,7 @@ public final class QueryHost {
         this.time = time;
         this.courtesy = courtesy;
         this.budget = budget;
+        this.transactions = transactions;
         this.passes = new Deadlines(timers, time);
         this.shortPasses = new Deadlines(timers, time);
         this.waits = new Deadlines(timers, time);
@@ -78,6 +90,24 @@ public final class QueryHost {
 
         return limited(results.of("a query of " + type.name(), type.mailboxes()), shortPasses, type, timeout, timeout,
                 missing);
+    }
+
+    /** Puts the marker of a query behind the messages of a partition. Its owner only. */
+    void post(Partition partition, Operation marker, boolean inTransaction) {
+        if (inTransaction) {
+            transactions.postPastLocks(partition.mailbox(), marker, past -> ingress.post(partition.mailbox(), past));
+        } else {
+            ingress.post(partition.mailbox(), marker);
+        }
+    }
+
+    /** Begins to read. A transaction must find all changes of those whose locks it has taken over. */
+    void begin(Scope scope, Runnable reading) {
+        if (scope.transaction() == null) {
+            reading.run();
+        } else {
+            transactions.afterAnnouncements(reading);
+        }
     }
 
     /** Has the passes make room for a short one, as for an ask. */

@@ -27,6 +27,7 @@ import io.kay.query.InvalidQueryException;
 import io.kay.query.Operator;
 import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
+import io.kay.query.QuerySource.InTransaction;
 import io.kay.query.QuerySource.Scope;
 
 /** Plans and their results between domains, as lists of values. */
@@ -42,6 +43,7 @@ final class QueryProtocol {
     private static final int STALENESS_INDEX = 13;
     private static final int COUNTS_INDEX = 14;
     private static final int DOMAINS_INDEX = 15;
+    private static final int TRANSACTION_INDEX = 16;
     /** The values of a response that has found something. Machines of an earlier version omit the last two. */
     private static final int FOUND_VALUES = 6;
 
@@ -62,7 +64,7 @@ final class QueryProtocol {
                 scope.inspecting(), scope.timeout(),
                 plan.keys().stream().map(key -> List.of(key.field(), key.descending())).toList(), plan.fields(),
                 plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes, scope.staleness(),
-                scope.counts(), domains));
+                scope.counts(), domains, scope.transaction() != null));
     }
 
     /** Machines of an earlier version send none. */
@@ -93,7 +95,10 @@ final class QueryProtocol {
                 new Scope(schema.checked(condition(next.next())), Id.HERE, (Boolean) next.next(),
                         (Duration) next.next(),
                         request.size() > STALENESS_INDEX ? (Duration) request.get(STALENESS_INDEX) : Duration.ZERO,
-                        request.size() <= COUNTS_INDEX || (Boolean) request.get(COUNTS_INDEX), ""),
+                        request.size() <= COUNTS_INDEX || (Boolean) request.get(COUNTS_INDEX), "",
+                        request.size() > TRANSACTION_INDEX && (Boolean) request.get(TRANSACTION_INDEX)
+                                ? InTransaction.ELSEWHERE
+                                : null),
                 ((List<List<?>>) next.next()).stream()
                         .<Ordering<?>>map(key -> new Ordering<>((String) key.get(0), (Boolean) key.get(1)))
                         .toList(),

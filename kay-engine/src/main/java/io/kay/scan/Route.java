@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.route.KeyHomes;
+import io.kay.state.RowAccess;
+import io.kay.turn.run.Partition;
+import io.kay.turn.transaction.LockView;
 
 /** The domains and partitions that can have matches of a condition. Immutable. */
 sealed interface Route {
@@ -22,6 +25,15 @@ sealed interface Route {
     /** The instances that it names in one partition; null if it does not name instances. */
     default @Nullable Lookup namedIn(int domain, int partition, int partitions) {
         return null;
+    }
+
+    /** Whether a transaction may be changing an instance that it reaches in a partition. Its owner only. */
+    default boolean meetsWriter(Partition partition) {
+        return true;
+    }
+
+    private static boolean isWritten(@Nullable LockView lock) {
+        return lock != null && lock.exclusive();
     }
 
     /** How many instances it names. */
@@ -70,6 +82,13 @@ sealed interface Route {
             return keys.size();
         }
 
+        @Override
+        public boolean meetsWriter(Partition partition) {
+            return keys.stream()
+                    .anyMatch(key -> isWritten(
+                            partition.transactions().lockOf(Id.none().bits(), key.key.toArray(RowAccess.BYTE))));
+        }
+
         private Stream<Target> in(int domain, int partition, int partitions) {
             return keys.stream()
                     .filter(key -> (key.hash & (partitions - 1)) == partition && homes.mayHave(domain, key.shardHash));
@@ -96,6 +115,11 @@ sealed interface Route {
         @Override
         public int named() {
             return ids.size();
+        }
+
+        @Override
+        public boolean meetsWriter(Partition partition) {
+            return ids.stream().anyMatch(id -> isWritten(partition.transactions().lockOf(id, null)));
         }
 
         private Stream<Long> in(int domain, int partition, int partitions) {

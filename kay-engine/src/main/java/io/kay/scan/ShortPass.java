@@ -41,6 +41,8 @@ final class ShortPass {
     private int unread;
     /** Whether it has given up or failed. Volatile: also read without the lock, to save work. */
     private volatile boolean over;
+    /** Volatile: set by a worker, read by the clock for the message of the timeout. */
+    private volatile boolean undecided;
 
     ShortPass(DomainRows asker, List<DomainRows> domains, Plan plan, AccessPath access, Attempt attempt) {
         this.asker = asker;
@@ -65,6 +67,9 @@ final class ShortPass {
     }
 
     private String missing() {
+        if (undecided) {
+            return QueryHost.UNDECIDED;
+        }
         return unreadDomain().map(late -> late.host().results.diagnosis().of(late.type().mailboxes()))
                 .orElseGet(() -> asker.host().ingress.gate().storeFailure().orElse("It waits for a commit"));
     }
@@ -80,7 +85,7 @@ final class ShortPass {
         }
         UserCode.whenDone(result, (_, _) -> end());
         attempt.include(result);
-        visits.forEach(Visit::start);
+        visits.forEach(visit -> visit.domain.host().begin(plan.scope(), visit::start));
         return result;
     }
 
@@ -100,7 +105,7 @@ final class ShortPass {
     private void finish() {
         AtomicInteger closed = new AtomicInteger(visits.size());
         for (Visit visit : visits) {
-            UserCode.whenDone(visit.domain.host().results.clearance(visit.commit, plan.scope().staleness()),
+            UserCode.whenDone(visit.clearance(),
                     (_, failure) -> {
                         if (failure != null) {
                             offWorker(() -> visit.abandon(failure));
@@ -180,6 +185,24 @@ final class ShortPass {
                     giveUp();
                 }
             }
+        }
+
+        private CompletableFuture<Boolean> clearance() {
+            return plan.scope().isCommittedLaterIn(domain.number()) ? CompletableFuture.completedFuture(true)
+                    : domain.host().results.clearance(commit, plan.scope().staleness());
+        }
+
+        boolean isInTransaction() {
+            return plan.scope().transaction() != null;
+        }
+
+        /** As {@link io.kay.route.Operation#needsDecisions}. */
+        boolean needsDecisions(Partition partition) {
+            if (over || !access.route().meetsWriter(partition)) {
+                return false;
+            }
+            undecided = true;
+            return true;
         }
 
         /** Reads a partition that has handled all earlier messages. Its owner only. */

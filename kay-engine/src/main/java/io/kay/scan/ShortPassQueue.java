@@ -94,7 +94,20 @@ final class ShortPassQueue {
         if (partition.hasHandledAll()) {
             due.addAll(passes);
         } else {
-            host.ingress.post(partition.mailbox(), new Marker(passes));
+            post(passes, true);
+            post(passes, false);
+        }
+    }
+
+    private void post(List<ShortPass.Visit> passes, boolean inTransaction) {
+        List<ShortPass.Visit> alike = new ArrayList<>();
+        for (ShortPass.Visit pass : passes) {
+            if (pass.isInTransaction() == inTransaction) {
+                alike.add(pass);
+            }
+        }
+        if (!alike.isEmpty()) {
+            host.post(partition, new Marker(alike), inTransaction);
         }
     }
 
@@ -114,6 +127,15 @@ final class ShortPassQueue {
             } catch (OutOfMemoryError _) {
                 // As in the task.
             }
+        }
+
+        /** Lets those of its passes go on that need none. */
+        @Override
+        public boolean needsDecisions() {
+            if (passes.removeIf(pass -> !pass.needsDecisions(partition) && due.add(pass))) {
+                schedule();
+            }
+            return !passes.isEmpty();
         }
 
         @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.index.Explanation;
 import io.kay.link.DomainCalls;
+import io.kay.plain.OpenTransaction;
 import io.kay.query.Group;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.Ordering;
@@ -23,6 +25,8 @@ import io.kay.query.Row;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.stale.StaleReads;
+import io.kay.turn.transaction.TransactionReads;
+import io.kay.turn.transaction.UniqueRule;
 
 /** Sends the plans of one actor type to all domains, and merges what they find. Any thread. */
 final class TypeQueries implements QuerySource {
@@ -37,6 +41,13 @@ final class TypeQueries implements QuerySource {
     private final DomainRows rows;
     private final Lookups lookups;
     private final IndexAdvice advisor;
+    private final Lockable.Finder lockables;
+
+    /** Makes the result of a query from passes over its instances. */
+    interface Reading<T> {
+
+        QueryRun.Work<T> of(Scope scope, OrderedRead.Passes passes);
+    }
 
     TypeQueries(Queries ofDomain, DomainCalls calls, @Nullable ClaimLookup claims, RegisteredType<?> type) {
         this.ofDomain = ofDomain;
@@ -48,6 +59,7 @@ final class TypeQueries implements QuerySource {
         this.filters = rows.filters();
         this.lookups = new Lookups(type, filters, host.registry.homes());
         this.advisor = new IndexAdvice(filters, lookups);
+        this.lockables = new Lockable.Finder(type.number(), filters, new KeyConditions(type, host.registry.homes()));
     }
 
     DomainRows rows() {
@@ -72,6 +84,11 @@ final class TypeQueries implements QuerySource {
     @Override
     public Instant now() {
         return host.time.now();
+    }
+
+    @Override
+    public boolean isInHandler() {
+        return host.courtesy.isInHandler();
     }
 
     QueryHost host() {
@@ -105,43 +122,64 @@ final class TypeQueries implements QuerySource {
     @Override
     public CompletableFuture<Page> range(Scope scope, List<String> fields, List<Ordering<?>> order,
             List<@Nullable Object> after, long skip, long limit, boolean whole) {
-        OrderedRead read = new OrderedRead(this::run, host.budget,
-                new OrderedRead.Range(ofCaller(scope), fields, order, after, skip, limit, whole));
-        return start(scope, read, whole ? "select fewer fields or rows, or read them by a cursor, Stream or Flux"
+        Reading<Page> read = (which, passes) -> new OrderedRead(passes, host.budget,
+                new OrderedRead.Range(which, fields, order, after, skip, limit, whole));
+        return start(scope, true, read, whole ? "select fewer fields or rows, or read them by a cursor, Stream or Flux"
                 : "select fewer fields, or leave out the order");
     }
 
     @Override
     public CompletableFuture<Page> walk(Scope scope, List<String> fields, List<@Nullable Object> after) {
-        Plan plan = new Plan(Plan.Kind.WALK, ofCaller(scope), List.of(), fields, after, Integer.MAX_VALUE);
-        return start(scope, attempt -> run(attempt, plan).thenApply(part -> {
-            List<Row<?>> found = new ArrayList<>(part.found().size());
-            part.found().drain(tuple -> found.add(OrderedRead.row(fields, 0, tuple)));
-            return new Page(found, part.explanation(),
-                    part.next() == AnswerPage.END ? List.of() : List.of(part.next()));
-        }), "select fewer fields");
+        // A walk that has begun without locks goes on so, as a locking one would repeat its rows.
+        return start(scope, after.isEmpty(), inOnePass(
+                which -> new Plan(Plan.Kind.WALK, which, List.of(), fields, after, Integer.MAX_VALUE), part -> {
+                    List<Row<?>> found = new ArrayList<>(part.found().size());
+                    part.found().drain(tuple -> found.add(OrderedRead.row(fields, 0, tuple)));
+                    return new Page(found, part.explanation(),
+                            part.next() == AnswerPage.END ? List.of() : List.of(part.next()));
+                }), "select fewer fields");
     }
 
     @Override
     public CompletableFuture<List<Group>> groups(Scope scope, List<String> by, List<String> of) {
-        Plan plan = new Plan(Plan.Kind.GROUPS, ofCaller(scope),
-                by.stream().<Ordering<?>>map(field -> new Ordering<>(field, false)).toList(), of, List.of(), 0);
-        return start(scope, attempt -> run(attempt, plan).thenApply(all -> ((GroupSink) all.found()).groups()),
+        List<Ordering<?>> keys = by.stream().<Ordering<?>>map(field -> new Ordering<>(field, false)).toList();
+        return start(scope, true, inOnePass(which -> new Plan(Plan.Kind.GROUPS, which, keys, of, List.of(), 0),
+                all -> ((GroupSink) all.found()).groups()),
                 "add a condition, or group by a field with fewer or shorter values");
     }
 
     @Override
     public CompletableFuture<Explanation> explain(Scope scope) {
-        Plan plan = new Plan(Plan.Kind.GROUPS, ofCaller(scope), List.of(), List.of(), List.of(), 0);
-        return start(scope, attempt -> run(attempt, plan).thenApply(Partial::explanation), "give queries more heap");
+        return start(scope, true,
+                inOnePass(which -> new Plan(Plan.Kind.GROUPS, which, List.of(), List.of(), List.of(), 0),
+                        Partial::explanation),
+                "give queries more heap");
     }
 
-    private static Scope ofCaller(Scope scope) {
-        return scope.allowing(StaleReads.allowed(scope.staleness()));
+    private static <T> Reading<T> inOnePass(Function<Scope, Plan> plan, Function<Partial, T> result) {
+        return (scope, passes) -> attempt -> passes.run(attempt, plan.apply(scope)).thenApply(result);
     }
 
-    private <T> CompletableFuture<T> start(Scope scope, QueryRun.Work<T> work, String advice) {
-        return new QueryRun<>(host, type, scope.timeout(), work, advice).start();
+    /** Each query begins here, and joins the open transaction or says that it does not. */
+    private <T> CompletableFuture<T> start(Scope scope, boolean mayLock, Reading<T> reading, String advice) {
+        if (OpenTransaction.current() instanceof TransactionReads.Source open) {
+            if (open.reads().belongsTo(host.registry)) {
+                return new JoinedQuery(this, open.reads(), scope)
+                        .run(mayLock && !scope.inspecting() ? lockables.in(scope.where()) : null, reading, advice);
+            }
+            QueryWarning.NOT_LOCKED.log(rows, scope, "the transaction is one of another ActorSystem. Query before it");
+        } else if (isInHandler()) {
+            QueryWarning.IN_HANDLER.log(rows, scope, "");
+        }
+        return startAlone(scope.allowing(StaleReads.allowed(scope.staleness())), reading, advice);
+    }
+
+    <T> CompletableFuture<T> startAlone(Scope scope, Reading<T> reading, String advice) {
+        return new QueryRun<>(host, type, scope.timeout(), reading.of(scope, this::run), advice).start();
+    }
+
+    boolean isInForce(UniqueRule rule) {
+        return claims != null && claims.isInForce(rule);
     }
 
     BackgroundScan newScan() {
@@ -149,7 +187,9 @@ final class TypeQueries implements QuerySource {
     }
 
     private CompletableFuture<Partial> run(Attempt attempt, Plan plan) {
-        return claims == null || filters.rules().isEmpty() || host.isStarting() ? gather(attempt, plan)
+        // A transaction may have locked the claims, whose answers would then wait for it.
+        return claims == null || filters.rules().isEmpty() || host.isStarting() || plan.scope().transaction() != null
+                ? gather(attempt, plan)
                 : claims.narrow(plan, filters).thenCompose(narrowed -> gather(attempt, narrowed));
     }
 

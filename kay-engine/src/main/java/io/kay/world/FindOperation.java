@@ -1,14 +1,18 @@
 package io.kay.world;
 
+import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.Id;
 import io.kay.guard.UserCode;
 import io.kay.reply.Results;
+import io.kay.route.KeySuffix;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Operation;
 import io.kay.turn.run.Partition;
+import io.kay.turn.transaction.LockView;
 
 /**
  * Looks for the instance with a key, in order with the messages of its partition.
@@ -46,6 +50,14 @@ record FindOperation(Questions questions, Results results, Partition partition, 
     @Override
     public boolean isQuery() {
         return true;
+    }
+
+    @Override
+    public boolean needsDecisions() {
+        byte[] suffix = key.suffix();
+        byte[] bare = Arrays.copyOf(suffix, KeySuffix.length(MemorySegment.ofArray(suffix), suffix.length));
+        LockView lock = partition.transactions().lockOf(Id.none().bits(), bare);
+        return !result.isDone() && lock != null && lock.exclusive();
     }
 
     @Override

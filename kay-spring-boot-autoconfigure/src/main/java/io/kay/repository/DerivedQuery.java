@@ -152,6 +152,10 @@ final class DerivedQuery<A> {
                 + key.type().getSimpleName() + ", the key of " + actors.name() + ", or its Id");
     }
 
+    String name() {
+        return name;
+    }
+
     QuerySchema schema() {
         return ordered.schema();
     }
@@ -199,6 +203,10 @@ final class DerivedQuery<A> {
                 .and(argument(arguments, Pageable.class).map(Pageable::getSort).orElse(Sort.unsorted())));
         Iterator<Object> values =
                 IntStream.range(0, arguments.length).filter(this::isValue).mapToObj(i -> arguments[i]).iterator();
+        if ((byKey || byKeys) && query.isInTransaction()) { // the query itself must lock an absent key
+            return CompletableFuture
+                    .completedFuture(query.withKeys(byKey ? List.of(values.next()) : present(values.next())));
+        }
         if (byKey) {
             return StaleReads.allow(staleness, () -> find(values.next()))
                     .thenApply(id -> query
@@ -214,13 +222,21 @@ final class DerivedQuery<A> {
                 .orElse(Condition.always())));
     }
 
-    private CompletableFuture<Queue<Object>> findAll(Object many) {
-        Queue<Object> ids = new ConcurrentLinkedQueue<>();
-        Set<Object> keys = new LinkedHashSet<>();
+    private List<Object> present(Object many) {
+        List<Object> all = new ArrayList<>();
         for (Object one : Criterion.elements(many)) {
             if (one == null) {
                 throw nullArgument();
             }
+            all.add(one);
+        }
+        return all;
+    }
+
+    private CompletableFuture<Queue<Object>> findAll(Object many) {
+        Queue<Object> ids = new ConcurrentLinkedQueue<>();
+        Set<Object> keys = new LinkedHashSet<>();
+        for (Object one : present(many)) {
             (one instanceof Id<?> ? ids : keys).add(one);
         }
         return findInBatches(keys.iterator(), ids);

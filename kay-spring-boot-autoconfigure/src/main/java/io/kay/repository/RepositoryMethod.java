@@ -27,6 +27,7 @@ import org.springframework.data.domain.Window;
 import org.springframework.data.util.Streamable;
 import org.springframework.util.ClassUtils;
 
+import io.kay.plain.OpenTransaction;
 import io.kay.query.Matches;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
@@ -90,7 +91,7 @@ final class RepositoryMethod<A> {
             Query<A> query = await(call.streamed());
             QueryCursor<A> cursor = query.cursor();
             return Stream.iterate(Optional.of(List.of()), Optional::isPresent,
-                    _ -> cursor.hasNext() ? Optional.of(await(call.mapper().readNext(query, cursor)))
+                    _ -> cursor.hasNext() ? Optional.of(call.nextPage(query, cursor))
                             : Optional.empty())
                     .flatMap(page -> page.orElseThrow().stream());
         }
@@ -101,6 +102,9 @@ final class RepositoryMethod<A> {
         try {
             return future.join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof Error signal && OpenTransaction.current() != null) {
+                throw signal; // the transaction begins again
+            }
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
@@ -113,6 +117,7 @@ final class RepositoryMethod<A> {
         private final long most;
         private final long skip;
         private final long limit;
+        private final @Nullable OpenTransaction calledIn = OpenTransaction.current();
 
         Call(Object[] arguments) {
             this.arguments = arguments;
@@ -132,20 +137,41 @@ final class RepositoryMethod<A> {
             return mappers.computeIfAbsent(type, _ -> RowMapper.of(derived.schema(), type));
         }
 
+        private CompletableFuture<Query<A>> bind() {
+            warnIfOutside();
+            return derived.bind(arguments);
+        }
+
+        /** A {@code Mono}, {@code Flux} or {@code Stream} queries only when it is read. */
+        private void warnIfOutside() {
+            if (calledIn != null && OpenTransaction.current() == null) {
+                String query = derived.name() + " of " + derived.schema().type();
+                calledIn.warnings()
+                        .warn(query, () -> "The query " + query + " takes no part in the transaction that has called"
+                                + " it, as its " + returned.getSimpleName() + " is read later or on another thread."
+                                + " Read it within the transaction, or return a List or an Optional");
+            }
+        }
+
+        List<Object> nextPage(Query<A> query, QueryCursor<A> cursor) {
+            warnIfOutside();
+            return await(mapper().readNext(query, cursor));
+        }
+
         private Query<A> rows(Query<A> query) {
             return query.select(mapper().fields()).skip(skip).limit(limit);
         }
 
         /** With a limit, a stream has the same rows as a list. */
         CompletableFuture<Query<A>> streamed() {
-            return derived.bind(arguments)
+            return bind()
                     .thenApply(query -> limit == Long.MAX_VALUE ? rows(query)
                             : rows(query).orderBy(new Ordering<>(QuerySchema.INSTANCE_ID, false)));
         }
 
         /** The future stays one of the system, which refuses to be awaited in a handler, and drives a test kit. */
         CompletableFuture<?> run() {
-            CompletableFuture<Query<A>> bound = derived.bind(arguments);
+            CompletableFuture<Query<A>> bound = bind();
             return bound.state() == Future.State.SUCCESS ? run(bound.resultNow()) : bound.thenCompose(this::run);
         }
 

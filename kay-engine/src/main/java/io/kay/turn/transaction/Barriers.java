@@ -1,22 +1,30 @@
 package io.kay.turn.transaction;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
+import java.util.stream.Stream;
 
 import io.kay.route.Operation;
 
 /**
  * Lets queries and broadcasts see what was sent or answered before them, although messages may still wait at locks and
- * a decision may still be on its way. Owner only.
+ * a decision may still be on its way. A query waits a second for the messages, or within a transaction not at all.
+ * Then it waits for the decisions until its own timeout, as their transactions may have been answered. Owner only.
  */
 final class Barriers {
 
-    /** A query then reads the rows as they are, so that a long transaction or a lost domain does not stop it. */
+    /** A query then overtakes the messages at locks, so that a long transaction does not stop it. */
     private static final long PATIENCE_NANOS = 1_000_000_000;
+    private static final long REVIEW_NANOS = 50_000_000;
     private static final long NONE = -1;
 
     private final Site site;
     private final ArrayDeque<Query> queries = new ArrayDeque<>();
+    /** Those that wait only for decisions. */
+    private final PriorityQueue<Query> undecided = new PriorityQueue<>(Comparator.comparingLong(Query::after));
+    private long reviewed;
     /** The last entry that the broadcast at the head of the inbox waits for. */
     private long broadcastAfter = NONE;
 
@@ -27,7 +35,7 @@ final class Barriers {
     }
 
     boolean isIdle() {
-        return queries.isEmpty();
+        return queries.isEmpty() && undecided.isEmpty();
     }
 
     boolean delaysQueries() {
@@ -35,14 +43,44 @@ final class Barriers {
     }
 
     void delay(Operation query) {
-        queries.add(new Query(query, site.stored.lastNumber(), site.now() + PATIENCE_NANOS));
+        long deadline = site.now() + PATIENCE_NANOS;
+        if (query instanceof DomainQueries.PastLocks ofTransaction) {
+            undecided.add(new Query(ofTransaction.leaveInbox(), site.stored.lastNumber(), deadline));
+        } else {
+            queries.add(new Query(query, site.stored.lastNumber(), deadline));
+        }
     }
 
     void releaseQueries() {
         long oldest = queries.isEmpty() ? 0 : site.stored.oldest(StoredEntries.Delays.QUERIES);
         while (!queries.isEmpty()
                 && (queries.element().after < oldest || site.now() - queries.element().deadline >= 0)) {
-            queries.remove().operation.run();
+            Query query = queries.remove();
+            if (query.after < site.stored.oldestUninstalled()) {
+                query.operation.run();
+            } else {
+                undecided.add(query);
+            }
+        }
+        while (!undecided.isEmpty() && undecided.element().after < site.stored.oldestUninstalled()) {
+            undecided.remove().operation.run();
+        }
+        if (!undecided.isEmpty() && Math.abs(site.now() - reviewed) >= REVIEW_NANOS) {
+            review();
+        }
+    }
+
+    /** A lost domain decides nothing for long. That must neither stop queries of other instances nor fill the heap. */
+    private void review() {
+        reviewed = site.now();
+        List<Query> waiting = List.copyOf(undecided);
+        undecided.clear();
+        for (Query query : waiting) {
+            if (site.now() - query.deadline < 0 || query.operation.needsDecisions()) {
+                undecided.add(query);
+            } else {
+                query.operation.run();
+            }
         }
     }
 
@@ -63,6 +101,7 @@ final class Barriers {
     }
 
     void abandon(Throwable reason, List<Runnable> abandonments) {
-        queries.forEach(query -> abandonments.add(() -> query.operation.abandon(reason)));
+        Stream.concat(queries.stream(), undecided.stream())
+                .forEach(query -> abandonments.add(() -> query.operation.abandon(reason)));
     }
 }

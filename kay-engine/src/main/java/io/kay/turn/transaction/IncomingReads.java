@@ -263,7 +263,7 @@ final class IncomingReads {
                 passOn(tour.at(sites.get(tour.visited()), Bytes.NONE));
                 return;
             }
-            boolean guards = type.type() != KeyEntry.class && !branch.locks.isEmpty();
+            boolean guards = type.type() != KeyEntry.class && type.type() != Receipt.class && !branch.locks.isEmpty();
             for (Lock lock : branch.locks) {
                 if (guards && !attempt.readOnly() && !lock.exclusive) {
                     acquire(lock, true);

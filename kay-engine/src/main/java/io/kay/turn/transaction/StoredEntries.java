@@ -2,8 +2,10 @@ package io.kay.turn.transaction;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ final class StoredEntries {
     static final byte CLAIMED = 5;
 
     private final Map<Long, Entry> entries = new LinkedHashMap<>();
+    /** The numbers of those with changes that are prepared or committed, but not installed. */
+    private final SequencedSet<Long> uninstalled = new LinkedHashSet<>();
     private final List<Long> removed = new ArrayList<>();
     private long numbers;
     private boolean changed;
@@ -51,7 +55,20 @@ final class StoredEntries {
         }
     }
 
+    /** Adds anything but a message. If that delays queries, it has changes that they must not miss. */
     Entry add(Delays delays, Bytes.Writer content) {
+        Entry entry = put(delays, content);
+        if (delays != Delays.NOTHING) {
+            uninstalled.add(entry.number);
+        }
+        return entry;
+    }
+
+    Entry addMessage(boolean birth, Bytes.Writer content) {
+        return put(Delays.of(birth), content);
+    }
+
+    private Entry put(Delays delays, Bytes.Writer content) {
         Entry entry = new Entry(++numbers, delays, content);
         entries.put(entry.number, entry);
         changed = true;
@@ -70,10 +87,18 @@ final class StoredEntries {
     void remove(Entry entry) {
         rewrite(entry);
         entries.remove(entry.number);
+        if (!uninstalled.isEmpty()) {
+            uninstalled.remove(entry.number);
+        }
     }
 
     long lastNumber() {
         return numbers;
+    }
+
+    /** The number of the oldest entry with changes; {@link Long#MAX_VALUE} if there is none. */
+    long oldestUninstalled() {
+        return uninstalled.isEmpty() ? Long.MAX_VALUE : uninstalled.getFirst();
     }
 
     /** The number of the oldest entry that delays so much; {@link Long#MAX_VALUE} if none does. */

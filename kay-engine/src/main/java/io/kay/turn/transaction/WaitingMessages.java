@@ -65,7 +65,7 @@ final class WaitingMessages {
         }
 
         private StoredEntries.Entry store(boolean birth) {
-            return site.stored.add(StoredEntries.Delays.of(birth), out -> {
+            return site.stored.addMessage(birth, out -> {
                 out.writeByte(StoredEntries.MESSAGE);
                 out.write(letter);
             });

@@ -1,0 +1,30 @@
+package io.kay.scan;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.query.QuerySource.Scope;
+
+/** Why a query does not do within a transaction what its author may expect. Each is logged once for a place. */
+enum QueryWarning {
+
+    UNGUARDED("locks nothing, and its transaction has locked nothing before it. So others can change the result before"
+            + " the commit. First call the instance that the rule belongs to, as a member before you count her loans;"
+            + " or query by key, id or unique value; or query before the transaction"),
+    MISSES_CHANGE("reads only what is committed, and may miss what its own transaction has changed, spawned or sent"
+            + " to that type. Query before that change, or by key, id or unique value after a call"),
+    NOT_LOCKED("reads only what is committed: it misses the changes of its transaction, and others can change its"
+            + " result, because "),
+    IN_HANDLER("takes no part in the transaction of its handler: it locks nothing, may miss the handler's changes, and"
+            + " runs again when the handler does. Call the instance by world.of, or query in world.offload");
+
+    private final String text;
+
+    QueryWarning(String text) {
+        this.text = text;
+    }
+
+    void log(DomainRows rows, Scope scope, @Nullable String reason) {
+        String query = scope.caller().isEmpty() ? "A query of " + rows.type().name() : "The query " + scope.caller();
+        rows.host().warnings.warn(name() + query + reason, () -> query + " " + text + reason);
+    }
+}

@@ -266,6 +266,7 @@ final class IncomingReads {
             boolean guards = type.type() != KeyEntry.class && type.type() != Receipt.class && !branch.locks.isEmpty();
             for (Lock lock : branch.locks) {
                 if (guards && !attempt.readOnly() && !lock.exclusive) {
+                    lock.guardsQueries = true;
                     acquire(lock, true);
                     return;
                 }

@@ -55,10 +55,6 @@ final class Coordinator {
             this.deadline = deadline;
             this.patience = patience;
         }
-
-        boolean isVoting() {
-            return voting;
-        }
     }
 
     /** A decision to commit, until all prepared participants have stored it. */

@@ -24,8 +24,6 @@ final class Lock {
     boolean exclusive;
     /** Whether a handler of the instance waits for a call. */
     boolean calling;
-    /** Whether the first job does not want the lock at present, so that calls pass it. */
-    boolean jobsRest;
     boolean scheduled;
     /** When the present holders began to hold it. */
     long since;
@@ -42,6 +40,10 @@ final class Lock {
 
         /** Runs and leaves the queue, or returns false if the holders do not allow it. */
         boolean tryRun();
+
+        default boolean wantsLock() {
+            return true;
+        }
 
         /** Whether an attempt is its own. */
         default boolean belongsTo(Attempt attempt) {
@@ -61,9 +63,9 @@ final class Lock {
     @Nullable
     Waiter next() {
         Waiter call = calls.peek();
-        Waiter job = jobsRest ? null : jobs.peek();
+        Waiter job = jobs.peek();
         // A call that an earlier attempt has left behind is as old as its root. Behind that, it would wound each new attempt.
-        return job == null || (call != null && call.age() <= job.age()) ? call : job;
+        return job == null || !job.wantsLock() || (call != null && call.age() <= job.age()) ? call : job;
     }
 
     int waiters() {

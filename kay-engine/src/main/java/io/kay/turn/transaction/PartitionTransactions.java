@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
 import io.kay.commit.Edits;
 import io.kay.commit.StoredQueues;
 import io.kay.inbox.InboxReader;
@@ -24,26 +23,21 @@ import io.kay.inbox.MessageVisitor;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.route.EncodedMessage;
 import io.kay.route.Operation;
-import io.kay.route.Outbox;
-import io.kay.route.Registry;
 import io.kay.state.KeyFormat;
 import io.kay.store.InstanceStore;
 import io.kay.turn.BirthWaitlist;
 import io.kay.turn.Bytes;
 import io.kay.turn.NamedRecipients;
 import io.kay.turn.PartitionServices;
-import io.kay.turn.TransactionHooks;
 import io.kay.turn.TurnState;
-import io.kay.turn.failure.FailedCalls;
 import io.kay.turn.request.Requests;
 
 /**
  * Connects the transactions of one partition with its turns and its storage. Until the partition calls or is called, a
  * turn only looks at an empty queue here. Owner only, unless a method says otherwise.
  */
-public final class PartitionTransactions implements TransactionHooks {
+public final class PartitionTransactions {
 
     private static final Duration SWEEP_PERIOD = Duration.ofMillis(50);
     /** Beyond these, messages stay in the inbox, which is outside the heap. */
@@ -56,7 +50,7 @@ public final class PartitionTransactions implements TransactionHooks {
     private final Queue<Note> notes;
     private final BirthWaitlist waitlist;
     private final Requests requests;
-    private final FailedCalls failures;
+    private final RunningRoot root;
     private final Locks locks;
     private final WaitingMessages waiting;
     private final Coordinator coordinator;
@@ -67,10 +61,6 @@ public final class PartitionTransactions implements TransactionHooks {
     private final Participant participant;
     private final ClaimPass claims;
     private final Barriers barriers;
-    /** Whether its handlers may call. They then run one at a time, and keep what they draw. */
-    private boolean calling;
-    /** The instance whose call has just shown that; that of none otherwise. */
-    private long firstCaller;
     private int lockedBefore;
     private boolean sweepPlanned;
     /** Volatile: set by the clock before it schedules the partition, and read after the partition is released. */
@@ -83,19 +73,18 @@ public final class PartitionTransactions implements TransactionHooks {
         this.notes = domain.router.inbox(turn.mailbox());
         this.waitlist = parts.waitlist();
         this.requests = parts.requests();
-        this.failures = parts.failures();
         UniqueValues unique = new UniqueValues(site);
         this.locks = new Locks(site);
-        this.waiting = new WaitingMessages(site, parts.loop());
         this.coordinator = new Coordinator(site);
-        this.roots = new Roots(site, locks, coordinator, unique);
+        this.roots = new Roots(site, locks, coordinator, unique, parts);
+        this.root = roots.current;
+        this.waiting = roots.waiting;
         this.lambdas = new LambdaRoots(site, coordinator);
         this.callees = new Callees(site, parts, unique);
         this.calls = new IncomingCalls(site, locks, callees, waitlist);
         this.participant = new Participant(site, locks, calls, new Installer(site, waitlist, parts.timers()));
         this.claims = new ClaimPass(site, coordinator);
         this.barriers = new Barriers(site);
-        this.calling = turn.undoes() && CallingTypes.calls(turn.type().definition());
     }
 
     /** Before the first turn, and after the stored state is restored. */
@@ -103,8 +92,8 @@ public final class PartitionTransactions implements TransactionHooks {
         if (site.store.count() == 0 && !participant.hasRestored()) {
             claims.skip();
         }
-        if (calling) {
-            turn.enlist(this);
+        if (root.calling) {
+            turn.enlist(root);
         }
     }
 
@@ -118,7 +107,7 @@ public final class PartitionTransactions implements TransactionHooks {
     /** Reads the notes. That installs what is committed, but runs no handler. */
     public void receive() {
         for (Note note; (note = notes.poll()) != null;) {
-            turn.enlist(this);
+            turn.enlist(root);
             switch (note) {
                 case Note.Call call -> participant.called(call);
                 case Note.Return back -> deliver(back);
@@ -141,7 +130,7 @@ public final class PartitionTransactions implements TransactionHooks {
     }
 
     void serve(LambdaProtocol.Request request, CompletableFuture<LambdaProtocol.Response> response) {
-        turn.enlist(this);
+        turn.enlist(root);
         lambdas.serve(request, response, participant);
     }
 
@@ -208,16 +197,11 @@ public final class PartitionTransactions implements TransactionHooks {
 
     /** Whether handlers may call, and so must run one at a time. */
     public boolean isCalling() {
-        return calling;
+        return root.calling;
     }
 
     public boolean hasLocks() {
         return !locks.isEmpty();
-    }
-
-    @Override
-    public boolean hasLock(long id) {
-        return locks.find(locks.nameOfId(id)) != null;
     }
 
     public boolean isLocked(int row) {
@@ -237,7 +221,7 @@ public final class PartitionTransactions implements TransactionHooks {
 
     /** Has a message wait for the lock of its recipient, with its follower if it has one. */
     public void queue(Block block, int offset) {
-        turn.enlist(this);
+        turn.enlist(root);
         Lock lock = locks.open(locks.nameOfRecipient(block, offset));
         if (site.store.keys() == null && Envelope.isSpawn(Envelope.kind(block, offset))) {
             roots.addBirth(lock, waiting.add(block, offset));
@@ -248,16 +232,6 @@ public final class PartitionTransactions implements TransactionHooks {
 
     public void queue(int row, Job job) {
         roots.add(locks.open(locks.nameOfRow(row)), job);
-    }
-
-    @Override
-    public boolean queueIfLocked(int row, Block block, int offset) {
-        Lock lock = locks.ofRow(row);
-        if (lock == null || roots.isGranted(lock)) {
-            return false;
-        }
-        roots.add(lock, waiting.add(block, offset));
-        return true;
     }
 
     /** Whether a callee has spawned an id, whose birth leaves when its transaction is installed. */
@@ -283,60 +257,32 @@ public final class PartitionTransactions implements TransactionHooks {
 
     // The running handler
 
-    /** See {@link io.kay.plain.Caller#invoke}. */
-    public @Nullable Object call(Object to, @Nullable Object question) {
-        if (!turn.runner().call().isOpen()) {
-            throw new IllegalStateException(
-                    turn.undoes() ? "Only a handler can call; let the function of a reply send it a message"
-                            : CallingTypes.needsUndo(turn.type(), "calls another instance"));
-        }
-        site.domain.requireSupported();
-        if (!calling) {
-            calling = true;
-            firstCaller = turn.dispatcher().id();
-            turn.enlist(this);
-            turn.dispatcher().endBatch();
-            roots.frame().giveUp(Setback.WOUNDED); // what it has drawn so far was not kept, so it begins again
-        }
-        return roots.frameForCall().call(to, question);
+    public RunningRoot root() {
+        return root;
     }
 
-    /** Whether the running handler takes its time, UUIDs and ids from the next three methods, which repeat them. */
+    public @Nullable Object call(Object to, @Nullable Object question) {
+        return root.call(to, question);
+    }
+
     public boolean repeatsDraws() {
-        return calling && turn.runner().call().isOpen();
+        return root.repeatsDraws();
     }
 
     public Instant now() {
-        return roots.frame().now();
+        return root.now();
     }
 
     public UUID uuid(Supplier<UUID> fresh) {
-        return roots.frame().uuid(fresh);
+        return root.uuid(fresh);
     }
 
     public long spawn(Object spawning) {
-        Registry registry = site.routing.registry();
-        EncodedMessage birth = EncodedMessage.kept(site.routing.blocks(), registry.messages().of(spawning), spawning);
-        long id = roots.frame().spawn(registry.spawned(birth.type()));
-        turn.runner()
-                .outbox()
-                .put(Envelope.SPAWN, registry.lane(id, birth.type()), id, birth, Outbox.UNUSED, Outbox.UNUSED);
-        return id;
+        return root.spawn(spawning);
     }
 
-    @Override
-    public void returned(int row, boolean dies) {
-        roots.returned(row, dies);
-    }
-
-    @Override
-    public Throwable threw(Throwable thrown) {
-        return roots.threw(thrown);
-    }
-
-    @Override
-    public boolean isSuspended() {
-        return roots.isSuspended();
+    public void dropSuspension() {
+        root.dropSuspension();
     }
 
     /** Whether the partition is installing what is committed, which may use the reserve of the memory. */
@@ -352,8 +298,8 @@ public final class PartitionTransactions implements TransactionHooks {
     /** Undoes the suspended handler of a message, which then waits with its follower. */
     public void suspend(long instance, Block block, int offset) {
         Lock lock = locks.open(locks.nameOfRecipient(block, offset));
-        boolean repeatable = undo(instance);
-        if (roots.runningJob() instanceof WaitingMessages.Waiting message) {
+        boolean repeatable = root.undo(instance);
+        if (root.running != null && root.running.job instanceof WaitingMessages.Waiting message) {
             message.continueAt(block, offset);
         }
         roots.suspend(lock, () -> waiting.add(block, offset), repeatable);
@@ -368,36 +314,7 @@ public final class PartitionTransactions implements TransactionHooks {
 
     /** Undoes the suspended handler of other work. The job is made unless the work runs as one already. */
     public void suspend(long instance, Supplier<Job> job) {
-        roots.suspend(locks.open(locks.nameOfId(instance)), job, undo(instance));
-    }
-
-    /** Drops the suspension of work that cannot wait. Its caller undoes it, as after any failure. */
-    public void dropSuspension() {
-        var _ = endFirstCall(turn.dispatcher().id());
-        roots.endRun();
-    }
-
-    private boolean undo(long instance) {
-        roots.frame().undoEffects();
-        turn.undo(site.store.find(instance));
-        turn.dispatcher().leave();
-        return !endFirstCall(instance);
-    }
-
-    /** Returns whether the suspended run has made the first call of the partition. A loop over rows cannot be stopped for that. */
-    private boolean endFirstCall(long instance) {
-        long caller = firstCaller;
-        if (caller == Id.none().bits()) {
-            return false;
-        }
-        firstCaller = Id.none().bits();
-        turn.dispatcher().runBy(turn.runner().safepoint());
-        if (caller != instance) {
-            failures.engine(new IllegalStateException(turn.type().name() + " " + new Id<>(caller)
-                    + " has caught the signal of a call in a broadcast, and has gone on without that call."
-                    + " Check its state, and catch RuntimeException instead of Throwable"), "a broadcast");
-        }
-        return true;
+        roots.suspend(locks.open(locks.nameOfId(instance)), job, root.undo(instance));
     }
 
     /** Undoes a callee whose thread never returns, and returns whether one was running. Its transaction times out. */
@@ -407,7 +324,7 @@ public final class PartitionTransactions implements TransactionHooks {
 
     /** Ends the job of a handler whose thread never returns. */
     public void cutJobShort() {
-        roots.endJob();
+        root.endJob();
     }
 
     // Storage
@@ -448,7 +365,7 @@ public final class PartitionTransactions implements TransactionHooks {
      * @param unborn is told the ids that it reserves
      */
     public void restore(byte[] entry, WriteSet.Conversion conversion, LongConsumer unborn) {
-        turn.enlist(this);
+        turn.enlist(root);
         sweepDue = true;
         var _ = Bytes.parse(entry, in -> {
             byte kind = in.readByte();

@@ -9,8 +9,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.reply.Throttled;
-import io.kay.turn.Suspended;
+import io.kay.guard.Invariants;
 
 /**
  * Runs the jobs of one partition, and makes a root of each handler that calls. All runs of a root take the usual way of
@@ -25,26 +24,21 @@ final class Roots {
     private final Site site;
     private final Locks locks;
     private final Coordinator coordinator;
-    private final UniqueValues unique;
+    final WaitingMessages waiting;
+    final RunningRoot current;
     /** Jobs that try again at the next sweep, and those that do when another unasked root has ended. */
     private final List<Queued> resting = new ArrayList<>();
     private final ArrayDeque<Queued> throttled = new ArrayDeque<>();
     private boolean impatient;
     private int unasked;
     private int jobs;
-    private @Nullable Queued running;
-    /** That of the running handler; null until it needs one. */
-    private @Nullable Frame frame;
-    /** Whether the running handler has ended, but must wait for votes or for its lock. */
-    private boolean waits;
-    /** What the running handler fails with, as its transaction has no attempt left. */
-    private @Nullable RuntimeException failure;
 
-    Roots(Site site, Locks locks, Coordinator coordinator, UniqueValues unique) {
+    Roots(Site site, Locks locks, Coordinator coordinator, UniqueValues unique, TurnParts parts) {
         this.site = site;
         this.locks = locks;
         this.coordinator = coordinator;
-        this.unique = unique;
+        this.waiting = new WaitingMessages(site, parts.loop());
+        this.current = new RunningRoot(site, locks, this, unique, parts.failures());
     }
 
     int jobs() {
@@ -53,16 +47,6 @@ final class Roots {
 
     void forgetJobs() {
         jobs = 0;
-    }
-
-    @Nullable
-    Job runningJob() {
-        return running == null ? null : running.job;
-    }
-
-    /** Whether a lock does not concern the running handler, as that has its turn at it. */
-    boolean isGranted(Lock lock) {
-        return running != null && running.lock == lock;
     }
 
     static Stream<Job> jobsOf(Lock lock) {
@@ -76,91 +60,9 @@ final class Roots {
 
     /** Adds the birth that the other jobs of a lock have overtaken. */
     void addBirth(Lock lock, Job birth) {
-        resting.removeIf(queued -> queued.lock == lock);
         lock.jobs.addFirst(new Queued(lock, birth));
-        lock.jobsRest = false;
+        impatient = true; // the others may rest
         locks.wake(lock);
-    }
-
-    // The running handler
-
-    Frame frame() {
-        if (frame == null) {
-            frame = new Frame(site, Progress.NONE);
-        }
-        return frame;
-    }
-
-    /** The frame of a handler that is about to call. */
-    Frame frameForCall() {
-        if (failure == null && running != null && running.transaction == null && running.retries != null) {
-            failure = running.retries.failure(site.now());
-        }
-        if (failure != null) {
-            throw failure;
-        }
-        return frame();
-    }
-
-    boolean isSuspended() {
-        return waits || (frame != null && frame.isSuspended());
-    }
-
-    /** See {@link TransactionHooks#returned}. */
-    void returned(int row, boolean dies) {
-        if (failure != null) {
-            throw failure;
-        }
-        waits |= running == null && locks.ofRow(row) != null && (dies || site.turn.hasChanged(row));
-        if (!isSuspended()) {
-            unique.update(row, dies, this::frameForCall);
-            conclude(true);
-        }
-        if (isSuspended()) {
-            throw Suspended.SIGNAL;
-        }
-        if (running != null && running.transaction != null) {
-            site.turn.runner().call().whenKept(running::commit);
-        }
-        endRun();
-    }
-
-    /** See {@link TransactionHooks#threw}. */
-    Throwable threw(Throwable thrown) {
-        Throwable cause = failure != null ? failure
-                : frame != null ? Callees.passedOn(thrown) : thrown;
-        if (!isSuspended() && !(cause instanceof Throttled || cause instanceof VirtualMachineError)) {
-            conclude(false);
-        }
-        if (isSuspended()) {
-            return Suspended.SIGNAL;
-        }
-        endRun();
-        return cause;
-    }
-
-    private void conclude(boolean succeeds) {
-        Queued root = running;
-        Frame ended = frame;
-        if (root == null || ended == null || root.transaction == null) {
-            return;
-        }
-        ended.requireAllCalls();
-        if (ended.isSuspended()) {
-            return;
-        }
-        if (!root.transaction.isVoting()) {
-            root.succeeds = succeeds;
-            waits = coordinator.askForVotes(root.transaction, succeeds);
-        } else if (succeeds && !root.succeeds) {
-            ended.diverge();
-        }
-    }
-
-    void endRun() {
-        frame = null;
-        failure = null;
-        waits = false;
     }
 
     /**
@@ -170,10 +72,10 @@ final class Roots {
      * @param repeatable whether its frame has all that it has drawn, so that its call may leave
      */
     void suspend(Lock lock, Supplier<Job> job, boolean repeatable) {
-        Frame suspended = frame();
-        endRun();
-        Queued root = running;
-        running = null;
+        Frame suspended = current.frame();
+        current.endRun();
+        Queued root = current.running;
+        current.running = null;
         boolean granted = root != null || (lock.holders.isEmpty() && lock.waiters() == 0);
         if (root == null) {
             root = new Queued(lock, job.get());
@@ -187,16 +89,6 @@ final class Roots {
         locks.wake(lock);
     }
 
-    /** Ends the running job, unless it is suspended; also one whose thread never returns. */
-    void endJob() {
-        Queued ended = running;
-        running = null;
-        endRun();
-        if (ended != null) {
-            ended.end();
-        }
-    }
-
     /** Whether a resting job is to try again in the next turn already. */
     boolean isImpatient() {
         return impatient;
@@ -204,15 +96,32 @@ final class Roots {
 
     void sweep() {
         impatient = false;
-        resting.forEach(Queued::wake);
+        resting.forEach(root -> root.become(State.QUEUED));
         resting.clear();
     }
 
-    private final class Queued implements Lock.Waiter, Coordinator.Root {
+    /** Only the first job of a lock is ever more than queued or resting. Calls pass it unless it is queued. */
+    private enum State {
+        QUEUED, THROTTLED, RESTING, CALLING, VOTING, COMMITTED, ENDED;
+
+        boolean leadsTo(State next) {
+            return switch (this) {
+                case QUEUED -> next == CALLING || next == THROTTLED || next == RESTING || next == ENDED;
+                case THROTTLED, RESTING -> next == QUEUED;
+                case CALLING -> next == VOTING || next == QUEUED || next == RESTING || next == ENDED;
+                case VOTING -> next == COMMITTED || next == QUEUED || next == RESTING || next == ENDED;
+                case COMMITTED -> next == CALLING || next == ENDED; // the follower of a birth may call too
+                case ENDED -> false;
+            };
+        }
+    }
+
+    final class Queued implements Lock.Waiter, Coordinator.Root {
 
         final Lock lock;
         final Job job;
         final long age = site.domain.router.nextAge();
+        private State state = State.QUEUED;
         @Nullable Retries retries;
         Coordinator.@Nullable Transaction transaction;
         @Nullable Frame ofAttempt;
@@ -225,6 +134,20 @@ final class Roots {
             this.lock = lock;
             this.job = job;
             jobs++;
+        }
+
+        private void become(State next) {
+            assert state.leadsTo(next) && (transaction != null) == (next == State.CALLING || next == State.VOTING)
+                    : Invariants.broken("a root that is " + state + " may become " + next);
+            state = next;
+            if (next == State.QUEUED || next == State.ENDED) {
+                locks.wake(lock);
+            }
+        }
+
+        @Override
+        public boolean wantsLock() {
+            return state == State.QUEUED;
         }
 
         @Override
@@ -240,40 +163,22 @@ final class Roots {
             if (site.turn.isPaused() || (site.domain.promised.containsKey(lock.name) && site.store.unborn(lock.name))) {
                 rest();
             } else {
-                run();
+                current.run(this);
             }
             return true;
         }
 
         private void rest() {
-            lock.jobsRest = true;
+            become(State.RESTING);
             resting.add(this);
             leavePlace();
         }
 
-        void wake() {
-            lock.jobsRest = false;
-            locks.wake(lock);
-        }
-
-        private void run() {
-            running = this;
-            frame = ofAttempt;
-            if (frame != null) {
-                frame.rewind();
-            }
-            try {
-                job.run();
-            } finally {
-                endJob();
-            }
-        }
-
         void proceed(Frame suspended) {
-            lock.jobsRest = true;
             if (!admitted && !job.isAsked()) {
                 if (unasked == MAX_UNASKED) {
                     suspended.close();
+                    become(State.THROTTLED);
                     throttled.add(this);
                     return;
                 }
@@ -282,7 +187,7 @@ final class Roots {
             }
             Coordinator.Transaction open = transaction == null ? begin(suspended) : transaction;
             Invocation call = suspended.pending();
-            if (call != null && open.isVoting()) {
+            if (call != null && state == State.VOTING) {
                 suspended.diverge();
             }
             Setback setback = suspended.setback();
@@ -303,7 +208,21 @@ final class Roots {
             ofAttempt = first;
             var _ = locks.take(lock, begun.attempt, true, site.now());
             lock.calling = true;
+            become(State.CALLING);
             return begun;
+        }
+
+        /** A run has ended. The first to do so asks for the votes, and the one after the votes must agree with it. */
+        boolean awaitsVotes(Frame ended, boolean success) {
+            if (state == State.CALLING) {
+                become(State.VOTING);
+                succeeds = success;
+                return coordinator.askForVotes(Objects.requireNonNull(transaction), success);
+            }
+            if (success && !succeeds) {
+                ended.diverge();
+            }
+            return false;
         }
 
         @Override
@@ -323,7 +242,7 @@ final class Roots {
                 if (transaction == resumed && site.turn.isPaused()) {
                     coordinator.giveUp(resumed, Setback.busy("a panic of " + site.turn.type().name()));
                 } else if (transaction == resumed) {
-                    run();
+                    current.run(this);
                 }
             });
         }
@@ -337,7 +256,7 @@ final class Roots {
                 impatient |= !known.needsPause(site.services.time());
                 rest();
             } else {
-                wake();
+                become(State.QUEUED);
             }
         }
 
@@ -345,6 +264,7 @@ final class Roots {
         void commit() {
             coordinator.commit(Objects.requireNonNull(transaction));
             endAttempt();
+            become(State.COMMITTED);
         }
 
         private void endAttempt() {
@@ -362,7 +282,7 @@ final class Roots {
             jobs--;
             lock.jobs.remove(this);
             leavePlace();
-            wake();
+            become(State.ENDED);
             job.end();
         }
 
@@ -375,7 +295,7 @@ final class Roots {
                     unasked--;
                 } else {
                     next.admitted = true;
-                    next.wake();
+                    next.become(State.QUEUED);
                 }
             }
         }

@@ -55,7 +55,7 @@ public final class Faults {
         return false;
     }
 
-    static boolean never(Roots roots) {
+    static boolean never(RunningRoot root) {
         return false;
     }
 

@@ -1,0 +1,230 @@
+package io.kay.turn.transaction;
+
+import java.time.Instant;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.reply.Throttled;
+import io.kay.route.EncodedMessage;
+import io.kay.route.Outbox;
+import io.kay.route.Registry;
+import io.kay.turn.Suspended;
+import io.kay.turn.TransactionHooks;
+import io.kay.turn.TurnState;
+import io.kay.turn.failure.FailedCalls;
+
+/** The run of a handler that is, or may become, the root of a transaction. One for each partition. Owner only. */
+public final class RunningRoot implements TransactionHooks {
+
+    private final Site site;
+    private final TurnState turn;
+    private final Locks locks;
+    private final Roots roots;
+    private final UniqueValues unique;
+    private final FailedCalls failures;
+    /** Whether its handlers may call. They then run one at a time, and keep what they draw. */
+    boolean calling;
+    /** The instance whose call has just shown that; that of none otherwise. */
+    private long firstCaller;
+    /** Null if the handler does not run as a job. */
+    Roots.@Nullable Queued running;
+    /** That of the running handler; null until it needs one. */
+    private @Nullable Frame frame;
+    /** Whether the running handler has ended, but must wait for votes or for its lock. */
+    private boolean waits;
+    /** What the running handler fails with, as its transaction has no attempt left. */
+    private @Nullable RuntimeException failure;
+
+    RunningRoot(Site site, Locks locks, Roots roots, UniqueValues unique, FailedCalls failures) {
+        this.site = site;
+        this.turn = site.turn;
+        this.locks = locks;
+        this.roots = roots;
+        this.unique = unique;
+        this.failures = failures;
+        this.calling = turn.undoes() && CallingTypes.calls(turn.type().definition());
+    }
+
+    void run(Roots.Queued root) {
+        running = root;
+        frame = root.ofAttempt;
+        if (frame != null) {
+            frame.rewind();
+        }
+        try {
+            root.job.run();
+        } finally {
+            endJob();
+        }
+    }
+
+    /** Ends the running job, unless it is suspended; also one whose thread never returns. */
+    void endJob() {
+        Roots.Queued ended = running;
+        running = null;
+        endRun();
+        if (ended != null) {
+            ended.end();
+        }
+    }
+
+    /** See {@link io.kay.plain.Caller#invoke}. */
+    public @Nullable Object call(Object to, @Nullable Object question) {
+        if (!turn.runner().call().isOpen()) {
+            throw new IllegalStateException(
+                    turn.undoes() ? "Only a handler can call; let the function of a reply send it a message"
+                            : CallingTypes.needsUndo(turn.type(), "calls another instance"));
+        }
+        site.domain.requireSupported();
+        if (!calling) {
+            calling = true;
+            firstCaller = turn.dispatcher().id();
+            turn.enlist(this);
+            turn.dispatcher().endBatch();
+            frame().giveUp(Setback.WOUNDED); // what it has drawn so far was not kept, so it begins again
+        }
+        return frameForCall().call(to, question);
+    }
+
+    /** Whether the running handler takes its time, UUIDs and ids from the next three methods, which repeat them. */
+    public boolean repeatsDraws() {
+        return calling && turn.runner().call().isOpen();
+    }
+
+    public Instant now() {
+        return frame().now();
+    }
+
+    public UUID uuid(Supplier<UUID> fresh) {
+        return frame().uuid(fresh);
+    }
+
+    public long spawn(Object spawning) {
+        Registry registry = site.routing.registry();
+        EncodedMessage birth = EncodedMessage.kept(site.routing.blocks(), registry.messages().of(spawning), spawning);
+        long id = frame().spawn(registry.spawned(birth.type()));
+        turn.runner()
+                .outbox()
+                .put(Envelope.SPAWN, registry.lane(id, birth.type()), id, birth, Outbox.UNUSED, Outbox.UNUSED);
+        return id;
+    }
+
+    Frame frame() {
+        if (frame == null) {
+            frame = new Frame(site, Progress.NONE);
+        }
+        return frame;
+    }
+
+    /** The frame of a handler that is about to call. */
+    Frame frameForCall() {
+        if (failure == null && running != null && running.transaction == null && running.retries != null) {
+            failure = running.retries.failure(site.now());
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return frame();
+    }
+
+    @Override
+    public boolean isSuspended() {
+        return waits || (frame != null && frame.isSuspended());
+    }
+
+    @Override
+    public void returned(int row, boolean dies) {
+        if (failure != null) {
+            throw failure;
+        }
+        waits |= running == null && locks.ofRow(row) != null && (dies || turn.hasChanged(row));
+        if (!isSuspended()) {
+            unique.update(row, dies, this::frameForCall);
+            conclude(true);
+        }
+        if (isSuspended()) {
+            throw Suspended.SIGNAL;
+        }
+        if (running != null && running.transaction != null) {
+            turn.runner().call().whenKept(running::commit);
+        }
+        endRun();
+    }
+
+    @Override
+    public Throwable threw(Throwable thrown) {
+        Throwable cause = failure != null ? failure
+                : frame != null ? Callees.passedOn(thrown) : thrown;
+        if (!isSuspended() && !(cause instanceof Throttled || cause instanceof VirtualMachineError)) {
+            conclude(false);
+        }
+        if (isSuspended()) {
+            return Suspended.SIGNAL;
+        }
+        endRun();
+        return cause;
+    }
+
+    private void conclude(boolean succeeds) {
+        if (running != null && frame != null && running.transaction != null) {
+            frame.requireAllCalls();
+            waits = !frame.isSuspended() && running.awaitsVotes(frame, succeeds);
+        }
+    }
+
+    void endRun() {
+        frame = null;
+        failure = null;
+        waits = false;
+    }
+
+    /** Drops the suspension of work that cannot wait. Its caller undoes it, as after any failure. */
+    public void dropSuspension() {
+        var _ = endFirstCall(turn.dispatcher().id());
+        endRun();
+    }
+
+    /** Undoes the suspended run. Returns whether its frame has all that it has drawn, so that its call may leave. */
+    boolean undo(long instance) {
+        frame().undoEffects();
+        turn.undo(site.store.find(instance));
+        turn.dispatcher().leave();
+        return !endFirstCall(instance);
+    }
+
+    /** Returns whether the suspended run has made the first call of the partition. A loop over rows cannot be stopped for that. */
+    private boolean endFirstCall(long instance) {
+        long caller = firstCaller;
+        if (caller == Id.none().bits()) {
+            return false;
+        }
+        firstCaller = Id.none().bits();
+        turn.dispatcher().runBy(turn.runner().safepoint());
+        if (caller != instance) {
+            failures.engine(new IllegalStateException(turn.type().name() + " " + new Id<>(caller)
+                    + " has caught the signal of a call in a broadcast, and has gone on without that call."
+                    + " Check its state, and catch RuntimeException instead of Throwable"), "a broadcast");
+        }
+        return true;
+    }
+
+    @Override
+    public boolean hasLock(long id) {
+        return locks.find(locks.nameOfId(id)) != null;
+    }
+
+    @Override
+    public boolean queueIfLocked(int row, Block block, int offset) {
+        Lock lock = locks.ofRow(row);
+        if (lock == null || (running != null && running.lock == lock)) {
+            return false;
+        }
+        roots.add(lock, roots.waiting.add(block, offset));
+        return true;
+    }
+}

@@ -2,6 +2,8 @@ package io.kay.store;
 
 import java.util.Arrays;
 
+import io.kay.guard.Invariants;
+
 /**
  * Rows in the order of their keys: a B+ tree of two levels, whose root grows on the heap. The caller orders rows with
  * equal keys. A row leaves without any comparison, so it may have changed by then. One thread at a time.
@@ -137,6 +139,7 @@ public final class RowTree {
     }
 
     void insert(int row, long key, Ties ties) {
+        assert row < rows && leaves.leafOf(row) == Leaves.NONE : Invariants.broken("a tree has each row once");
         if (leafCount == 0) {
             addLeaf(0);
         }
@@ -146,6 +149,15 @@ public final class RowTree {
             position = positionFor(key, ties);
         }
         leaves.insert(root[position], indexFor(root[position], key, ties), key, row);
+        assert isSound(position) : Invariants.broken("an insertion keeps the order of the leaves");
+    }
+
+    /** Whether the leaf at a position, if there is one, has rows, and their keys lie between its separators. */
+    private boolean isSound(int position) {
+        return position < 0 || position >= leafCount || (sizeAt(position) > 0
+                && (position == 0 || separators[position] <= leaves.key(root[position], 0))
+                && (position == leafCount - 1
+                        || leaves.key(root[position], sizeAt(position) - 1) <= separators[position + 1]));
     }
 
     /** A neighbour helps if it can. Splits alone would leave the leaves half empty where keys ascend. */
@@ -172,6 +184,7 @@ public final class RowTree {
             leaves.move(root[left + 1], 0, root[left], sizeAt(left), -surplus);
         }
         separators[left + 1] = leaves.key(root[left + 1], 0);
+        assert isSound(left) && isSound(left + 1) : Invariants.broken("a split keeps the order of the leaves");
     }
 
     private void addLeaf(int position) {
@@ -226,6 +239,7 @@ public final class RowTree {
             separators[position + 1] = leaves.key(root[position + 1], 0);
         }
         removeLeaf(position);
+        assert isSound(position - 1) && isSound(position) : Invariants.broken("a merge keeps the order of the leaves");
     }
 
     /** The leaf with the highest number takes that of the empty one, so that memory can be given back. */

@@ -93,6 +93,8 @@ final class Coordinator {
     }
 
     void call(Transaction transaction, Invocation call) {
+        assert transaction.call == null && !transaction.voting
+                : Invariants.broken("an attempt makes one call at a time, and none after asking for votes");
         transaction.call = call;
         transaction.waitingSince = site.now();
         site.send(call.to(),
@@ -202,6 +204,7 @@ final class Coordinator {
 
     /** What the root answers depends on other partitions, so it needs the open commit even if it has changed nothing. */
     private void close(Transaction transaction) {
+        assert open.containsKey(transaction.attempt) : Invariants.broken("an attempt is decided once");
         open.remove(transaction.attempt);
         site.turn.watermark().raise();
     }

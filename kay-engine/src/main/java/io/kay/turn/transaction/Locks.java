@@ -89,6 +89,7 @@ final class Locks {
     boolean take(Lock lock, Attempt attempt, boolean exclusive, long now) {
         assert !(exclusive || lock.exclusive) || !lock.isHeldByOthers(attempt)
                 : Invariants.broken("only readers share a lock");
+        assert find(lock.name) == lock : Invariants.broken("a lock that is taken can be found");
         if (lock.holders.isEmpty()) {
             lock.since = now;
         }
@@ -97,6 +98,7 @@ final class Locks {
     }
 
     void release(Lock lock, Attempt attempt) {
+        assert lock.holders.contains(attempt) : Invariants.broken("only a holder releases a lock");
         lock.holders.remove(attempt);
         lock.wounded.remove(attempt);
         if (lock.holders.isEmpty()) {

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
 import io.kay.guard.Durations;
+import io.kay.guard.Invariants;
 import io.kay.inbox.MessageVisitor;
 import io.kay.lifecycle.LogLimit;
 import io.kay.state.KeyFormat;
@@ -103,6 +104,7 @@ final class Participant {
             site.send(attempt.root(), new Note.Vote(attempt, site.address, Note.Verdict.LOST_LOCKS));
             return;
         }
+        assert branch.state == Branch.State.ACTIVE : Invariants.broken("a branch is prepared once");
         branch.settle(prepare.undone());
         if (branch.writes.isEmpty()) {
             end(branch);
@@ -179,6 +181,7 @@ final class Participant {
     }
 
     private void install(Branch branch) {
+        assert branch.state == Branch.State.COMMITTED : Invariants.broken("only what is committed is installed");
         installing = true;
         try {
             installer.install(branch.writes);
@@ -232,6 +235,8 @@ final class Participant {
 
     /** Drops what has not been installed. */
     private void end(Branch branch) {
+        assert branch.state != Branch.State.COMMITTED || branch.writes.isEmpty()
+                : Invariants.broken("nothing that is committed is dropped");
         branches.remove(branch.attempt);
         branch.state = Branch.State.ENDED;
         while (!branch.open.isEmpty()) {

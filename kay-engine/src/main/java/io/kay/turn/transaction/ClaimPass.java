@@ -140,6 +140,11 @@ final class ClaimPass {
         }
 
         @Override
+        public boolean isMetered() {
+            return false;
+        }
+
+        @Override
         public void voted() {
             coordinator.commit(Objects.requireNonNull(transaction));
             open--;

@@ -33,6 +33,11 @@ final class Coordinator {
         void voted();
 
         void aborted(Setback setback);
+
+        /** Whether it is the application's work, and not kay's housekeeping. */
+        default boolean isMetered() {
+            return true;
+        }
     }
 
     /** One attempt that is not decided. */
@@ -158,6 +163,9 @@ final class Coordinator {
         assert transaction.voting && transaction.voters.isEmpty() : Invariants.broken("a commit has all votes");
         Attempt attempt = transaction.attempt;
         close(transaction);
+        if (transaction.root.isMetered() && !transaction.progress.undone().get(Note.ROOT)) {
+            site.domain.counts.commits.increment();
+        }
         DomainQueries.of(site.domain)
                 .announce(site, transaction.progress.sites(), new Note.Commit(attempt, transaction.progress.undone()));
         if (!transaction.prepared.isEmpty()) {
@@ -211,7 +219,9 @@ final class Coordinator {
 
     void giveUp(Transaction transaction, Setback setback) {
         abort(transaction);
-        site.domain.restarted.increment();
+        if (transaction.root.isMetered()) {
+            site.domain.counts.restarts.get(setback.kind().ordinal()).increment();
+        }
         transaction.root.aborted(setback);
     }
 

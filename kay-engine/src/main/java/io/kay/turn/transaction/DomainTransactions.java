@@ -32,7 +32,7 @@ public final class DomainTransactions {
     /** The ids that callees have spawned, until their births are published or dropped. */
     final Map<Long, Attempt> promised = new ConcurrentHashMap<>();
 
-    final LongAdder restarted = new LongAdder();
+    public final TransactionCounts counts = new TransactionCounts();
     final LongAdder locked = new LongAdder();
     /** Volatile: set while a front is built, read by any caller. */
     private volatile boolean supported;
@@ -97,7 +97,7 @@ public final class DomainTransactions {
 
     /** How many attempts with a root in this domain have ended without an outcome, mostly to give way to an older transaction. */
     public long restarted() {
-        return restarted.sum();
+        return counts.restarts.stream().mapToLong(LongAdder::sum).sum();
     }
 
     /** How many instances and keys were locked or waited for at the end of the last turns. */

@@ -27,6 +27,9 @@ final class Lock {
     boolean scheduled;
     /** When the present holders began to hold it. */
     long since;
+    /** For the meters: how many have been waiting, and since when that number holds. */
+    int waiting;
+    long waitingSince;
     /** Whether many have waited while a transaction of another domain held it. */
     boolean contended;
     /** Whether a reader has made it exclusive to guard a query. Those who wait would do the same, so they do not share it. */

@@ -102,6 +102,7 @@ final class Locks {
         lock.holders.remove(attempt);
         lock.wounded.remove(attempt);
         if (lock.holders.isEmpty()) {
+            site.domain.counts.holds.add(1, (double) (site.now() - lock.since));
             lock.exclusive = false;
             lock.calling = false;
             lock.aliases.forEach(namesOfUnborn::remove);
@@ -112,11 +113,24 @@ final class Locks {
 
     /** The holders or waiters of a lock have changed. */
     void wake(Lock lock) {
+        meterWaits(lock);
         if (lock.holders.isEmpty() && lock.waiters() == 0) {
             byName.remove(KeyFormat.mixed(lock.name), lock);
         } else if (!lock.scheduled && lock.next() != null) {
             lock.scheduled = true;
             site.ready.add(() -> grant(lock));
+        }
+    }
+
+    private void meterWaits(Lock lock) {
+        Lock.Waiter first = lock.jobs.peek();
+        int waiting = lock.waiters() - (first == null || first.wantsLock() ? 0 : 1);
+        if (waiting != lock.waiting) {
+            long now = site.services.time().nanoTime();
+            site.domain.counts.waits.add(Math.max(0, lock.waiting - waiting),
+                    (double) lock.waiting * (now - lock.waitingSince));
+            lock.waiting = waiting;
+            lock.waitingSince = now;
         }
     }
 

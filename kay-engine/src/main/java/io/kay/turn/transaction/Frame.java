@@ -69,6 +69,9 @@ final class Frame implements GeneratedKeys.Creator {
     @Override
     public @Nullable Object call(Object to, @Nullable Object question) {
         if (isSuspended()) {
+            if (pending != null && pending.to.equals(to) && Objects.equals(pending.question, question)) {
+                new Divergence(site).retried(pending.invocation);
+            }
             throw Suspended.SIGNAL;
         }
         if (to instanceof Creation creation) {
@@ -83,7 +86,7 @@ final class Frame implements GeneratedKeys.Creator {
         }
         Step step = steps.get(nextStep);
         if (!isSame(step, to, question)) {
-            diverge();
+            diverge(step.invocation, encode(to, question));
             throw Suspended.SIGNAL;
         }
         nextStep++;
@@ -106,8 +109,8 @@ final class Frame implements GeneratedKeys.Creator {
                 || step.invocation.isSameAs(encode(to, question));
     }
 
-    void diverge() {
-        giveUp(new Setback(Setback.Kind.DIVERGED, "A handler of " + site.turn.type().name()));
+    void diverge(@Nullable Invocation before, @Nullable Invocation instead) {
+        giveUp(new Divergence(site).between(before, instead));
     }
 
     void giveUp(Setback reason) {
@@ -122,7 +125,7 @@ final class Frame implements GeneratedKeys.Creator {
     /** The handler has ended, which it may not before it has repeated all calls. */
     void requireAllCalls() {
         if (!isSuspended() && nextStep < steps.size()) {
-            diverge();
+            diverge(steps.get(nextStep).invocation, null);
         }
     }
 

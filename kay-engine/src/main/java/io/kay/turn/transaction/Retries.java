@@ -55,8 +55,7 @@ final class Retries {
     RuntimeException failure(long now) {
         if (divergences >= MAX_DIVERGENCES) {
             return new IllegalStateException(last.reason()
-                    + " does something else each time that it runs. A handler that calls runs several times;"
-                    + " let it take the time and UUIDs from its World, and all else from its state and arguments");
+                    + " does something else each time that it runs. " + Divergence.WAY_OUT);
         }
         return nanosLeft(now) > 0 && last.kind() != Setback.Kind.TIMEOUT ? null
                 : new Throttled.Unavailable("The transaction did not end within " + timeout

@@ -188,7 +188,7 @@ final class Roots {
             Coordinator.Transaction open = transaction == null ? begin(suspended) : transaction;
             Invocation call = suspended.pending();
             if (call != null && state == State.VOTING) {
-                suspended.diverge();
+                suspended.diverge(null, call);
             }
             Setback setback = suspended.setback();
             if (setback != null) {
@@ -220,7 +220,7 @@ final class Roots {
                 return coordinator.askForVotes(Objects.requireNonNull(transaction), success);
             }
             if (success && !succeeds) {
-                ended.diverge();
+                ended.diverge(null, null);
             }
             return false;
         }

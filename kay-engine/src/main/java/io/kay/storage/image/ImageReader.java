@@ -57,6 +57,7 @@ import io.kay.store.StoreChanges;
 import io.kay.turn.run.BroadcastPassImage;
 import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
+import io.kay.turn.transaction.Claim;
 
 /**
  * Restores a snapshot into a newly built system: the counterpart of {@link ImageWriter}. One thread, before any other
@@ -220,7 +221,14 @@ public final class ImageReader {
     private void gone(Manifest.Type type) {
         transactions(type).requireFinished("is no longer an actor type");
         long instances = StoredInstances.of(type, snapshot, commits) + transactions(type).births();
-        if (instances > 0 && !discarded.contains(type.name())) {
+        boolean unwanted = instances == 0 || discarded.contains(type.name());
+        boolean claims = type.name().equals(Claim.NAME);
+        if (!unwanted && claims && snapshot.section(StreamsWriter.STREAMS).isPresent()) {
+            throw new SnapshotException("This version has no @Unique, but snapshot " + manifest.name() + " contains "
+                    + instances + " entries of unique values, on which other pods may still rely. To drop them, start"
+                    + " all pods with kay.snapshot.discard-types=" + Claim.NAME);
+        }
+        if (!unwanted && !claims) {
             throw new SnapshotException("Snapshot " + manifest.name() + " contains " + instances + " instances of "
                     + type.name() + ", which is no longer an actor type. If its class was renamed, annotate it with"
                     + " @ActorType(name = \"" + type.name() + "\"). Add it to kay.snapshot.discard-types"

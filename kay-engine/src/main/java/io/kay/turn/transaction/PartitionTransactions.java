@@ -60,6 +60,7 @@ public final class PartitionTransactions {
     private final IncomingCalls calls;
     private final Participant participant;
     private final ClaimPass claims;
+    private final ClaimPurge purge;
     private final Barriers barriers;
     private int lockedBefore;
     private boolean sweepPlanned;
@@ -84,6 +85,7 @@ public final class PartitionTransactions {
         this.calls = new IncomingCalls(site, locks, callees, waitlist);
         this.participant = new Participant(site, locks, calls, new Installer(site, waitlist, parts.timers()));
         this.claims = new ClaimPass(site, coordinator);
+        this.purge = new ClaimPurge(site, coordinator);
         this.barriers = new Barriers(site);
     }
 
@@ -91,8 +93,9 @@ public final class PartitionTransactions {
     public void begin() {
         if (site.store.count() == 0 && !participant.hasRestored()) {
             claims.skip();
+            purge.skip();
         }
-        if (root.calling) {
+        if (root.calling || purge.isDue()) {
             turn.enlist(root);
         }
     }
@@ -153,6 +156,9 @@ public final class PartitionTransactions {
         if (!claims.unclaimed().isEmpty() && !participant.hasRestored()) {
             claims.advance();
         }
+        if (purge.isDue() && !participant.hasRestored()) {
+            purge.advance();
+        }
         if (roots.isImpatient()) {
             roots.sweep();
         }
@@ -174,7 +180,7 @@ public final class PartitionTransactions {
     /** Whether nothing is locked, undecided or unclaimed. */
     public boolean isIdle() {
         return locks.isEmpty() && coordinator.isIdle() && participant.isIdle() && barriers.isIdle()
-                && claims.unclaimed().isEmpty();
+                && claims.unclaimed().isEmpty() && !purge.isDue();
     }
 
     /** The watermark of the turn is known. */
@@ -378,7 +384,11 @@ public final class PartitionTransactions {
                             kind == StoredEntries.PREPARED ? Branch.State.PREPARED : Branch.State.COMMITTED, writes);
                 }
                 case StoredEntries.DECISION -> coordinator.restore(in);
-                case StoredEntries.CLAIMED -> claims.restore(in.readUTF(), in.readBoolean());
+                case StoredEntries.CLAIMED -> {
+                    String rule = in.readUTF();
+                    claims.restore(rule, in.readBoolean());
+                    purge.restore(rule);
+                }
                 default -> throw StoredQueues.mismatch("has an entry of a transaction with the unknown kind " + kind);
             }
             return true;
@@ -409,6 +419,7 @@ public final class PartitionTransactions {
         participant.settle(decisions, sent);
         coordinator.decided().clear();
         claims.unclaimed().clear();
+        purge.cancel();
         locks.all().clear();
         roots.forgetJobs();
         site.ready.clear();

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -16,6 +17,7 @@ import io.kay.route.KeyedRecipient;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.turn.Bytes;
+import io.kay.turn.request.RequestHash;
 
 /** Knows which rules are in force: all domains have claimed the values that they had stored without the rule. Any thread. */
 public final class UniqueRules {
@@ -28,6 +30,9 @@ public final class UniqueRules {
     private final DomainCalls calls;
     private final boolean inCluster;
     private final Map<String, State> states = new HashMap<>();
+
+    /** Names all rules of this build together. It is in force once all domains have exactly these. */
+    final String fingerprint;
 
     private static final class State {
 
@@ -49,6 +54,9 @@ public final class UniqueRules {
             UniqueRule.of(type.definition())
                     .forEach(rule -> states.put(rule.name(), new State(type.mailboxes().size())));
         }
+        fingerprint =
+                states.isEmpty() ? "#" : "#" + RequestHash.digest(String.join("\0", new TreeSet<>(states.keySet())));
+        states.put(fingerprint, new State(0));
         calls.serve(SERVICE, name -> {
             State state = states.get(new String(name, StandardCharsets.UTF_8));
             return CompletableFuture
@@ -79,7 +87,11 @@ public final class UniqueRules {
 
     /** If that is not known, it asks the other domains, so that a later call may know. */
     public boolean isInForce(UniqueRule rule) {
-        State state = state(rule);
+        return isInForce(rule.name());
+    }
+
+    boolean isInForce(String rule) {
+        State state = Objects.requireNonNull(states.get(rule));
         if (state.unclaimedPartitions.get() > 0) {
             return false;
         }
@@ -89,7 +101,7 @@ public final class UniqueRules {
         return !inCluster || state.everywhere;
     }
 
-    private void ask(UniqueRule rule, State state) {
+    private void ask(String rule, State state) {
         List<Integer> domains = registry.homes().all();
         if (domains.isEmpty() || state.asking.getAndSet(true)) {
             return;
@@ -98,7 +110,7 @@ public final class UniqueRules {
         for (int domain : domains) {
             if (domain != registry.domain()) {
                 all = all.thenCombine(
-                        calls.callBriefly(domain, SERVICE, rule.name().getBytes(StandardCharsets.UTF_8), TIMEOUT),
+                        calls.callBriefly(domain, SERVICE, rule.getBytes(StandardCharsets.UTF_8), TIMEOUT),
                         (others, answer) -> others && answer.length > 0);
             }
         }

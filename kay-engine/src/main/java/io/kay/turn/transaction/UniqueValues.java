@@ -132,11 +132,11 @@ final class UniqueValues {
         }
     }
 
-    private static void free(UUID digest, long owner, Frame frame) {
+    static void free(UUID digest, long owner, Frame frame) {
         var _ = callIfAlive(frame, Claim.at(digest), new Claim.Update(owner, false));
     }
 
-    private static @Nullable Object callIfAlive(Frame frame, Object to, Object question) {
+    static @Nullable Object callIfAlive(Frame frame, Object to, Object question) {
         try {
             return frame.call(to, question);
         } catch (NoSuchInstanceException _) {
@@ -148,6 +148,9 @@ final class UniqueValues {
     boolean audit(int row, Invocation.Audit audit, Frame frame) {
         if (audit.equals(Invocation.Audit.CLAIM_ALL)) {
             claimAll(row, frame);
+        }
+        if (audit.rule().equals(site.domain.rules.fingerprint)) {
+            return rules.stream().anyMatch(rule -> rule.digests(site.store, row).contains(audit.digest()));
         }
         return rules.stream()
                 .filter(rule -> rule.name().equals(audit.rule()))

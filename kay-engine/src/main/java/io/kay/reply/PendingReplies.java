@@ -225,6 +225,28 @@ public final class PendingReplies {
         var _ = take(reply.number());
     }
 
+    /** The call that asked is held back. Until {@link #show}, its reply neither fails nor is stored. */
+    public void hide(PendingReply<?> reply) {
+        if (reply.number() != 0) {
+            asked.set(slot(reply.number()), null);
+        } else {
+            delivered.remove(reply.delivery);
+        }
+        ended(reply);
+    }
+
+    @SuppressWarnings("unchecked") // this class made it
+    public void show(PendingReply<?> reply) {
+        if (reply.number() != 0) {
+            asked.set(slot(reply.number()), (PendingReply<Object>) reply);
+        } else {
+            delivered.put(reply.delivery, (PendingReply<Object>) reply);
+        }
+        if (commits != null) {
+            commits.begun(reply);
+        }
+    }
+
     /** The call that asked is undone: neither message of the reply is sent, also not after a crash. */
     public void abandon(PendingReply<?> reply) {
         reply.forget();

@@ -42,6 +42,7 @@ public final class Outbox {
     private final long[] written;
     /** Grows when the touched lanes are forgotten, and with each call that can be undone. */
     private long epoch = 1;
+    private long lastWritten;
     /** The lanes that were written to since this epoch are touched. */
     private long touchedSince = 1;
     /** Null until a call can be undone. */
@@ -437,6 +438,7 @@ public final class Outbox {
             savepoint().noteStart(lane, block);
         }
         written[lane] = epoch;
+        lastWritten = epoch;
         return block;
     }
 
@@ -479,6 +481,26 @@ public final class Outbox {
                 savepoint().truncate(touched[i], block, withdrawn);
             }
         }
+    }
+
+    /** Whether anything may have been written since {@link #beginSavepoint}. */
+    public boolean hasWritten() {
+        return holding || lastWritten == epoch;
+    }
+
+    /** Appends {@link HeldMessages} that belong into one block. {@link #appended} follows the last of them. */
+    void putBack(int lane, byte[] messages) {
+        Block block = room(lane, messages.length);
+        MemorySegment.copy(messages, 0, block.bytes(), RowAccess.BYTE, block.end(), messages.length);
+        for (int end = block.end() + messages.length; block.end() < end;) {
+            boolean birth = Envelope.isSpawn(Envelope.kind(block, block.end()));
+            block.append(block.end() + Envelope.length(block, block.end()), birth);
+            births |= birth;
+        }
+    }
+
+    void appended(int lane) {
+        probe.appended(lane);
     }
 
     /** Holds no further blocks. The caller publishes those that {@link #nextHeld} gives it. */

@@ -30,6 +30,9 @@ public final class OutboxSavepoint {
     public interface Withdrawn {
 
         void message(Block block, int offset);
+
+        /** The messages that follow were written to this lane. */
+        default void lane(int lane) {}
     }
 
     OutboxSavepoint(int lanes) {
@@ -57,11 +60,13 @@ public final class OutboxSavepoint {
 
     void truncateHeld(Withdrawn withdrawn) {
         for (Held each : held) {
+            withdrawn.lane(each.lane);
             truncate(each.block, each.end, each.count, withdrawn);
         }
     }
 
     void truncate(int lane, Block block, Withdrawn withdrawn) {
+        withdrawn.lane(lane);
         truncate(block, ends[lane], counts[lane], withdrawn);
     }
 

@@ -86,14 +86,15 @@ final class ProbedDispatcher extends Dispatcher {
         Id<?> recipient = self;
         int traced = probe.trace().events().size();
         boolean[] suspended = {false};
+        probe.handling(recipient, message);
         if (turn.isEnlisted()) {
+            Trace.Event event = probe.trace().events().get(traced);
             turn.runner().call().ifUndone(() -> {
                 if (suspended[0] || turn.isSuspended()) {
-                    probe.trace().withdraw(traced);
+                    probe.trace().withdraw(event);
                 }
             });
         }
-        probe.handling(recipient, message);
         probe.sender(recipient);
         try {
             return handler.apply(new ProbedWorld(world, recipient, probe, published));

@@ -29,7 +29,8 @@ final class SteppedOutbox extends SendProbe {
         int before = trace.events().size();
         sends.sent(to, message);
         if (trace.events().size() > before) {
-            publisher.call().ifUndone(() -> trace.withdraw(before));
+            Trace.Event event = trace.events().get(before);
+            publisher.call().ifUndone(() -> trace.withdraw(event));
         }
     }
 

@@ -58,9 +58,15 @@ public final class Trace {
         add(Kind.SENT, from, new Id<>(to), key, message);
     }
 
-    /** Removes a send whose call is undone. Later events move up, so the last send must be withdrawn first. */
-    void withdraw(int index) {
-        events.remove(index);
+    /** Removes an event whose call is undone. Other calls may have been traced since, with equal events. */
+    @SuppressWarnings("ReferenceEquality")
+    void withdraw(Event event) {
+        for (int index = events.size() - 1; index >= 0; index--) {
+            if (events.get(index) == event) {
+                events.remove(index);
+                return;
+            }
+        }
     }
 
     void handled(Id<?> to, Object message) {

@@ -32,6 +32,11 @@ final class Frame implements GeneratedKeys.Creator {
     private @Nullable Step pending;
     private @Nullable Setback setback;
     Progress progress;
+    private @Nullable Returned returned;
+
+    /** The last run of a callee, while its unique values are being claimed. */
+    record Returned(Callees.Target target, Callees.Result result, List<UniqueValues.Change> changes, int steps,
+            List<Long> spawned) {}
 
     private record DrawnKey(Class<?> type, UUID bits) {}
 
@@ -63,6 +68,37 @@ final class Frame implements GeneratedKeys.Creator {
         nextKey = 0;
         pending = null;
         setback = null;
+    }
+
+    /** The callee has returned, and will not run again. */
+    void keep(Callees.Target target, Callees.Result result, List<UniqueValues.Change> changes) {
+        returned = new Returned(target, result, changes, nextStep, List.copyOf(spawned));
+    }
+
+    /** Goes back to the end of the kept run. Null if there is none, or if the call has looked for its target anew. */
+    @SuppressWarnings("ReferenceEquality") // an equal target may have had another holder in between
+    @Nullable
+    Returned resume(Callees.Target target) {
+        Returned kept = returned;
+        if (kept == null || kept.target != target) {
+            return null;
+        }
+        rewind();
+        nextStep = kept.steps;
+        spare.removeAll(kept.spawned);
+        spawned.clear();
+        spawned.addAll(kept.spawned);
+        return kept;
+    }
+
+    /** Whether this run has got the outcome of a call. */
+    boolean hasCalled() {
+        return nextStep > 0;
+    }
+
+    /** The births of this run are held back, and their ids with them. */
+    void disownIds() {
+        spawned.clear();
     }
 
     /** Gives the outcome that an earlier run has waited for, or suspends this run. */
@@ -185,7 +221,7 @@ final class Frame implements GeneratedKeys.Creator {
 
     /** Withdraws the effects of this run, but keeps its ids for the next. */
     void undoEffects() {
-        site.turn.runner().call().undoKeeping(spawned);
+        site.turn.run().withdraw(spawned);
         spare.addAll(0, spawned);
         spawned.clear();
     }

@@ -2,6 +2,7 @@ package io.kay.turn.transaction;
 
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,20 +46,36 @@ final class UniqueValues {
         this.changesInRow = rules.stream().flatMap(rule -> rule.parts().stream()).anyMatch(UniquePart::changesInRow);
     }
 
-    /** A handler has returned. */
+    /** What a handler has made of the value of one rule, as digests. */
+    record Change(UniqueRule rule, long owner, List<UUID> had, List<UUID> has) {}
+
+    boolean exist() {
+        return !rules.isEmpty();
+    }
+
     void update(int row, boolean dies, Supplier<Frame> frame) {
-        if (rules.isEmpty()) {
-            return;
+        List<Change> changes = changes(row, dies);
+        if (!changes.isEmpty()) {
+            claim(changes, frame.get());
         }
+    }
+
+    /** The changes of the handler that has just returned. It refuses a text that cannot be unique. */
+    List<Change> changes(int row, boolean dies) {
+        if (rules.isEmpty()) {
+            return List.of();
+        }
+        List<Change> changes = new ArrayList<>(0);
         MemorySegment chunk = site.store.chunk(row);
         long offset = site.store.offset(row);
         byte[] before = changesInRow ? site.turn.rowBefore(row) : Bytes.NONE;
         byte[] after = changesInRow ? site.store.layout().copy(chunk, offset) : Bytes.NONE;
         for (int i = 0; i < rules.size(); i++) {
             if (dies || isWritten(rules.get(i), row, before, after)) {
-                update(rules.get(i), row, dies, frame);
+                compare(rules.get(i), row, dies, changes);
             }
         }
+        return changes;
     }
 
     /** Spares most handlers the reading of values. */
@@ -73,7 +90,7 @@ final class UniqueValues {
         return false;
     }
 
-    private void update(UniqueRule rule, int row, boolean dies, Supplier<Frame> frame) {
+    private void compare(UniqueRule rule, int row, boolean dies, List<Change> changes) {
         InstanceStore store = site.store;
         long owner = store.id(row);
         Function<StateField, ?> before =
@@ -89,18 +106,28 @@ final class UniqueValues {
         if (!dies && (has.isEmpty() || !has.equals(had))) {
             rule.requireFlawless(before, after);
         }
-        if (has.equals(had)) {
-            return;
+        if (!has.equals(had)) {
+            changes.add(new Change(rule, owner, had, has));
         }
-        for (UUID digest : has) {
-            requireInForce(rule, frame.get());
-            if (!claim(rule, digest, owner, frame.get()).isNone()) {
-                throw new RefusedException(new Taken(String.join(", ", rule.members())));
+    }
+
+    /** Takes the new values and frees the old ones. Like a handler, it is suspended at each new call, and may refuse. */
+    void claim(List<Change> changes, Frame frame) {
+        for (int i = 0; i < changes.size(); i++) {
+            update(changes.get(i), frame);
+        }
+    }
+
+    private void update(Change change, Frame frame) {
+        for (UUID digest : change.has) {
+            requireInForce(change.rule, frame);
+            if (!claim(change.rule, digest, change.owner, frame).isNone()) {
+                throw new RefusedException(new Taken(String.join(", ", change.rule.members())));
             }
         }
-        for (UUID digest : had) {
-            if (!has.contains(digest)) {
-                free(digest, owner, frame.get());
+        for (UUID digest : change.had) {
+            if (!change.has.contains(digest)) {
+                free(digest, change.owner, frame);
             }
         }
     }

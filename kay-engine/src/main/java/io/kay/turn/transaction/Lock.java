@@ -32,7 +32,7 @@ final class Lock {
     long waitingSince;
     /** Whether many have waited while a transaction of another domain held it. */
     boolean contended;
-    /** Whether a reader has made it exclusive to guard a query. Those who wait would do the same, so they do not share it. */
+    /** Whether its latest holder has guarded a query with it. The next would probably too, so it does not share it. */
     boolean guardsQueries;
 
     interface Waiter {

@@ -92,8 +92,10 @@ final class Locks {
         assert find(lock.name) == lock : Invariants.broken("a lock that is taken can be found");
         if (lock.holders.isEmpty()) {
             lock.since = now;
+            lock.exclusive = lock.guardsQueries && !attempt.readOnly();
+            lock.guardsQueries = false;
         }
-        lock.exclusive |= exclusive || (lock.guardsQueries && !attempt.readOnly() && !lock.isHeldByOthers(attempt));
+        lock.exclusive |= exclusive;
         return !lock.holders.contains(attempt) && lock.holders.add(attempt);
     }
 

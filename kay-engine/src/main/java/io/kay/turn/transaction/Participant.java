@@ -64,6 +64,11 @@ final class Participant {
             site.send(id, call.with(call.progress(), call.invocation().at(id)));
             return;
         }
+        if (call.invocation().read() instanceof Read.OfBranches && hasRestored()) { // guards are not stored
+            turnAway(call,
+                    Setback.busy("the decision of a transaction that " + site.describe(site.address) + " has restored"));
+            return;
+        }
         Branch branch = branches.get(attempt);
         boolean known = call.progress().sites().contains(site.address);
         if (branch != null) {
@@ -106,7 +111,9 @@ final class Participant {
         }
         assert branch.state == Branch.State.ACTIVE : Invariants.broken("a branch is prepared once");
         branch.settle(prepare.undone());
-        if (branch.writes.isEmpty()) {
+        // The next holder of a guard queries without locks, so it must not get the guard before the decision.
+        boolean guards = !prepare.undone().get(Note.ROOT) && branch.locks.stream().anyMatch(lock -> lock.guardsQueries);
+        if (branch.writes.isEmpty() && !guards) {
             end(branch);
             voteAsReader(attempt);
         } else {

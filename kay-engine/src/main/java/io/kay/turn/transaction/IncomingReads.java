@@ -264,11 +264,13 @@ final class IncomingReads {
                 return;
             }
             boolean guards = type.type() != KeyEntry.class && type.type() != Receipt.class && !branch.locks.isEmpty();
-            for (Lock lock : branch.locks) {
-                if (guards && !attempt.readOnly() && !lock.exclusive) {
+            if (guards && !attempt.readOnly()) {
+                for (Lock lock : branch.locks) {
+                    if (!lock.exclusive) {
+                        acquire(lock, true);
+                        return;
+                    }
                     lock.guardsQueries = true;
-                    acquire(lock, true);
-                    return;
                 }
             }
             Read.OfBranches next = new Read.OfBranches(tour.type(), tour.visited() + 1, tour.locks() || guards,

@@ -189,29 +189,20 @@ public final class CallProbe {
 
     /** The calls have ended. Does nothing if none was announced. */
     void after(@Nullable Throwable thrown) {
-        if (timed != null) {
+        Second second = sampling.current();
+        if (timed != null && second != null) {
             long took = time.nanoTime() - began;
-            Second second = sampling.current();
-            if (second != null) {
-                long waited = queuedSince == 0 ? 0 : Math.max(0, began - queuedSince);
-                second.of(timed).add(earlier + 1, took, waited, weight);
-            }
-            timed = null;
+            long waited = queuedSince == 0 ? 0 : Math.max(0, began - queuedSince);
+            second.of(timed).add(earlier + 1, took, waited, weight);
         }
-        if (batch != null) {
-            count(batch, earlier + 1);
-            batch = null;
+        for (int i = 0; batch != null && second != null && i <= earlier; i++) {
+            recipients().called(second, batch.recipient(first + i));
         }
+        timed = null;
+        batch = null;
         stopRecording();
         if (trace != null) {
             trace.afterCall(thrown);
-        }
-    }
-
-    private void count(MessageBatch messages, int calls) {
-        Second second = sampling.current();
-        for (int i = 0; second != null && i < calls; i++) {
-            recipients().called(second, messages.recipient(first + i));
         }
     }
 

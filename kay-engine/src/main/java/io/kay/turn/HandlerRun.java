@@ -81,9 +81,9 @@ public final class HandlerRun {
     }
 
     /** Begins the runs for messages of a batch that have one handler. Returns the index after the last of them. */
-    public int beginBatch(MessageBatch batch, Block block, int first) {
+    public int beginBatch(MessageBatch batch, Block block, int first, int end) {
         start(Way.MESSAGE);
-        int to = batch.sameHandler(first);
+        int to = end;
         if (probe.isOn()) {
             probe.receives(batch, first);
             to = observe(batch.rows[first], block, batch.offset(first)) ? first + 1 : to;

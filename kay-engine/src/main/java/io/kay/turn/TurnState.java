@@ -57,8 +57,6 @@ public final class TurnState {
     private @Nullable Dispatcher dispatcher;
     /** The worker of the current or last turn. */
     private @Nullable Runner runner;
-    /** The row last asked for a page of answers. */
-    private int row = InstanceStore.NONE;
     /** The handler call that read the wall clock last: its message within a batch, and its instance. */
     private int timedMessage;
     private long timedInstance;
@@ -273,18 +271,6 @@ public final class TurnState {
     /** Whether tasks that may change something are to run between two turns. */
     public boolean hasTasks() {
         return mailbox.tasks().hasChanges();
-    }
-
-    /** Moves the flyweight to a row, for a page of answers. */
-    public Dispatcher at(int asked) {
-        row = asked;
-        dispatcher().at(store.chunk(asked), store.offset(asked));
-        return dispatcher();
-    }
-
-    /** The row last asked for a page of answers. */
-    public int askedRow() {
-        return row;
     }
 
     /** The bytes of a row before the current or last handler call, which must be on this row. */

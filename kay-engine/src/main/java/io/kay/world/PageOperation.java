@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import io.kay.AnswerPage;
 import io.kay.KayException;
 import io.kay.RefusedException;
-import io.kay.dispatch.Dispatcher;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
 import io.kay.message.MessageType;
@@ -18,7 +17,6 @@ import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.store.SlotScan;
 import io.kay.turn.AnswerCopy;
-import io.kay.turn.Answers;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
 import io.kay.turn.Way;
@@ -98,7 +96,7 @@ public final class PageOperation<R> implements Operation {
                 if (!turn.type().definition().readsOnly(handler)) {
                     turn.store().touchOnly(row, 1);
                 }
-                Dispatcher dispatcher = turn.at(row);
+                turn.dispatcher().at(turn.store().chunk(row), turn.store().offset(row));
                 turn.run().begin(Way.COLLECT, row, question);
                 if (partition.requests().takes(handler) && partition.transactions().isLocked(row)) {
                     throw Suspended.SIGNAL; // remembering the request would change the instance
@@ -107,13 +105,7 @@ public final class PageOperation<R> implements Operation {
                     decoded = question.decode(blocks);
                 }
                 @SuppressWarnings("unchecked") // the handler returns the question's answer type
-                R answer = (R) AnswerCopy.of(blocks, asked, Answers.present(
-                        partition.requests().takes(handler) ? partition.requests().collect(row, asked, decoded)
-                                : dispatcher.answer(handler, decoded, turn.world()),
-                        turn.type(), asked));
-                if (!partition.requests().takes(handler)) {
-                    turn.run().returned(row, false);
-                }
+                R answer = (R) AnswerCopy.of(blocks, asked, partition.requests().collect(row, asked, decoded));
                 answers.add(answer);
                 turn.run().keep(row, false);
             }

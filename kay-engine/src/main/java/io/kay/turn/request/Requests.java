@@ -184,6 +184,9 @@ public final class Requests {
 
     /** The answer of one of many instances that are asked together. */
     public Object collect(int row, MessageType type, Object question) {
+        if (!takes(handler(type))) {
+            return ask(row, type, question, null);
+        }
         tables.beginChange(row);
         if (definition.answersLater(handler(type))) {
             throw new RefusedException(uncollectable(turn.type().name(), type));
@@ -384,9 +387,7 @@ public final class Requests {
             }
             return answer;
         } catch (RefusedException | LimitExceededException | NoSuchInstanceException | KeyTakenException e) {
-            RuntimeException thrown = unlessSuspended(e);
-            rememberRefusal(row, type, request, thrown);
-            throw thrown;
+            throw rememberRefusal(row, type, request, e);
         }
     }
 
@@ -405,28 +406,22 @@ public final class Requests {
             }
             return fate;
         } catch (RefusedException | LimitExceededException | NoSuchInstanceException | KeyTakenException e) {
-            RuntimeException thrown = unlessSuspended(e);
-            rememberRefusal(row, type, request, thrown);
-            throw thrown;
+            throw rememberRefusal(row, type, request, e);
         }
     }
 
     /** Undoes the handler first, and then puts the record out of reach of the caller's undo. */
-    private void rememberRefusal(int row, MessageType type, @Nullable Request request, RuntimeException thrown) {
+    private RuntimeException rememberRefusal(int row, MessageType type, @Nullable Request request, Throwable caught) {
+        if (!(turn.run().causeOf(caught) instanceof RuntimeException thrown)) {
+            throw Suspended.SIGNAL; // a transaction may have to wait for votes before its refusal counts
+        }
         if (request != null && Ending.Thrown.of(thrown, type).refuses()) {
             turn.undo(row);
             tables.beginChange(row);
             remember(row, type, request, KeptOutcome.of(type, Ending.refusal(thrown)).bytes());
             tables.beginChange(row);
         }
-    }
-
-    /** A transaction may have to wait for votes before its refusal counts. */
-    private RuntimeException unlessSuspended(RuntimeException caught) {
-        if (turn.run().causeOf(caught) instanceof RuntimeException thrown) {
-            return thrown;
-        }
-        throw Suspended.SIGNAL;
+        return thrown;
     }
 
     /** A journal recognizes calls by the sizes of the instance's values, so these must stay as in earlier releases. */

@@ -392,16 +392,15 @@ public final class BroadcastPass {
             handled = decoded();
         }
         int living = count;
-        if (passes.requests().takes(handler)) {
-            living = request(first, handled) == Fate.DIE ? 0 : 1;
+        boolean request = passes.requests().takes(handler);
+        if (answers == null && request) {
+            living = passes.requests().handleSent(first, message.type(), handled) == Fate.DIE ? 0 : 1;
         } else if (answers == null) {
             living = dispatcher.broadcast(handler, handled, chunk, row, count, turn.world());
             run.returned(first + Math.min(living, count - 1), living < count);
-        } else if (goesSingly()) {
+        } else if (request || goesSingly()) {
             dispatcher.at(chunk, row);
-            Object answer = dispatcher.answer(handler, handled, turn.world());
-            run.returned(first, false);
-            taken(answers).accept(answer);
+            taken(answers).accept(passes.requests().collect(first, message.type(), handled));
         } else {
             dispatcher.collect(handler, handled, chunk, row, count, turn.world(), taken(answers));
             run.answers();
@@ -410,14 +409,6 @@ public final class BroadcastPass {
         run.keepEarlier(earlier);
         run.keep(first + earlier, living < count);
         return living;
-    }
-
-    private Fate request(int row, Object handled) {
-        if (answers == null) {
-            return passes.requests().handleSent(row, message.type(), handled);
-        }
-        taken(answers).accept(passes.requests().collect(row, message.type(), handled));
-        return Fate.LIVE;
     }
 
     /** Passes on answers as they would arrive in another turn. */

@@ -180,17 +180,20 @@ final class MessageLoop {
         } while (!from.isEmpty() && continues(from, atMost));
     }
 
+    /** Ticks, answers and operations catch what user code throws, so there the engine has failed. */
     private void threw(Throwable caught, InboxReader from, Block block) {
         Throwable thrown = run.causeOf(caught);
-        byte kind = Envelope.kind(block, current);
-        if (kind != Envelope.TICK && kind != Envelope.ANSWER && kind != Envelope.OPERATION) {
-            run.threw(thrown, named.id(block, current),
-                    () -> EncodedMessage.at(messages.of(Envelope.tag(block, current)), block, current));
-        }
-        if (thrown instanceof Suspended) {
-            suspend(block);
-        } else {
-            failed(thrown, from, block, current);
+        int offset = current;
+        switch (Envelope.kind(block, offset)) {
+            case Envelope.TICK -> {
+                failures.engine(thrown, "tick");
+                firings.abandon(Tick.read(block, offset));
+                reached(block, offset, offset + Tick.BYTES, 1);
+            }
+            case Envelope.ANSWER -> failures.engine(thrown,
+                    "reply to " + messages.of(Envelope.tag(block, offset)).codec().type().getSimpleName());
+            case Envelope.OPERATION -> failures.engine(thrown, "reply");
+            default -> failed(thrown, from, block, offset);
         }
     }
 
@@ -400,8 +403,7 @@ final class MessageLoop {
                 turn.deferred().add(batch.recipient(message), block, batch.offset(message));
                 message++;
             } else {
-                message = requests.takes(batch.handler(message)) ? receive(block, message)
-                        : receive(block, message, turn.dispatcher());
+                message = receive(block, message);
             }
         }
     }
@@ -410,38 +412,31 @@ final class MessageLoop {
         return !from.essential && turn.paused().reason(recipient) != null;
     }
 
-    /** Handles one message that has a request id, or whose handler takes an answer handle. Returns the next. */
-    private int receive(Block block, int message) {
-        int row = batch.rows[message];
-        int offset = batch.offset(message);
-        MessageType sent = messages.of(Envelope.tag(block, offset));
-        turn.dispatcher().reached(message);
-        Fate fate;
-        try {
-            run.begin(Way.MESSAGE, row, block, offset);
-            fate = requests.handleSent(row, sent, sent.untyped().read(block, batch.payloads[message]));
-        } finally {
-            reached(block, offset, batch.end(message), 1);
-        }
-        run.keep(row, fate == Fate.DIE);
-        if (fate == Fate.DIE) {
-            batch.died(message, store.count());
-        }
-        return message + 1;
+    /** Handles one message that has a request id, or whose handler takes an answer handle. Returns whether it dies. */
+    private boolean receive(int row, Block block, int message) {
+        MessageType sent = messages.of(Envelope.tag(block, batch.offset(message)));
+        turn.dispatcher().at(store.chunk(row), store.offset(row));
+        return requests.handleSent(row, sent, sent.untyped().read(block, batch.payloads[message])) == Fate.DIE;
     }
 
     /** Handles messages with one handler until an instance dies or the worker is wanted at a safepoint. */
-    private int receive(Block block, int first, Dispatcher dispatcher) {
+    private int receive(Block block, int first) {
+        Dispatcher dispatcher = turn.dispatcher();
         dispatcher.reached(first);
-        int to = run.beginBatch(batch, block, first);
-        int last;
+        boolean request = requests.takes(batch.handler(first));
+        int to = run.beginBatch(batch, block, first, request ? first + 1 : batch.sameHandler(first));
+        int last = first;
         boolean died;
         try {
-            int end = dispatcher.receive(batch.handler(first), block, batch.payloads, batch.rows, store, first, to,
-                    turn.world());
-            died = end >= 0 && end < to;
-            last = end < 0 ? ~end : Math.min(end, to - 1);
-            run.returned(batch.rows[last], died);
+            if (request) {
+                died = receive(batch.rows[first], block, first);
+            } else {
+                int end = dispatcher.receive(batch.handler(first), block, batch.payloads, batch.rows, store, first, to,
+                        turn.world());
+                died = end >= 0 && end < to;
+                last = end < 0 ? ~end : Math.min(end, to - 1);
+                run.returned(batch.rows[last], died);
+            }
         } catch (Throwable thrown) { // rethrown, after recording which message failed
             int failed = dispatcher.reached();
             run.keepEarlier(failed - first);
@@ -628,23 +623,15 @@ final class MessageLoop {
                 && !(turn.isPaused() && Envelope.kind(block, offset) == Envelope.QUESTION);
     }
 
-    /** Ends the entry at an offset, whose handling threw. Ticks, answers and operations catch what user code throws, so there the engine has failed. */
+    /** Ends the message, question or birth at an offset, whose handling threw. */
     private void failed(Throwable thrown, InboxReader from, Block block, int offset) {
-        switch (Envelope.kind(block, offset)) {
-            case Envelope.TICK -> {
-                failures.engine(thrown, "tick");
-                firings.abandon(Tick.read(block, offset));
-                reached(block, offset, offset + Tick.BYTES, 1);
-            }
-            case Envelope.ANSWER -> failures.engine(thrown,
-                    "reply to " + messages.of(Envelope.tag(block, offset)).codec().type().getSimpleName());
-            case Envelope.OPERATION -> failures.engine(thrown, "reply");
-            default -> {
-                if (failures.message(thrown, named.id(block, offset), block, offset, from.essential)) {
-                    counters.handled++;
-                    reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
-                }
-            }
+        long instance = named.id(block, offset);
+        run.threw(thrown, instance, () -> EncodedMessage.at(messages.of(Envelope.tag(block, offset)), block, offset));
+        if (thrown instanceof Suspended) {
+            suspend(block);
+        } else if (failures.message(thrown, instance, block, offset, from.essential)) {
+            counters.handled++;
+            reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
         }
     }
 

@@ -405,7 +405,7 @@ public final class Partition implements Asker {
         if (call == ExitDetector.Call.BROADCAST) {
             passes.cutShort(panic);
         } else if (call == ExitDetector.Call.PAGE) {
-            panics.cutShort(turn.askedRow(), null, panic);
+            panics.cutShort(turn.store().find(turn.dispatcher().id()), null, panic);
         } else if (call == ExitDetector.Call.ALARM) {
             alarmPass.cutShort(panic);
         }

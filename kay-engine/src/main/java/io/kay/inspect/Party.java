@@ -43,7 +43,7 @@ public record Party(Kind kind, @Nullable String type, @Nullable Integer domain) 
         return of(edge.to(), typeName(edge.toType(), registry));
     }
 
-    private static Party of(int origin, @Nullable String type) {
+    static Party of(int origin, @Nullable String type) {
         return switch (origin) {
             case Origin.UNKNOWN -> UNKNOWN;
             case Origin.OUTSIDE -> new Party(Kind.OUTSIDE, null, null);

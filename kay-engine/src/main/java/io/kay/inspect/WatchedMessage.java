@@ -2,21 +2,27 @@ package io.kay.inspect;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.RefusedException;
+import io.kay.guard.Text;
 import io.kay.route.Registry;
+import io.kay.turn.CallReport;
 import io.kay.turn.HandlerCall;
 
 /**
- * A message that a watched instance has handled, sent to it alone or as part of a broadcast.
+ * A message that a watched instance has handled, sent to it alone or as part of a broadcast. A call in a transaction
+ * appears when the transaction has ended. If that begins again after a conflict, its callees appear for each attempt.
  *
  * @param number 1 for the first since the watch began; a gap counts messages dropped because they were not taken in
  *     time
  * @param at when it was handled, since the watch began
  * @param message the record; for an alarm, a text that names it
  * @param outcome what happened to the instance
- * @param thrown what the handler threw, null if nothing
+ * @param thrown what the handler threw, null if nothing; for a call that was {@linkplain #rolledBack rolled back}, an
+ *     exception that says so
  * @param changes what the handler changed; for a value too large to be shown whole, that it was written to
  * @param sender who sent the message
  * @param sent up to 32 messages that the handler sent, in order for each recipient; no timers, collects or returned answer
@@ -46,15 +52,28 @@ public record WatchedMessage(long number, Duration at, Object message, Outcome o
         LIVES,
         /** The handler returned, and the instance is dead. */
         DIED,
-        /** The handler threw. */
+        /** The handler threw, which may be a {@linkplain WatchedMessage#refusal refusal}. */
         PANICKED
     }
 
-    static WatchedMessage of(HandlerCall call, Registry registry) {
-        Outcome outcome = call.died() ? Outcome.DIED : call.thrown() == null ? Outcome.LIVES : Outcome.PANICKED;
-        return new WatchedMessage(call.number(), Duration.ofNanos(call.nanos()), call.message(), outcome, call.thrown(),
+    /** {@return the text with which the handler refused, without hidden values; null if it did not refuse} */
+    public @Nullable String refusal() {
+        return thrown instanceof RefusedException ? Objects.requireNonNullElse(Text.message(thrown), "") : null;
+    }
+
+    /** {@return whether the handler returned, but its transaction has undone its changes and sends} */
+    public boolean rolledBack() {
+        return thrown instanceof CallReport.RolledBack;
+    }
+
+    static WatchedMessage of(HandlerCall seen, Registry registry) {
+        CallReport call = seen.report();
+        boolean returned = call.thrown() == null || call.thrown() instanceof CallReport.RolledBack;
+        Outcome outcome = call.died() ? Outcome.DIED : returned ? Outcome.LIVES : Outcome.PANICKED;
+        return new WatchedMessage(seen.number(), Duration.ofNanos(seen.nanos()), call.message(), outcome, call.thrown(),
                 FieldChange.between(call.before().read(), call.after().read(), call.after().written()),
-                Party.sender(call.sender(), registry),
+                call.callerType() < 0 ? Party.sender(call.sender(), registry)
+                        : Party.of(call.sender(), Party.typeName(call.callerType(), registry)),
                 call.sent().first().stream().map(each -> SentMessage.of(each, registry)).toList(), call.sent().count());
     }
 }

@@ -16,6 +16,9 @@ import io.kay.message.TraceContext;
  * of the handler that offloaded or asked. A continuation of an external {@code ask} has that of the asker, unless it
  * has an executor. A handler passes on the context with which it began: its own MDC entries and spans do not travel.
  *
+ * <p>A callee runs in the context of the handler or lambda that calls it. All runs of a handler for one call share a
+ * scope, if that can be {@linkplain Scope#suspend suspended}. After a conflict, the callees get new ones.
+ *
  * <p>Timers, alarms and messages from pages have no context, and neither have messages that are restored from a
  * snapshot, journal or commit. A message loses its context if it is put aside for a paused instance, or because it has
  * overtaken its recipient's birth. So may the rest of an interrupted broadcast, and the pages of {@code askNext}. A
@@ -52,7 +55,7 @@ public interface ContextPropagator {
      */
     Scope handle(TraceContext context, String actorType, Class<?> message);
 
-    /** The time for which a thread has a context. Only that thread. */
+    /** The time for which a thread has a context. Only that thread, until it is suspended. */
     interface Scope {
 
         /**
@@ -61,5 +64,17 @@ public interface ContextPropagator {
          * @param failure what the handler threw, if anything
          */
         void close(@Nullable Throwable failure);
+
+        /**
+         * Gives the thread its former context, but keeps the span open, as the handler may run again for the same call.
+         *
+         * @return false if it has done nothing. The scope is then closed, and each run gets one of its own
+         */
+        default boolean suspend() {
+            return false;
+        }
+
+        /** Gives the calling thread the context of a suspended scope, also if that is only to be closed. */
+        default void resume() {}
     }
 }

@@ -104,7 +104,7 @@ public final class FlowTap {
                 : new Second.Edge(from, Origin.ofType(type), type, kind, tag);
     }
 
-    private static @Nullable MessageKind kind(Block block, int offset) {
+    static @Nullable MessageKind kind(Block block, int offset) {
         return switch (Envelope.kind(block, offset)) {
             case Envelope.MESSAGE, Envelope.TIMED -> Id.slot(Envelope.recipient(block, offset)) == Id.ALL_SLOTS
                     ? MessageKind.BROADCAST

@@ -3,9 +3,12 @@ package io.kay.route;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.kay.Id;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
+import io.kay.message.Origin;
 import io.kay.sample.Second;
 
 /** What one call of a watched instance has sent. Its worker fills it, and then hands it to the watch. */
@@ -22,6 +25,20 @@ public final class SentMessages {
     void add(Second.Edge edge, MessageType type, Block block, int offset) {
         if (count++ < KEPT) {
             first.add(new Sent(edge, Envelope.recipient(block, offset), MessageSample.at(type, block, offset)));
+        }
+    }
+
+    /** Adds what a callee has written down, with its envelope. Commands for timers are left out. */
+    public void addLetter(byte[] letter, int senderType, Registry registry) {
+        Block block = EncodedMessage.open(letter);
+        MessageKind kind = FlowTap.kind(block, 0);
+        if (kind != null) {
+            long to = Envelope.recipient(block, 0);
+            short tag = Envelope.tag(block, 0);
+            int place = kind == MessageKind.BROADCAST || registry.isHere(to) ? Origin.ofType(Id.type(to))
+                    : Origin.ofDomain(Id.domain(to));
+            add(new Second.Edge(Origin.ofType(senderType), place, Id.type(to), kind, tag), registry.messages().of(tag),
+                    block, 0);
         }
     }
 

@@ -40,6 +40,14 @@ public final class Tracing {
         }
     }
 
+    boolean suspend(Scope scope) {
+        return Boolean.TRUE.equals(value("ContextPropagator.Scope.suspend", UserCode.call(scope::suspend)));
+    }
+
+    void resume(Scope scope) {
+        UserCode.run("ContextPropagator.Scope.resume", propagator, scope::resume);
+    }
+
     private <T> @Nullable T value(String method, UserCode.Outcome<T> outcome) {
         Throwable failure = outcome.failure();
         if (failure != null) {

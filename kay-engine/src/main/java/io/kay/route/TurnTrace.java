@@ -14,7 +14,8 @@ public final class TurnTrace {
     private final MessageTypes messages;
     private @Nullable Outbox outbox;
     private @Nullable TraceContext ofBlock;
-    private @Nullable Scope call;
+    private @Nullable CallSpan call;
+    private @Nullable CallSpan ofWaiting;
 
     public TurnTrace(Tracing tracing, String actorType, MessageTypes messages) {
         this.tracing = tracing;
@@ -25,7 +26,7 @@ public final class TurnTrace {
     /** A turn begins. It inherits nothing from one that was cut short. */
     public void begin(Outbox ofWorker) {
         outbox = ofWorker;
-        call = null;
+        useSpan(null);
         reads(null);
     }
 
@@ -37,22 +38,49 @@ public final class TurnTrace {
 
     /** A handler is about to be called for a message. Returns whether it has a context. */
     public boolean beforeCall(short tag) {
-        afterCall(null);
         if (ofBlock == null) {
             return false;
         }
-        call = tracing.handle(ofBlock, actorType, messages.of(tag).codec().type());
-        sendIn(call == null ? null : tracing.capture());
+        if (call == null) {
+            call = ofWaiting == null ? new CallSpan(tracing) : ofWaiting;
+        }
+        call.enter(ofBlock, actorType, messages.of(tag).codec().type());
+        sendIn(call.inner());
         return true;
     }
 
-    /** The handler has returned or thrown. */
-    public void afterCall(@Nullable Throwable failure) {
-        if (call != null) {
-            tracing.close(call, failure);
-            call = null;
+    /** The handler has returned or thrown. Its span stays open if it may run again. */
+    public void afterCall(@Nullable Throwable failure, boolean mayRunAgain) {
+        if (call != null && call.isRunning()) {
+            if (mayRunAgain) {
+                call.suspend(failure);
+            } else {
+                call.close(failure);
+                call = null;
+            }
             sendIn(ofBlock);
         }
+    }
+
+    /** The context of the message that is read. */
+    public @Nullable TraceContext ofMessage() {
+        return ofBlock;
+    }
+
+    /** Hands over the span of the run that has just been suspended; without such a run, one that has yet to begin. */
+    public CallSpan takeSpan() {
+        CallSpan taken = call;
+        if (taken == null || taken.isRunning() || ofWaiting != null) {
+            return new CallSpan(tracing);
+        }
+        call = null;
+        return taken;
+    }
+
+    /** The next runs use the span of a call that has waited; null ends that. */
+    public void useSpan(@Nullable CallSpan span) {
+        ofWaiting = span;
+        call = null;
     }
 
     /** The context of what is sent now. */

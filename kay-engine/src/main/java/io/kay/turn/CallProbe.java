@@ -6,6 +6,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.MessageKind;
 import io.kay.message.Origin;
+import io.kay.message.TraceContext;
 import io.kay.route.Mailbox;
 import io.kay.route.Routing;
 import io.kay.route.SentMessages;
@@ -36,6 +37,7 @@ public final class CallProbe {
     private @Nullable Thinning thinning;
     /** Of the message that is read; unknown and 0 for a call that does not follow directly from an inbox. */
     private int sender;
+    private int callerType = -1;
     private long queuedSince;
     /** The running call, if it is timed. */
     private Second.@Nullable Handler timed;
@@ -108,15 +110,33 @@ public final class CallProbe {
         }
     }
 
-    /** No inbox is read any longer. */
-    public void endReading() {
+    /** The context of the message that is read, whose call must wait or has been suspended. */
+    public CallContext postpone() {
+        return context(sender, -1, trace == null ? null : trace.ofMessage());
+    }
+
+    /** The context of a call that runs later. */
+    public CallContext context(int from, int fromType, @Nullable TraceContext parent) {
+        return runner == null ? CallContext.NONE
+                : new CallContext(from, fromType, parent, trace == null || parent == null ? null : trace.takeSpan());
+    }
+
+    /** The runs until {@link #endReading} belong to a call that has waited. */
+    public void resume(CallContext call) {
         if (runner != null) {
-            sender = Origin.UNKNOWN;
+            sender = call.sender();
+            callerType = call.callerType();
             queuedSince = 0;
             if (trace != null) {
-                trace.reads(null);
+                trace.useSpan(call.span());
+                trace.reads(call.trace());
             }
         }
+    }
+
+    /** No inbox is read any longer. */
+    public void endReading() {
+        resume(CallContext.NONE);
     }
 
     /** Counts a collect for the flow. Within a domain it travels as an operation, which no block describes. */
@@ -188,7 +208,7 @@ public final class CallProbe {
     }
 
     /** The calls have ended. Does nothing if none was announced. */
-    void after(@Nullable Throwable thrown) {
+    void after(@Nullable Throwable thrown, boolean mayRunAgain) {
         Second second = sampling.current();
         if (timed != null && second != null) {
             long took = time.nanoTime() - began;
@@ -202,13 +222,17 @@ public final class CallProbe {
         batch = null;
         stopRecording();
         if (trace != null) {
-            trace.afterCall(thrown);
+            trace.afterCall(thrown, mayRunAgain);
         }
     }
 
     /** The {@link Origin} of the last call's message. */
     int sender() {
         return sender;
+    }
+
+    int callerType() {
+        return callerType;
     }
 
     /** What the last call has sent, if it was watched. */

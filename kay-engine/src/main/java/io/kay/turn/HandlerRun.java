@@ -9,7 +9,6 @@ import io.kay.RefusedException;
 import io.kay.guard.Invariants;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Routing;
@@ -46,6 +45,7 @@ public final class HandlerRun {
 
     /** The message of a run whose instance is watched. It is a copy, as the handler may change its own. */
     private @Nullable Object watched;
+    private @Nullable CallReport ofCallee;
 
     HandlerRun(TurnState turn, Routing routing) {
         this.turn = turn;
@@ -199,11 +199,11 @@ public final class HandlerRun {
         assert moves(state, State.IDLE);
         if (cause instanceof Suspended) {
             watched = null;
-            probe.after(null);
+            probe.after(null, true);
             return;
         }
         // A refusal may be frequent, and only a trace or a watch would show one that its asker gets.
-        if (!(cause instanceof RefusedException) || way.kind != MessageKind.QUESTION || probe.isOn()) {
+        if (!(cause instanceof RefusedException) || way != Way.QUESTION || probe.isOn()) {
             FailureRedaction.apply(turn, cause, instance, message);
         }
         report(watched == null ? InstanceStore.NONE : store.find(instance), false, cause);
@@ -212,10 +212,20 @@ public final class HandlerRun {
     private void report(int row, boolean died, @Nullable Throwable thrown) {
         Object message = watched;
         watched = null;
-        probe.after(thrown);
-        if (message != null && way != Way.CALLEE) {
-            turn.watches().handled(row, message, died, thrown);
+        probe.after(thrown, way == Way.CALLEE); // a callee runs again if it turns out to need its lock alone
+        CallReport report = message == null ? null : turn.watches().describe(row, message, died, thrown);
+        if (report != null && way == Way.CALLEE) {
+            ofCallee = report;
+        } else if (report != null) {
+            turn.watches().show(report);
         }
+    }
+
+    /** The report of the callee that has just ended, if it is watched. Only its transaction knows whether it counts. */
+    public @Nullable CallReport takeReport() {
+        CallReport report = ofCallee;
+        ofCallee = null;
+        return report;
     }
 
     /**

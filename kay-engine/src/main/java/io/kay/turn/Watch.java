@@ -9,8 +9,6 @@ import io.kay.api.Internal;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.TimeSource;
 import io.kay.route.Registry;
-import io.kay.route.SentMessages;
-import io.kay.state.RowView;
 
 /**
  * Records the handler calls of one instance from its start. The worker that runs them never waits: calls not taken in
@@ -116,27 +114,23 @@ public final class Watch implements AutoCloseable {
     }
 
     /** Records that the instance has handled a message. Owner only. */
-    void handled(Object message, boolean died, @Nullable Throwable thrown, RowView before, RowView after,
-            SentMessages sent) {
-        if (keep(message, died, thrown, before, after, sent)) {
+    void handled(CallReport report) {
+        if (keep(report)) {
             UserCode.run("The signal of a watch", signal, signal::run);
         }
     }
 
-    private synchronized boolean keep(Object message, boolean died, @Nullable Throwable thrown, RowView before,
-            RowView after, SentMessages sent) {
+    private synchronized boolean keep(CallReport report) {
         if (end != null) {
             return false;
         }
-        HandlerCall call =
-                new HandlerCall(++seen, time.nanoTime() - began, message, sizeOf(message), died,
-                        thrown, before, after, turn.probe().sender(), sent);
+        HandlerCall call = new HandlerCall(++seen, time.nanoTime() - began, sizeOf(report.message()), report);
         untaken.add(call);
         bytes += call.bytes();
         while (untaken.size() > MAX_CALLS || (bytes > MAX_BYTES && untaken.size() > 1)) {
             next();
         }
-        if (died) {
+        if (report.died()) {
             end = End.DIED;
         } else if (seen == limit) {
             end = End.ENOUGH;

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -13,7 +12,10 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.NoSuchInstanceException;
+import io.kay.Question;
+import io.kay.RefusedException;
 import io.kay.guard.UserCode;
+import io.kay.message.Origin;
 import io.kay.route.SentMessages;
 import io.kay.state.RowView;
 import io.kay.store.InstanceStore;
@@ -85,26 +87,33 @@ public final class Watches {
         return byId.isEmpty() ? Integer.MAX_VALUE : turn.store().nextRow(byId.keySet(), from);
     }
 
-    /** Records that a watched instance has handled a message. Its state before is still available. */
-    void handled(int row, Object message, boolean died, @Nullable Throwable thrown) {
+    /** Describes the run that has just ended, before anything rolls it back. Returns null if that fails. */
+    @Nullable
+    CallReport describe(int row, Object message, boolean died, @Nullable Throwable thrown) {
         try {
-            seen(turn.store().id(row), message, died, thrown, turn.viewBefore(row), turn.view(row));
+            CallProbe probe = turn.probe();
+            SentMessages sent = probe.takeSent();
+            RowView before = turn.viewBefore(row);
+            // What a failure has changed helps to find it. A refusal is none, unless it panics.
+            boolean refused = thrown instanceof RefusedException && (turn.undoes() || message instanceof Question);
+            return new CallReport(turn.store().id(row), message, died, thrown, before, refused ? before : turn.view(row),
+                    probe.sender(), probe.callerType(), thrown != null && turn.undoes() ? new SentMessages() : sent);
         } catch (Throwable failure) { // any of them: an inspection must not panic the system
             LOG.error("A watch failed", failure);
+            return null;
         }
     }
 
-    /** A transaction has installed a new state in the row of a watched instance. */
+    /** A transaction has installed a change of which there is no report, as its call came before the watch. */
     public void changed(int row, String subject, boolean died, RowView before) {
-        UserCode.run("A watch", subject, () -> seen(turn.store().id(row), subject, died, null, before, turn.view(row)));
+        UserCode.run("A watch", subject, () -> show(new CallReport(turn.store().id(row), subject, died, null, before,
+                turn.view(row), Origin.UNKNOWN, -1, new SentMessages())));
     }
 
-    private void seen(long id, Object message, boolean died, @Nullable Throwable thrown, RowView before,
-            RowView after) {
-        SentMessages recorded = turn.probe().takeSent();
-        SentMessages sent = thrown != null && turn.undoes() ? new SentMessages() : recorded; // these have never left
-        for (Watch watch : List.copyOf(Objects.requireNonNull(byId.get(id)))) {
-            watch.handled(message, died, thrown, before, after, sent);
+    /** Shows a call to those who watch its instance by now. Never throws. */
+    public void show(CallReport call) {
+        for (Watch watch : List.copyOf(byId.getOrDefault(call.instance(), List.of()))) {
+            UserCode.run("A watch", watch, () -> watch.handled(call));
             if (watch.end() != null) {
                 remove(watch);
             }

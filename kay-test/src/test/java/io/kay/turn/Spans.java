@@ -35,6 +35,17 @@ final class Spans implements ContextPropagator {
         }
 
         @Override
+        public boolean suspend() {
+            scope.close(null);
+            return true;
+        }
+
+        @Override
+        public void resume() {
+            scope = restore(new TraceContext(path, null));
+        }
+
+        @Override
         public void close(@Nullable Throwable thrown) {
             scope.close(null);
             failure = thrown;

@@ -20,6 +20,7 @@ import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
 import io.kay.store.InstanceStore;
 import io.kay.turn.AnswerCopy;
+import io.kay.turn.CallContext;
 import io.kay.turn.HandlerRun;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
@@ -329,6 +330,7 @@ public final class BroadcastPass {
     private final class LateInstance implements Job {
 
         private final long id;
+        private final CallContext context = turn.probe().postpone();
 
         LateInstance(long id) {
             this.id = id;
@@ -344,12 +346,19 @@ public final class BroadcastPass {
             if (!from.essential && turn.paused().reason(id) != null) {
                 hold(id);
             } else {
+                turn.probe().resume(context);
                 var _ = endsAt(row, () -> new long[0]);
+                turn.probe().endReading();
             }
+        }
+
+        public CallContext context() {
+            return context;
         }
 
         @Override
         public void end() {
+            context.end(null);
             queued--;
             finishIfAnswered();
         }

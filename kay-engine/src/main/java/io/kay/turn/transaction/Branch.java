@@ -10,6 +10,9 @@ import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.Invariants;
+import io.kay.message.TraceContext;
+
 /** What one attempt has locked and changed on one partition. Owner only. */
 final class Branch {
 
@@ -50,6 +53,9 @@ final class Branch {
     StoredEntries.@Nullable Entry entry;
     long reservedBytes;
     int inquiries;
+
+    /** Null unless one of its calls is watched, or sends in a trace. */
+    @Nullable BranchReports reports;
     /** When it is to remind its coordinator. */
     long due;
 
@@ -57,6 +63,32 @@ final class Branch {
         this.attempt = attempt;
 
         this.due = due;
+    }
+
+    /** A decision may arrive again, and a restored branch begins with its stored state. */
+    void moveTo(State next) {
+        assert next.compareTo(state) > 0 || (next == state && next == State.COMMITTED)
+                : Invariants.broken("A branch that is " + state + " cannot become " + next);
+        assert next == State.ENDED || open.isEmpty() : Invariants.broken("A branch with an open call is " + next);
+        boolean committed = state == State.COMMITTED;
+        state = next;
+        if (next == State.ENDED && reports != null) {
+            reports.show(committed);
+        }
+    }
+
+    BranchReports reportsFor(Site site) {
+        if (reports == null) {
+            reports = new BranchReports(site.turn.watches());
+        }
+        return reports;
+    }
+
+    /** Has the letters of a write set leave in a trace, if there is one. */
+    void sendIn(@Nullable TraceContext trace, WriteSet sent, Site site) {
+        if (trace != null && !sent.letters.isEmpty()) {
+            reportsFor(site).sendIn(trace, sent);
+        }
     }
 
     /** The last change of the recipient of a call that counts; null if there is none. */
@@ -74,6 +106,10 @@ final class Branch {
 
     /** Moves the versions that count into {@link #writes}. Those that stay, and the ids that stay, are never used. */
     void settle(BitSet undone) {
+        assert state == State.ACTIVE : Invariants.broken("A branch that is " + state + " adds up its versions again");
+        if (reports != null) {
+            reports.undo(undone::get);
+        }
         for (Version version : versions) {
             if (!undone.get(version.call)) {
                 writes.addAll(version.writes);

@@ -6,7 +6,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.guard.Invariants;
+import io.kay.guard.UserCode;
 import io.kay.message.MessageType;
+import io.kay.message.Origin;
 import io.kay.plain.Creation;
 import io.kay.route.KeyHomes;
 import io.kay.route.RegisteredType;
@@ -15,6 +18,8 @@ import io.kay.store.InstanceStore;
 import io.kay.store.Watermark;
 import io.kay.turn.BirthWaitlist;
 import io.kay.turn.Bytes;
+import io.kay.turn.CallContext;
+import io.kay.turn.CallReport;
 
 /** Takes each call to one partition from its arrival, through its lock and its runs, to its return. Owner only. */
 final class IncomingCalls {
@@ -44,6 +49,7 @@ final class IncomingCalls {
     }
 
     void arrive(Note.Call note, Branch branch) {
+        assert branch.state == Branch.State.ACTIVE : Invariants.broken("A call meets a branch that is " + branch.state);
         if (note.invocation().read() != null) {
             reads.arrive(note, branch);
             return;
@@ -53,6 +59,14 @@ final class IncomingCalls {
         site.ready.add(call::begin);
     }
 
+    private CallContext contextOf(Note.Call note) {
+        long from = note.from();
+        boolean lambda = note.source().lambda();
+        int sender = lambda ? Origin.OUTSIDE
+                : site.isHere(from) ? Origin.ofType(Id.type(from)) : Origin.ofDomain(Id.domain(from));
+        return site.turn.probe().context(sender, lambda ? -1 : Id.type(from), note.source().trace());
+    }
+
     private final class Incoming implements Branch.OpenCall, Lock.Waiter {
 
         private final Note.Call note;
@@ -60,6 +74,9 @@ final class IncomingCalls {
         private final Invocation invocation;
         private final Branch branch;
         private final Frame frame;
+        private final CallContext context;
+        private @Nullable CallReport report;
+        private boolean hasEffects;
         private @Nullable Lock lock;
         private Callees.@Nullable Target target;
         private boolean queued;
@@ -73,6 +90,7 @@ final class IncomingCalls {
             this.invocation = note.invocation();
             this.branch = branch;
             this.frame = new Frame(site, note.progress());
+            this.context = contextOf(note);
             if (invocation.birth() != null && !invocation.isByKey()) {
                 branch.ids.add(invocation.to());
             }
@@ -189,6 +207,7 @@ final class IncomingCalls {
 
         /** The first run; null if the call has been passed on. */
         private Callees.@Nullable Result start() {
+            report = null;
             target = find();
             if (target == null && passOn()) {
                 return null;
@@ -253,8 +272,15 @@ final class IncomingCalls {
                 return new Callees.Result(null, null);
             }
             Outcome obstacle = invocation.audit() == null ? obstacle(found) : null;
-            return obstacle == null ? callees.run(invocation, found, frame, attempt.readOnly())
-                    : new Callees.Result(obstacle, null);
+            if (obstacle != null) {
+                return new Callees.Result(obstacle, null);
+            }
+            site.turn.probe().resume(context);
+            Callees.Result result = callees.run(invocation, found, frame, attempt.readOnly());
+            site.turn.probe().endReading();
+            CallReport ofRun = site.turn.run().takeReport();
+            report = ofRun == null ? report : ofRun;
+            return result;
         }
 
         private String whyMissing() {
@@ -281,6 +307,8 @@ final class IncomingCalls {
         }
 
         private void proceed(Callees.Result result) {
+            assert !ended && !queued && lock().holders.contains(attempt)
+                    : Invariants.broken("A callee has run without its lock");
             WriteSet writes = result.writes();
             Outcome outcome = result.outcome();
             if (writes != null) {
@@ -303,11 +331,13 @@ final class IncomingCalls {
                 restart(setback);
             } else {
                 Invocation next = Objects.requireNonNull(frame.pending());
-                site.send(next.to(), new Note.Call(attempt, site.address, number(), frame.progress.withCall(), next));
+                site.send(next.to(), new Note.Call(attempt, site.address, number(), frame.progress.withCall(), next,
+                        CallSource.ofHandler(context)));
             }
         }
 
         private void keep(WriteSet writes) {
+            assert lock().exclusive : Invariants.broken("A callee has written under a shared lock");
             long bytes = writes.bytes();
             WriteSet.Change change = writes.changes.peek();
             site.domain.reserve(bytes, site.services.storage(),
@@ -315,6 +345,13 @@ final class IncomingCalls {
             branch.reservedBytes += bytes;
             branch.versions.add(new Branch.Version(number(), lock(), writes));
             writes.forEachPromised(id -> site.domain.promised.put(id, attempt));
+            branch.sendIn(context.inner(), writes, site);
+            hasEffects = !writes.isEmpty();
+            if (report != null) {
+                for (byte[] letter : writes.letters) {
+                    report.sent().addLetter(letter, type.number(), site.routing.registry());
+                }
+            }
         }
 
         private void restart(Setback setback) {
@@ -331,13 +368,30 @@ final class IncomingCalls {
             });
         }
 
+        /** A call may fail although its handler has returned, as when the memory has no room for its change. */
+        private void report(Outcome outcome) {
+            Throwable failure = outcome.isSuccess() ? null
+                    : UserCode.call(() -> outcome.get(site.routing.registry(), site.blocks(), invocation)).failure();
+            context.end(failure);
+            if (report != null) {
+                branch.reportsFor(site)
+                        .add(number(), hasEffects,
+                                failure != null && report.thrown() == null ? report.undone(failure) : report);
+            }
+        }
+
         private void finish(Outcome outcome) {
+            if (report != null || context.span() != null) {
+                report(outcome);
+            }
             close();
             site.send(note.from(),
                     note.end(outcome, outcome.isSuccess() ? frame.progress : frame.progress.undoneFrom(number())));
         }
 
         private void close() {
+            assert !ended : Invariants.broken("A call ends twice");
+            context.end(null);
             ended = true;
             branch.open.remove(this);
             frame.close();

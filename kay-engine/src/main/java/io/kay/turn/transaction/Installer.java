@@ -4,10 +4,13 @@ import java.util.Iterator;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.TraceContext;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySuffix;
@@ -38,37 +41,53 @@ final class Installer {
     }
 
     /** Each step is whole or has no effect. So if memory runs out, the write set keeps exactly what is left to do. */
-    void install(WriteSet writes) {
+    void install(WriteSet writes, @Nullable BranchReports reports) {
         site.turn.watermark().raise();
-        installChanges(writes);
-        for (; !writes.letters.isEmpty(); writes.letters.remove()) {
-            Iterator<byte[]> letters = writes.letters.iterator();
-            send(letters.next(), letters.hasNext() ? letters.next().length : 0);
+        installChanges(writes, reports);
+        Outbox outbox = site.turn.runner().outbox();
+        TraceContext before = outbox.trace();
+        try {
+            for (; !writes.letters.isEmpty(); writes.letters.remove()) {
+                Iterator<byte[]> letters = writes.letters.iterator();
+                outbox.trace(reports == null ? null : reports.traceOf(writes.letters.element()));
+                send(letters.next(), letters.hasNext() ? letters.next().length : 0);
+            }
+        } finally {
+            outbox.trace(before);
         }
         while (!writes.actions.isEmpty()) {
             writes.actions.removeFirst().run();
         }
     }
 
+    void install(WriteSet writes) {
+        install(writes, null);
+    }
+
     void installChanges(WriteSet writes) {
+        installChanges(writes, null);
+    }
+
+    void installChanges(WriteSet writes, @Nullable BranchReports reports) {
         for (; !writes.changes.isEmpty(); writes.changes.remove()) {
             store.settle();
             store.tails().enter();
             try {
-                install(writes.changes.element());
+                install(writes.changes.element(), reports);
             } finally {
                 store.tails().leave();
             }
         }
     }
 
-    private void install(WriteSet.Change change) {
+    private void install(WriteSet.Change change, @Nullable BranchReports reports) {
         int row = change.born() ? create(change) : store.find(change.id());
         if (row == InstanceStore.NONE) {
             return; // an operator has killed it to resolve a panic
         }
         if (!change.born()) {
-            RowView before = site.turn.watches().contains(change.id()) ? site.turn.view(row) : null;
+            boolean reported = reports != null && reports.explains(change.id());
+            RowView before = !reported && site.turn.watches().contains(change.id()) ? site.turn.view(row) : null;
             update(row, change.state());
             if (before != null) {
                 site.turn.watches().changed(row, "a call in a transaction", change.dies(), before);

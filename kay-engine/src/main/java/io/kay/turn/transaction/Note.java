@@ -18,10 +18,15 @@ sealed interface Note {
      *
      * @param caller the number of the call whose handler waits for this one, or {@link #ROOT}
      */
-    record Call(Attempt attempt, long from, int caller, Progress progress, Invocation invocation) implements Note {
+    record Call(Attempt attempt, long from, int caller, Progress progress, Invocation invocation, CallSource source)
+            implements Note {
+
+        Call(Attempt attempt, long from, int caller, Progress progress, Invocation invocation) {
+            this(attempt, from, caller, progress, invocation, CallSource.UNTRACED_HANDLER);
+        }
 
         Call with(Progress later, Invocation directed) {
-            return new Call(attempt, from, caller, later, directed);
+            return new Call(attempt, from, caller, later, directed, source);
         }
 
         Return end(Outcome outcome, Progress later) {

@@ -32,6 +32,12 @@ final class NoteCodec {
 
     private static final long NO_MESSAGE = 0;
 
+    /**
+     * No call has this number, so the release Elm ignores a return to it. Such a return is the preface of the next note,
+     * and has what that release does not know: the source of a call, or the blanked text of a refusal.
+     */
+    private static final int PREFACE = -1;
+
     private final Registry registry;
     private final Map<RegisteredType<?>, Fingerprints> fingerprints = new ConcurrentHashMap<>();
 
@@ -41,6 +47,22 @@ final class NoteCodec {
 
     NoteCodec(Registry registry) {
         this.registry = registry;
+    }
+
+    /** Writes the address and the note. */
+    void write(long to, Note note, DataOutputStream out) throws IOException {
+        byte[] preface = switch (note) {
+            case Call call when !call.source().equals(CallSource.UNTRACED_HANDLER) -> Bytes.of(call.source()::write);
+            case Note.Return back -> back.outcome().blankedText();
+            default -> Bytes.NONE;
+        };
+        if (preface.length > 0) {
+            out.writeLong(to);
+            write(new Note.Return(note.attempt(), PREFACE, Progress.NONE,
+                    new Outcome(Outcome.Kind.ANSWER, preface, null)), out);
+        }
+        out.writeLong(to);
+        write(note, out);
     }
 
     void write(Note note, DataOutputStream out) throws IOException {
@@ -82,13 +104,24 @@ final class NoteCodec {
         out.writeLong(number);
     }
 
+    /** Reads the note that follows an address. */
     Note read(DataInputStream in) throws IOException {
+        Note first = read(in, Bytes.NONE);
+        if (first instanceof Note.Return preface && preface.caller() == PREFACE) {
+            in.skipNBytes(Long.BYTES);
+            return read(in, preface.outcome().bytes());
+        }
+        return first;
+    }
+
+    private Note read(DataInputStream in, byte[] preface) throws IOException {
         Attempt attempt = Attempt.read(in);
         byte kind = in.readByte();
         long number = in.readLong();
         return switch (kind) {
-            case 'C' -> new Call(attempt, number, in.readInt(), Progress.read(in), readInvocation(in));
-            case 'R' -> new Note.Return(attempt, (int) number, Progress.read(in), readOutcome(in));
+            case 'C' -> new Call(attempt, number, in.readInt(), Progress.read(in), readInvocation(in),
+                    preface.length == 0 ? CallSource.UNTRACED_HANDLER : Bytes.parse(preface, CallSource::read));
+            case 'R' -> new Note.Return(attempt, (int) number, Progress.read(in), readOutcome(in).blankedAs(preface));
             case 'P' -> new Note.Prepare(attempt, BitSet.valueOf(Bytes.read(in)));
             case 'V' -> new Note.Vote(attempt, number, read(Note.Verdict.values(), in));
             case 'S' -> new Note.Restart(attempt, number, readSetback(in));

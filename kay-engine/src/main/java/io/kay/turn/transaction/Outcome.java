@@ -12,6 +12,7 @@ import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.failure.HandlerFailedException;
+import io.kay.guard.BlankedMessages;
 import io.kay.inbox.BlockShelf;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
@@ -20,11 +21,13 @@ import io.kay.reply.InstanceOutcome;
 import io.kay.reply.Throttled;
 import io.kay.route.Registry;
 import io.kay.state.RowAccess;
+import io.kay.turn.Bytes;
 
 /**
  * How a call has ended. It is bytes within a domain too, so that callers see the same wherever their callee lives.
  *
- * @param original the failure with its cause, as long as the outcome has not left its domain
+ * @param original the failure with its cause, as long as the outcome has not left its domain; for a refusal that
+ *     quotes hidden values of the callee, one with the blanked text
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
@@ -60,7 +63,19 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
     }
 
     static Outcome refused(RefusedException refusal) {
-        return new Outcome(Kind.REFUSED, InstanceOutcome.describe(refusal), null);
+        String blanked = BlankedMessages.of(refusal);
+        return new Outcome(Kind.REFUSED, InstanceOutcome.describe(refusal),
+                blanked == null ? null : new RefusedException(blanked));
+    }
+
+    /** The text of a refusal without the callee's hidden values; empty if it has none. */
+    byte[] blankedText() {
+        return kind == Kind.REFUSED && original != null ? text(kind, original.getMessage()).bytes : Bytes.NONE;
+    }
+
+    Outcome blankedAs(byte[] text) {
+        return text.length == 0 ? this
+                : new Outcome(kind, bytes, new RefusedException(new String(text, StandardCharsets.UTF_8)));
     }
 
     static Outcome failed(HandlerFailedException failure) {
@@ -89,7 +104,7 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
         return switch (kind) {
             case ANSWER -> readAnswer(blocks, typeOf(call));
             case ID -> readId();
-            case REFUSED -> throw InstanceOutcome.refusal(bytes, typeOf(call).codec().type());
+            case REFUSED -> throw refusal(call);
             case NO_INSTANCE -> throw new NoSuchInstanceException(text());
             case KEY_TAKEN ->
                 throw new KeyTakenException(String.valueOf(registry.typeAnywhere(readId().bits())), readId());
@@ -99,6 +114,16 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
             case THROTTLED -> throw new Throttled(text());
             case ILLEGAL -> throw new IllegalStateException(text());
         };
+    }
+
+    /** The caller may pass it on to a watch, a span or the log, and does not know what its callee hides. */
+    private RefusedException refusal(Invocation call) {
+        RefusedException refusal = InstanceOutcome.refusal(bytes, typeOf(call).codec().type());
+        if (original != null) {
+            String blanked = String.valueOf(original.getMessage());
+            BlankedMessages.blank(refusal, _ -> blanked);
+        }
+        return refusal;
     }
 
     private static MessageType typeOf(Invocation call) {

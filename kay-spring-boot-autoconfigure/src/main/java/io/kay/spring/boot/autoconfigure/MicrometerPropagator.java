@@ -97,23 +97,57 @@ final class MicrometerPropagator implements ContextPropagator {
         TraceCarrier carrier = carrier(context);
         Scope restored = restore(context, carrier);
         try {
-            return isObserved(carrier) ? observe(carrier, actorType, message.getSimpleName(), restored) : restored;
+            return isObserved(carrier)
+                    ? new Observed(context, carrier, start(carrier, actorType, message.getSimpleName()), restored)
+                    : restored;
         } catch (RuntimeException | Error e) {
             restored.close(null);
             throw e;
         }
     }
 
-    private Scope observe(TraceCarrier carrier, String actorType, String message, Scope restored) {
+    private Observation start(TraceCarrier carrier, String actorType, String message) {
         ReceiverContext<Map<String, String>> received = new ReceiverContext<>(Map::get);
         received.setCarrier(carrier.headers());
-        Observation observation = Observation.createNotStarted("kay.handler", () -> received, registry.get())
+        return Observation.createNotStarted("kay.handler", () -> received, registry.get())
                 .contextualName(actorType + " " + message)
                 .lowCardinalityKeyValue("kay.recipient", actorType)
                 .lowCardinalityKeyValue("kay.message", message)
                 .start();
-        Observation.Scope scope = observation.openScope();
-        return failure -> {
+    }
+
+    /** The observation of one call. Each run of its handler opens a scope of it, perhaps on another thread. */
+    private static final class Observed implements Scope {
+
+        private final TraceContext context;
+        private final TraceCarrier carrier;
+        private final Observation observation;
+        private Scope restored;
+        private Observation.Scope scope;
+
+        Observed(TraceContext context, TraceCarrier carrier, Observation observation, Scope restored) {
+            this.context = context;
+            this.carrier = carrier;
+            this.observation = observation;
+            this.restored = restored;
+            this.scope = observation.openScope();
+        }
+
+        @Override
+        public boolean suspend() {
+            scope.close();
+            restored.close(null);
+            return true;
+        }
+
+        @Override
+        public void resume() {
+            restored = restore(context, carrier);
+            scope = observation.openScope();
+        }
+
+        @Override
+        public void close(@Nullable Throwable failure) {
             try {
                 scope.close();
                 if (failure != null) {
@@ -123,6 +157,6 @@ final class MicrometerPropagator implements ContextPropagator {
             } finally {
                 restored.close(null);
             }
-        };
+        }
     }
 }

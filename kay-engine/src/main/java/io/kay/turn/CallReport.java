@@ -1,0 +1,34 @@
+package io.kay.turn;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.route.SentMessages;
+import io.kay.state.RowView;
+
+/**
+ * One call of a watched instance, however often its handler has run.
+ *
+ * @param message the record, or a text that stands for an alarm or an unreadable message
+ * @param thrown what the handler threw, null if nothing
+ * @param after the state as the call left it
+ * @param sender the {@link io.kay.message.Origin} of the message
+ * @param callerType as in {@link CallContext}
+ */
+public record CallReport(long instance, Object message, boolean died, @Nullable Throwable thrown, RowView before,
+        RowView after, int sender, int callerType, SentMessages sent) {
+
+    /** Stands for the end of a callee that has returned, but whose transaction has not kept its effects. */
+    public static final class RolledBack extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        public RolledBack() {
+            super("The handler returned, but its transaction has undone the call", null, false, false);
+        }
+    }
+
+    /** The same call without any effect. */
+    public CallReport undone(Throwable reason) {
+        return new CallReport(instance, message, false, reason, before, before, sender, callerType, new SentMessages());
+    }
+}

@@ -1,0 +1,44 @@
+package io.kay.turn.transaction;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.message.TraceContext;
+import io.kay.route.Tracing;
+import io.kay.turn.Bytes;
+import io.kay.turn.CallContext;
+
+/** Whether a lambda or a handler makes a call, and in which trace. Only watches and traces use it. */
+record CallSource(boolean lambda, @Nullable TraceContext trace) {
+
+    /** Also stands for each call from the release Elm, which sends no source. */
+    static final CallSource UNTRACED_HANDLER = new CallSource(false, null);
+
+    /** As for the context of a message. */
+    private static final int MAX_TRACE_BYTES = 8 << 10;
+
+    static CallSource ofHandler(CallContext caller) {
+        return caller.inner() == null ? UNTRACED_HANDLER : new CallSource(false, caller.inner());
+    }
+
+    /** On the thread of the lambda. */
+    static CallSource ofLambda(@Nullable Tracing tracing) {
+        return new CallSource(true, tracing == null ? null : tracing.capture());
+    }
+
+    void write(DataOutputStream out) throws IOException {
+        byte[] text = trace == null ? Bytes.NONE : trace.text().getBytes(StandardCharsets.UTF_8);
+        out.writeBoolean(lambda);
+        Bytes.write(out, text.length > MAX_TRACE_BYTES ? Bytes.NONE : text);
+    }
+
+    static CallSource read(DataInputStream in) throws IOException {
+        boolean lambda = in.readBoolean();
+        String text = new String(Bytes.read(in), StandardCharsets.UTF_8);
+        return new CallSource(lambda, text.isEmpty() ? null : new TraceContext(text, null));
+    }
+}

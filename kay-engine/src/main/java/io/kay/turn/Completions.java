@@ -67,18 +67,18 @@ public final class Completions {
     }
 
     /** Delivers an answer to an external asker after the turn. */
-    void answer(long ask, Object answer) {
-        add(ask, answer, null);
+    void answer(TurnState turn, long ask, Object answer) {
+        add(turn, ask, answer, null);
     }
 
     /** Delivers a failure to an external asker after the turn. */
-    void fail(long ask, Throwable failure) {
-        add(ask, null, failure);
+    void fail(TurnState turn, long ask, Throwable failure) {
+        add(turn, ask, null, failure);
     }
 
-    private void add(long ask, @Nullable Object answer, @Nullable Throwable failure) {
+    private void add(TurnState turn, long ask, @Nullable Object answer, @Nullable Throwable failure) {
         if (call.isOpen()) { // taking the ask cannot be undone
-            call.whenKept(() -> take(ask, answer, failure));
+            call.whenKept(() -> turn.completions().take(ask, answer, failure)); // a held call changes its worker
         } else {
             take(ask, answer, failure);
         }

@@ -12,6 +12,7 @@ import io.kay.Id;
 import io.kay.dispatch.Dispatcher;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.route.HeldMessages;
 import io.kay.route.Outbox;
 import io.kay.route.OutboxSavepoint;
 import io.kay.route.RegisteredType;
@@ -35,7 +36,10 @@ public final class UndoableCall implements RunningCalls.Call {
     private final Publisher publisher;
     private final ArrayDeque<Runnable> onSuccess = new ArrayDeque<>();
     private final ArrayDeque<Runnable> onFailure = new ArrayDeque<>();
-    /** Whether one of the two has an action. */
+    private final List<Pause> pauses = new ArrayList<>(0);
+    /** What is to happen before the effects of the next call that succeeds. */
+    private @Nullable Held earlier;
+    /** Whether there is an action or a pause. */
     private boolean hasActions;
     private boolean open;
     /** The thread of the last call. Only that thread writes it, so no other one ever reads itself here. */
@@ -45,6 +49,24 @@ public final class UndoableCall implements RunningCalls.Call {
     private boolean byRow;
     private long position;
     private @Nullable Throwable lost;
+
+    private record Pause(Runnable begin, Runnable end) {}
+
+    /** Effects that are neither kept nor undone yet. They may go on in a later turn, and on another worker. */
+    public static final class Held {
+
+        private final HeldMessages messages;
+        private final ArrayDeque<Runnable> onSuccess;
+        private final ArrayDeque<Runnable> onFailure;
+        private final ArrayDeque<Pause> pauses;
+
+        private Held(UndoableCall call) {
+            onSuccess = call.onSuccess.clone();
+            onFailure = call.onFailure.clone();
+            pauses = new ArrayDeque<>(call.pauses);
+            messages = new HeldMessages(call.outbox);
+        }
+    }
 
     /** Takes a block to its inbox. */
     interface Publisher {
@@ -132,9 +154,81 @@ public final class UndoableCall implements RunningCalls.Call {
         }
     }
 
+    /** For an effect of the open call that a cut would store: how to hide it while it is held, and to show it again. */
+    public void whileHeld(Runnable hide, Runnable show) {
+        follow();
+        hasActions = true;
+        pauses.add(new Pause(hide, show));
+    }
+
+    /** Takes all effects out of the open call. {@link #putBack} or {@link #drop} must follow. */
+    public Held hold() {
+        follow();
+        Held held = new Held(this);
+        pauses.forEach(pause -> pause.begin.run());
+        pauses.clear();
+        onSuccess.clear();
+        onFailure.clear();
+        return held;
+    }
+
+    /** Makes held effects those of the open call. If memory runs out, the rest stays held. */
+    public void putBack(Held held) {
+        follow();
+        hasActions = true;
+        onSuccess.addAll(held.onSuccess);
+        held.onSuccess.clear();
+        for (Pause pause; (pause = held.pauses.poll()) != null;) {
+            pause.end.run();
+            pauses.add(pause);
+        }
+        while (!held.onFailure.isEmpty()) {
+            onFailure.addFirst(held.onFailure.removeLast());
+        }
+        held.messages.moveTo(outbox);
+    }
+
+    /** Undoes what is left of held effects. */
+    public void drop(Held held) {
+        Withdrawal withdrawal = new Withdrawal();
+        held.messages.withdraw(withdrawal);
+        for (Pause pause; (pause = held.pauses.poll()) != null;) {
+            held.onFailure.addFirst(pause.end);
+        }
+        runAll(held.onFailure);
+        withdrawal.retireIds(List.of());
+    }
+
+    /** Lets held effects happen with the next call that succeeds, before its own; null takes that back. */
+    public void precede(@Nullable Held held) {
+        earlier = held;
+    }
+
+    /** Lets what is left of held effects happen. No call is open. */
+    public void release(Held held, Dispatcher dispatcher) {
+        begin(dispatcher, false);
+        precede(held);
+        end();
+    }
+
+    private void putFirst(Held first) {
+        earlier = null;
+        position = position(); // a death may have moved the dispatcher
+        try {
+            Held own = hold();
+            putBack(first);
+            putBack(own);
+        } catch (OutOfMemoryError e) { // the call has succeeded, and cannot fail any longer
+            lost = lost == null ? e : lost;
+        }
+    }
+
     /** The open call has succeeded, if there is one. */
     void end() {
         if (open) {
+            if (earlier != null) {
+                putFirst(earlier);
+            }
             open = false;
             outbox.endSavepoint();
             if (outbox.isHolding()) {
@@ -142,6 +236,8 @@ public final class UndoableCall implements RunningCalls.Call {
             }
             if (hasActions) {
                 onFailure.clear();
+                pauses.clear();
+                hasActions = false;
                 runAll(onSuccess);
             }
         }
@@ -163,6 +259,8 @@ public final class UndoableCall implements RunningCalls.Call {
         follow();
         open = false;
         onSuccess.clear();
+        pauses.clear();
+        hasActions = false;
         Withdrawal withdrawal = new Withdrawal();
         outbox.truncate(withdrawal);
         outbox.endSavepoint();
@@ -190,7 +288,6 @@ public final class UndoableCall implements RunningCalls.Call {
                 lost = lost == null ? thrown : lost;
             }
         }
-        hasActions = false;
     }
 
     /** Why an action of a call that had ended could not be run, such as a lack of memory; null if all were. */

@@ -126,7 +126,7 @@ public final class PageOperation<R> implements Operation {
         if (!(thrown instanceof Suspended)) {
             return thrown;
         }
-        partition.transactions().dropSuspension();
+        partition.transactions().root().dropSuspension();
         return new RefusedException(turn.type().name()
                 + " is asked page by page, so it can neither call nor change while a transaction has locked it; use collect or send");
     }

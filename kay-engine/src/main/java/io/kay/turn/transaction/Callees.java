@@ -1,5 +1,6 @@
 package io.kay.turn.transaction;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -70,7 +71,38 @@ final class Callees {
 
     /** The caller {@linkplain Frame#undoEffects takes the ids back} unless it keeps the write set. */
     Result run(Invocation call, Target target, Frame frame, boolean readOnly) {
+        Frame.Returned kept = frame.resume(target);
+        if (kept != null) {
+            return claim(kept.result(), kept.changes(), frame);
+        }
         Run run = new Run(call, target, frame, readOnly);
+        Result result = runHandler(run, frame);
+        if (result.writes() == null || run.uniqueChanges.isEmpty()) {
+            return result;
+        }
+        frame.keep(target, result, run.uniqueChanges);
+        return claim(result, run.uniqueChanges, frame);
+    }
+
+    /** A result counts once its unique values are claimed, for which the handler need not run again. */
+    private Result claim(Result result, List<UniqueValues.Change> changes, Frame frame) {
+        try {
+            unique.claim(changes, frame);
+            return result;
+        } catch (Suspended _) {
+            return new Result(null, null);
+        } catch (RuntimeException | OutOfMemoryError thrown) {
+            return new Result(switch (thrown) {
+                case RefusedException refusal -> Outcome.refused(refusal);
+                case HandlerFailedException failure -> Outcome.failed(failure);
+                case IllegalStateException _ when frame.progress.isFull() ->
+                    Outcome.text(Outcome.Kind.ILLEGAL, Progress.TOO_MANY);
+                default -> Outcome.unavailable(thrown);
+            }, null);
+        }
+    }
+
+    private Result runHandler(Run run, Frame frame) {
         running = run;
         frame.rewind();
         try {
@@ -107,6 +139,7 @@ final class Callees {
         private final Frame frame;
         private final boolean readOnly;
         private final CalleeWorld world;
+        private final List<UniqueValues.Change> uniqueChanges = new ArrayList<>(0);
         private int row = InstanceStore.NONE;
         /** The state to which the row must return; null if undoing the last handler call is enough. */
         private @Nullable StateBefore stored;
@@ -235,7 +268,7 @@ final class Callees {
             if (store.tails().hasChangedCompanions()) {
                 throw world.cannot("a new External");
             }
-            unique.update(row, dies, () -> frame);
+            uniqueChanges.addAll(unique.changes(row, dies));
         }
 
         private void requireNotSuspended() {

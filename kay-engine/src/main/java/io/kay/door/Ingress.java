@@ -116,6 +116,12 @@ public final class Ingress {
         return others == null || workers.isCurrent() ? null : others.refusal(domain, to, type);
     }
 
+    /** Waits or throws as the sending of a message would, for one that leaves by another way. */
+    public void awaitRoom(long to, MessageType type) {
+        requireTaken(Policy.USER, to, type);
+        backpressure.awaitRoom(to, type);
+    }
+
     private void requireTaken(Policy policy, long to, MessageType type) {
         UnknownMessageException refusal = policy.waits() ? unreadable(Id.domain(to), to, type) : null;
         if (refusal != null) {

@@ -54,19 +54,27 @@ import io.kay.message.MessageType;
 import io.kay.parking.ParkedMessages;
 import io.kay.parking.run.ParkingLot;
 import io.kay.persistence.Snapshots;
+import io.kay.plain.OpenTransaction;
 import io.kay.plain.OpenTransaction.Options;
+import io.kay.plain.OutsideCalls;
+import io.kay.query.Query;
 import io.kay.remote.ClaimedDomain;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.MessageFinder;
 import io.kay.route.RegisteredType;
 import io.kay.route.Watchable;
 import io.kay.route.WatchedQuestion;
+import io.kay.timer.JoiningTimers;
 import io.kay.timer.Repeat;
 import io.kay.timer.TimerSetter;
 import io.kay.transaction.Transactions;
 import io.kay.turn.transaction.DomainTransactions;
+import io.kay.turn.transaction.LambdaAttempt;
+import io.kay.turn.transaction.OpenWork;
 import io.kay.worker.Worker;
+import io.kay.worker.WorkerMarks;
 import io.kay.world.SingleCollect;
+import io.kay.world.TurnWorld;
 
 /**
  * An actor system in this process, built by {@link ActorSystemBuilder}. It accepts messages immediately, and handles
@@ -191,10 +199,65 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
         LOG.debug("{} has started everything", name());
     }
 
+    // The handler or lambda of the calling thread
+
+    /** The handler or lambda that the calling thread runs on this system, if it may be undone. */
+    private @Nullable OpenWork open() {
+        if (OpenTransaction.current() instanceof LambdaAttempt lambda) {
+            return workOf(lambda);
+        }
+        return WorkerMarks.isInUndoableHandler() ? undoableHandler() : null;
+    }
+
+    private @Nullable OpenWork workOf(LambdaAttempt lambda) {
+        if (lambda.belongsTo(parts.lambdas)) {
+            return lambda.work();
+        }
+        warnOfAnotherSystem();
+        return null;
+    }
+
+    private void warnOfAnotherSystem() {
+        parts.lambdas.warnings()
+                .warn("another system", () -> "The open transaction or handler belongs to another system than " + name()
+                        + ", where nothing is undone with it. Use that system afterwards, as in a task");
+    }
+
+    private @Nullable OpenWork undoableHandler() {
+        for (Assembly domain : shown()) {
+            Worker worker = domain.workers.current();
+            if (worker != null) {
+                return new HandlerWork(domain, (TurnWorld) worker.world(), limits, parts.lambdas.warnings());
+            }
+        }
+        warnOfAnotherSystem();
+        return null;
+    }
+
+    private @Nullable OpenWork openFor(Object message) {
+        OutsideCalls.note(message);
+        return open();
+    }
+
+    /** See {@link OpenWork#staysOutside}. */
+    final void staysOutside(String method, @Nullable Object to) {
+        OpenWork open = open();
+        if (open != null) {
+            open.staysOutside(method, to);
+        }
+    }
+
     // Sending
 
     @Override
     public <A> void send(Id<A> to, Message<? super A> message) {
+        OpenWork open = openFor(message);
+        if (open == null || !open.send(to, message)) {
+            sendNow(to, message);
+        }
+    }
+
+    <A> void sendNow(Id<A> to, Message<? super A> message) {
         MessageType type = finder.find(message.getClass()); // see Outbox.find
         limits.check(type, message);
         ingress.send(to.bits(), type, message);
@@ -204,6 +267,10 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
     public <T, A> void sendAll(Iterable<T> items, Function<? super T, Id<A>> to,
             Function<? super T, ? extends Message<? super A>> message) {
         AllItems<T, A> all = new AllItems<>(items, to, message);
+        if (open() != null) {
+            together(all::oneByOne);
+            return;
+        }
         try {
             parts.durability.sendAll(all);
         } catch (KayException e) {
@@ -254,6 +321,7 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
     }
 
     private <A> void add(SendBatch batch, Id<A> to, Message<? super A> message) {
+        OutsideCalls.note(message);
         MessageType type = finder.find(message.getClass());
         limits.check(type, message);
         if (!batch.add(to.bits(), type, message)) {
@@ -268,27 +336,68 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public <A> Id<A> spawn(Spawning<A> spawning) {
+        OpenWork open = openFor(spawning);
+        Id<A> joined = open == null ? null : open.spawn(spawning);
+        return joined != null ? joined : spawnNow(spawning);
+    }
+
+    <A> Id<A> spawnNow(Spawning<A> spawning) {
         return new Id<>(ingress.submit(Policy.USER, ingress.encode(Envelope.SPAWN, limits.checked(spawning))));
     }
 
     @Override
     public <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN, parts.settings.sending().askTimeout());
+        return spawnAndTell(spawning, Envelope.TRY_SPAWN);
+    }
+
+    private <A> CompletableFuture<Id<A>> spawnAndTell(Object birth, byte kind) {
+        OpenWork open = openFor(birth);
+        CompletableFuture<Id<A>> joined = open == null ? null : open.spawn(birth, kind);
+        return joined != null ? joined : spawnAndTellNow(birth, kind);
+    }
+
+    <A> CompletableFuture<Id<A>> spawnAndTellNow(Object birth, byte kind) {
+        return parts.asks.spawn(limits.checked(birth), kind, parts.settings.sending().askTimeout());
     }
 
     @Override
     public <A> void send(KeyAddress<A> to, Message<? super A> message) {
+        OpenWork open = openFor(message);
+        if (open == null || !open.send(to, message)) {
+            sendNow(to, message);
+        }
+    }
+
+    <A> void sendNow(KeyAddress<A> to, Message<? super A> message) {
         ingress.sendByKey(parts.registry.recipient(to), finder.find(message.getClass()), limits.checked(message));
     }
 
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
+        OpenWork open = openFor(message);
+        if (open == null || !open.send(birth, message)) {
+            sendNow(birth, message);
+        }
+    }
+
+    <A> void sendNow(KeyedSpawning<A> birth, Message<? super A> message) {
         Input spawning = ingress.encode(Envelope.SPAWN, limits.checked(birth));
         ingress.submit(Policy.USER, spawning, ingress.encode(Envelope.MESSAGE, spawning, limits.checked(message)));
     }
 
     @Override
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
+        OpenWork open = open();
+        if (open == null || !open.finds(key)) {
+            return findNow(key);
+        }
+        return Query.from(actors(key.type()))
+                .withKeys(List.of(key.key()))
+                .ids()
+                .thenApply(ids -> ids.stream().findFirst());
+    }
+
+    <A> CompletableFuture<Optional<Id<A>>> findNow(KeyAddress<A> key) {
         KeyedRecipient recipient = parts.registry.possibleRecipient(key);
         if (recipient == null) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -308,13 +417,12 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public <A> CompletableFuture<Id<A>> findOrSpawn(KeyedSpawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.FIND_OR_SPAWN,
-                parts.settings.sending().askTimeout());
+        return spawnAndTell(spawning, Envelope.FIND_OR_SPAWN);
     }
 
     @Override
     public <A> CompletableFuture<Id<A>> trySpawn(KeyedSpawning<A> spawning) {
-        return parts.asks.spawn(limits.checked(spawning), Envelope.TRY_SPAWN, parts.settings.sending().askTimeout());
+        return spawnAndTell(spawning, Envelope.TRY_SPAWN);
     }
 
     @Override
@@ -339,7 +447,9 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public <A, R> CompletableFuture<R> ask(Id<A> to, Question<? super A, R> question, Duration timeout) {
-        return route(to, question, asks -> asks.ask(to, limits.checked(question), timeout));
+        CompletableFuture<R> joined = askWithin(to, question, timeout);
+        return joined != null ? joined
+                : route(to, question, asks -> asks.ask(to, limits.checked(question), timeout));
     }
 
     @Override
@@ -349,18 +459,22 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
-        return route(to, question, asks -> asks.ask(to, limits.checked(question), timeout));
+        CompletableFuture<R> joined = askWithin(to, question, timeout);
+        return joined != null ? joined
+                : route(to, question, asks -> asks.ask(to, limits.checked(question), timeout));
     }
 
     @Internal
     @Override
     public <A, R> WatchedQuestion<R> watched(Id<A> to, Question<? super A, R> question) {
+        staysOutside("watchAnswers", to);
         return parts.rechecks.watched(to, limits.checked(question));
     }
 
     @Internal
     @Override
     public <A, R> WatchedQuestion<R> watched(KeyAddress<A> to, Question<? super A, R> question) {
+        staysOutside("watchAnswers", to);
         return parts.rechecks.watched(parts.registry.recipient(to), limits.checked(question));
     }
 
@@ -371,7 +485,14 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
-        return route(birth, question, asks -> asks.ask(limits.checked(birth), limits.checked(question), timeout));
+        CompletableFuture<R> joined = askWithin(birth, question, timeout);
+        return joined != null ? joined
+                : route(birth, question, asks -> asks.ask(limits.checked(birth), limits.checked(question), timeout));
+    }
+
+    private <R> @Nullable CompletableFuture<R> askWithin(Object to, Question<?, R> question, Duration timeout) {
+        OpenWork open = openFor(question);
+        return open == null ? null : open.ask(to, question, timeout);
     }
 
     /** Chooses the system that takes a question to an id, a key or a birth. */
@@ -388,53 +509,65 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
     @Override
     public <A, R, X> CompletableFuture<X> collect(Id<A> to, Question<? super A, R> question,
             Collector<? super R, ?, X> collector) {
+        OutsideCalls.note(question);
+        staysOutside("collect", to);
         return parts.asks.collect(to, limits.checked(question), collector);
     }
 
     @Override
     public <A, R> CompletableFuture<AnswerPage<R>> askNext(Id<A> to, Question<? super A, R> question, long cursor,
             int limit) {
+        OutsideCalls.note(question);
+        staysOutside("askNext or askEach", to);
         return parts.asks.askNext(to, limits.checked(question), cursor, limit);
     }
 
     @Override
     public <A> Timer sendAfter(Duration delay, Id<A> to, Message<? super A> message) {
-        return timerSetter().set(null, Repeat.ONCE, delay, to, message);
+        return joiningTimers().set(null, Repeat.ONCE, delay, to, message);
     }
 
     @Override
     public <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
-        return timerSetter().set(null, Repeat.ONCE, delay, to, message);
+        return joiningTimers().set(null, Repeat.ONCE, delay, to, message);
     }
 
     @Override
     public <A> Timer sendEvery(Duration period, Id<A> to, Message<? super A> message) {
-        return timerSetter().set(null, Repeat.SKIPPING, period, to, message);
+        return joiningTimers().set(null, Repeat.SKIPPING, period, to, message);
     }
 
     @Override
     public <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
-        return timerSetter().set(null, Repeat.SKIPPING, period, to, message);
+        return joiningTimers().set(null, Repeat.SKIPPING, period, to, message);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, Id<A> to, Message<? super A> message) {
-        return timerSetter().set(null, Repeat.CATCHING_UP, period, to, message);
+        return joiningTimers().set(null, Repeat.CATCHING_UP, period, to, message);
     }
 
     @Override
     public <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
-        return timerSetter().set(null, Repeat.CATCHING_UP, period, to, message);
+        return joiningTimers().set(null, Repeat.CATCHING_UP, period, to, message);
     }
 
     @Override
     public NamedTimer timer(String name) {
-        return timerSetter().timer(name);
+        return joiningTimers().timer(name);
     }
 
     @Override
     public List<NamedTimer> timers() {
+        return joiningTimers().viewOf(listTimers());
+    }
+
+    List<NamedTimer> listTimers() {
         return parts.timers.list();
+    }
+
+    private JoiningTimers joiningTimers() {
+        return new JoiningTimers(timerSetter(), this::open);
     }
 
     TimerSetter timerSetter() {
@@ -571,11 +704,13 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public CompletableFuture<Long> resume(Predicate<? super Panic> which, ResumeAction action) {
+        staysOutside("resume", null);
         return parts.resolver.resume(which, action);
     }
 
     @Override
     public CompletableFuture<Void> resume(long panic, ResumeAction action) {
+        staysOutside("resume", null);
         return parts.resolver.resume(panic, action);
     }
 
@@ -619,11 +754,13 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public CompletableFuture<Void> rollBackAndDrop(long panic) {
+        staysOutside("rollBackAndDrop", null);
         return parts.resolver.rollBackAndDrop(panic);
     }
 
     @Override
     public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
+        staysOutside("rollBackAndDrop", null);
         return parts.resolver.rollBackAndDrop(which);
     }
 
@@ -661,6 +798,9 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
 
     @Override
     public long stop(Duration drainTimeout) {
+        if (OpenTransaction.current() instanceof LambdaAttempt lambda && lambda.belongsTo(parts.lambdas)) {
+            lambda.work().staysOutside("stop", null);
+        }
         return shutdown.stop(drainTimeout);
     }
 

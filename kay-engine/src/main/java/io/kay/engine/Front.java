@@ -151,29 +151,29 @@ public final class Front extends Engine {
     }
 
     @Override
-    public <A> void send(Id<A> to, Message<? super A> message) {
+    <A> void sendNow(Id<A> to, Message<? super A> message) {
         Assembly sender = Objects.requireNonNullElse(caller(), this).parts();
         sender.ingress.submit(Policy.USER, sender.ingress.encode(Envelope.MESSAGE, to.bits(),
                 sender.registry.finder().find(message.getClass()), limits.checked(message)));
     }
 
     @Override
-    public <A> void send(KeyAddress<A> to, Message<? super A> message) {
+    <A> void sendNow(KeyAddress<A> to, Message<? super A> message) {
         Engine caller = caller();
         if (caller == null) {
-            super.send(to, message);
+            super.sendNow(to, message);
         } else {
-            caller.send(to, message);
+            caller.sendNow(to, message);
         }
     }
 
     @Override
-    public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
+    <A> void sendNow(KeyedSpawning<A> birth, Message<? super A> message) {
         Engine caller = caller();
         if (caller == null) {
-            super.send(birth, message);
+            super.sendNow(birth, message);
         } else {
-            caller.send(birth, message);
+            caller.sendNow(birth, message);
         }
     }
 
@@ -225,17 +225,17 @@ public final class Front extends Engine {
 
     /** Only a domain of this machine gives an id without a round trip. */
     @Override
-    public <A> Id<A> spawn(Spawning<A> spawning) {
+    <A> Id<A> spawnNow(Spawning<A> spawning) {
         Engine caller = caller();
         if (caller != null) {
-            return caller.spawn(spawning);
+            return caller.spawnNow(spawning);
         }
         parts().lifeCycle.requireBefore(Phase.STOPPING);
         parts().durability.requireWritable();
         for (List<Engine> open = running(); !open.isEmpty(); open = running()) {
             Engine domain = inTurn(open);
             try {
-                return domain.spawn(spawning);
+                return domain.spawnNow(spawning);
             } catch (ActorSystemStoppedException e) {
                 if (e.mayTakeEffect() || running().contains(domain)) {
                     throw e;
@@ -247,7 +247,7 @@ public final class Front extends Engine {
 
     private <A> Id<A> spawnElsewhere(Spawning<A> spawning) {
         try {
-            return trySpawn(spawning).join();
+            return this.<A>spawnAndTellNow(spawning, Envelope.TRY_SPAWN).join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof RefusedException) {
                 LOG.info("The birth by {} was refused; use trySpawn to learn why", StoredName.of(spawning.getClass()));
@@ -259,7 +259,10 @@ public final class Front extends Engine {
 
     /** By a stream even to a domain of this machine, so that the answer survives a move. */
     @Override
-    public <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning) {
+    <A> CompletableFuture<Id<A>> spawnAndTellNow(Object spawning, byte kind) {
+        if (spawning instanceof KeyedSpawning) {
+            return super.spawnAndTellNow(spawning, kind);
+        }
         List<Integer> domains = running().stream().map(Engine::domain).toList();
         if (domains.isEmpty()) {
             domains = domains();
@@ -278,7 +281,7 @@ public final class Front extends Engine {
     }
 
     @Override
-    public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
+    <A> CompletableFuture<Optional<Id<A>>> findNow(KeyAddress<A> key) {
         if (parts().settings.readOnly()) { // it has no streams
             return shown().stream()
                     .map(domain -> domain.inspection.find(key))
@@ -300,7 +303,7 @@ public final class Front extends Engine {
     // The domains of this machine
 
     @Override
-    public List<NamedTimer> timers() {
+    List<NamedTimer> listTimers() {
         return timers.list();
     }
 
@@ -319,25 +322,29 @@ public final class Front extends Engine {
 
     @Override
     public CompletableFuture<Long> resume(Predicate<? super Panic> which, ResumeAction action) {
+        staysOutside("resume", null);
         return running().stream()
-                .map(domain -> domain.resume(which, action))
+                .map(domain -> domain.parts().resolver.resume(which, action))
                 .reduce(CompletableFuture.completedFuture(0L), (sum, next) -> sum.thenCombine(next, Long::sum));
     }
 
     @Override
     public CompletableFuture<Void> resume(long panic, ResumeAction action) {
-        return withPanic(panic).resume(panic, action);
+        staysOutside("resume", null);
+        return withPanic(panic).parts().resolver.resume(panic, action);
     }
 
     @Override
     public CompletableFuture<Void> rollBackAndDrop(long panic) {
-        return withPanic(panic).rollBackAndDrop(panic);
+        staysOutside("rollBackAndDrop", null);
+        return withPanic(panic).parts().resolver.rollBackAndDrop(panic);
     }
 
     @Override
     public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
+        staysOutside("rollBackAndDrop", null);
         return running().stream()
-                .map(domain -> domain.rollBackAndDrop(which))
+                .map(domain -> domain.parts().resolver.rollBackAndDrop(which))
                 .reduce(CompletableFuture.completedFuture(0L), (sum, next) -> sum.thenCombine(next, Long::sum));
     }
 

@@ -17,6 +17,7 @@ import io.kay.plain.LambdaRequest;
 import io.kay.plain.OpenTransaction;
 import io.kay.plain.OpenTransaction.Options;
 import io.kay.transaction.Transactions;
+import io.kay.worker.WorkerMarks;
 
 /** The transactions of lambdas, as users get them. Any thread. */
 @Internal
@@ -48,6 +49,11 @@ public final class SystemTransactions extends Caller implements Transactions {
     @Override
     public <R extends @Nullable Object> R read(Supplier<R> calls) {
         return execute(new Options(true, null), calls);
+    }
+
+    /** Whether the calling thread runs a handler that the methods of {@code ActorSystem} join. */
+    public static boolean isInUndoableHandler() {
+        return WorkerMarks.isInUndoableHandler();
     }
 
     /** Runs a lambda as a transaction, or as a part of the one that is open. */

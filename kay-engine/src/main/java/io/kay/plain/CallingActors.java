@@ -118,11 +118,13 @@ public abstract class CallingActors<A> implements Actors<A> {
 
     @Override
     public final void send(Object to, Consumer<? super A> call) {
-        OpenTransaction.requireNone("Actors.send");
         PlainType<A> plain = plain();
         Message<A> message = checked(plain.message(plain.record(to, call)));
         KeyedSpawning<A> birth = plain.firstUse(to);
-        if (birth != null) {
+        OpenTransaction open = OpenTransaction.current();
+        if (open != null) {
+            open.send(birth != null ? birth : to instanceof Id ? to : plain.address(to), message);
+        } else if (birth != null) {
             system.send(birth, message);
         } else if (to instanceof Id<?> id) {
             system.send(new Id<A>(id.bits()), message);

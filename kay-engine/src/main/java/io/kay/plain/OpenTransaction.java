@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Message;
 import io.kay.guard.PlaceWarnings;
 
 /**
@@ -66,6 +67,9 @@ public abstract class OpenTransaction extends Caller {
                     + " cannot be part of a transaction; call a method of of(key) instead, or do it after the transaction");
         }
     }
+
+    /** Sends to an id, the address of a key or a birth with the commit, or throws if that is impossible. */
+    public abstract void send(Object to, Message<?> message);
 
     public abstract boolean isReadOnly();
 

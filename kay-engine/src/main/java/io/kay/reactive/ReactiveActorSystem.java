@@ -1,6 +1,5 @@
 package io.kay.reactive;
 
-import static io.kay.reactive.Subscriptions.mayWait;
 import static io.kay.reactive.Subscriptions.onDemand;
 
 import java.time.Duration;
@@ -27,6 +26,7 @@ import io.kay.annotation.CheckReturnValue;
 import io.kay.guard.Durations;
 import io.kay.route.Watchable;
 import io.kay.route.WatchedQuestion;
+import io.kay.worker.WorkerMarks;
 
 /**
  * An actor system for reactive code. Any thread may use it.
@@ -337,6 +337,11 @@ public final class ReactiveActorSystem {
      */
     public <A, R> Flux<R> askEvery(KeyAddress<A> to, Question<? super A, R> question, Duration period) {
         return repeated(ask(to, question), period);
+    }
+
+    /** A handler never waits for room, and another thread would be no part of its transaction. */
+    private static <T> Mono<T> mayWait(Mono<T> mono) {
+        return Mono.defer(() -> WorkerMarks.isInUndoableHandler() ? mono : Subscriptions.mayWait(mono));
     }
 
     private static <R> Flux<R> repeated(Mono<R> ask, Duration period) {

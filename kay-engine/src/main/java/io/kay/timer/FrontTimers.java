@@ -37,21 +37,24 @@ public final class FrontTimers extends TimerSetter {
         return ofCaller().encode(message, key);
     }
 
-    @Override
-    Timer set(TimerSpec spec) {
+    /** The domain for an unnamed timer: that of its recipient, whose death then ends it. */
+    int domainFor(TimerSpec spec) {
         int domain = Id.domain(spec.to());
         if (domain == Id.HERE || domain == system.registry.domain()) {
             throw new IllegalArgumentException("With kay.cluster.domains, a timer cannot be set to here(...) from"
                     + " outside, as it outlives this machine and domains move. Use all(...), or set it in a handler");
         }
+        return domain < OtherDomains.FIRST_GUEST && !system.registry.fronts().contains(domain) ? domain
+                : system.registry.homes().first(ThreadLocalRandom.current().nextLong());
+    }
+
+    @Override
+    Timer set(TimerSpec spec) {
+        int domain = domainFor(spec);
         if (spec.name() != null) {
             return ofCaller().set(spec);
         }
-        // Beside its recipient, whose death then ends it
-        String name =
-                TimerNames.placedIn(domain < OtherDomains.FIRST_GUEST && !system.registry.fronts().contains(domain)
-                        ? domain
-                        : system.registry.homes().first(ThreadLocalRandom.current().nextLong()));
+        String name = TimerNames.placedIn(domain);
         ofCaller().set(new TimerSpec(name, spec.repeat(), spec.interval(), spec.to(), spec.tag(), spec.payload()));
         return timer(name);
     }

@@ -6,6 +6,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.ActorSystemStoppedException;
 import io.kay.Timer;
 import io.kay.door.Entry;
+import io.kay.plain.OpenTransaction;
 
 /**
  * Names a timer. The engine keeps no handle beyond the turn that has set the timer.
@@ -18,7 +19,15 @@ record TimerHandle(PartitionTimers home, long number, int row) implements Timer 
 
     @Override
     public void cancel() {
-        home.system.registry.calls().whenKept(this::cancelNow);
+        JoiningTimers.Work lambda =
+                OpenTransaction.current() instanceof JoiningTimers.Source open ? open.workOn(home.system.registry)
+                        : null;
+        TimerSetter joined = lambda == null ? null : lambda.timers();
+        if (joined == null) {
+            home.system.registry.calls().whenKept(this::cancelNow);
+        } else {
+            joined.cancel(home.name(number));
+        }
     }
 
     private void cancelNow() {

@@ -1,5 +1,6 @@
 package io.kay.worker;
 
+import java.lang.ref.WeakReference;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,6 +54,7 @@ public class Worker implements Runnable, Runner {
     private final int index;
     private final TurnPublisher publisher;
     private final TurnWorld world;
+    private final WeakReference<Worker> self;
     private final Completions completions;
     private final MpmcVarHandleArrayQueue<Mailbox> ready;
     private final NextPartition next;
@@ -113,6 +115,7 @@ public class Worker implements Runnable, Runner {
         this.index = index;
         this.publisher = publisher;
         this.world = new TurnWorld(this, publisher.outbox(), services.world());
+        this.self = new WeakReference<>(this);
         Executor viewers = services.world().sender().durability().continuations(services.callbacks()::run);
         this.completions = new Completions(services.asks(), this::standIfWanted, services.outputs(), viewers,
                 publisher.call());
@@ -411,6 +414,7 @@ public class Worker implements Runnable, Runner {
 
     /** The first part of a turn: handles messages. */
     public final void enter(Partition partition) {
+        WorkerMarks.mark(self);
         world.enter(partition);
         partition.handle(this);
         world.leave();

@@ -16,6 +16,7 @@ import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
+import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.door.Ingress;
 import io.kay.failure.HandlerFailedException;
@@ -131,6 +132,19 @@ public final class Questions {
             return unrouted.refuse(to.bits(), type, question);
         }
         return expiry.refusal(to.bits(), type);
+    }
+
+    /** Asks one instance for a handler that needs a future instead of a reply. */
+    @SuppressWarnings("unchecked") // it will be completed with the question's answer type
+    <R> CompletableFuture<R> askForHandler(Outbox outbox, Id<?> to, Question<?, R> question, Duration within) {
+        if (to.isAll()) {
+            throw many(to);
+        }
+        MessageType type = outbox.find(question);
+        Throwable refused = refusal(to, type, question);
+        return refused != null ? CompletableFuture.failedFuture(refused)
+                : (CompletableFuture<R>) ask(outbox, true, to.bits(), type, question,
+                        EncodedMessage.onHeap(type, question), within);
     }
 
     /**

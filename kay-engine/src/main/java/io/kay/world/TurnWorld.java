@@ -2,9 +2,11 @@ package io.kay.world;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.Collector;
@@ -216,6 +218,41 @@ public final class TurnWorld extends CallingWorld {
         PendingReply<Object> reply = awaitAnswer(asker, to.bits(), type, nanos);
         outbox.ask(to.bits(), type, question, reply.number(), asker.mailbox().lane());
         return asker.requests().handles().mayBeIn(type) ? carrying(question, typed(reply)) : typed(reply);
+    }
+
+    /** As {@code ActorSystem.ask}, as a part of the running call. The recipient is an id, a key's address or a birth. */
+    public <R> CompletableFuture<R> askForBean(Object to, Question<?, R> question, Duration timeout, Results results) {
+        here();
+        return forBean(switch (to) {
+            case KeyAddress<?> key -> askByKey(services.registry.recipient(key), null, question, timeout);
+            case KeyedSpawning<?> birth -> askByKey(keyOf(birth), birth, question, timeout);
+            default -> services.questions.askForHandler(outbox, (Id<?>) to, question, timeout);
+        }, question, results);
+    }
+
+    /** The same for {@code trySpawn} and {@code findOrSpawn}. */
+    public <A> CompletableFuture<Id<A>> spawnForBean(Object birth, byte kind, Results results) {
+        here();
+        return forBean(services.questions.spawn(outbox, services.questions.spawning(birth), kind), birth, results);
+    }
+
+    /**
+     * Lets a result leave the system. If the handler fails, the future is cancelled. That of a run which is repeated
+     * never completes, or its continuations would take the repetition for a failure.
+     */
+    private <R> CompletableFuture<R> forBean(CompletableFuture<R> inside, Object asked, Results results) {
+        Partition asker = here();
+        asker.turn().watermark().raise();
+        CompletableFuture<R> outside = results.of("the answer to " + asked.getClass().getSimpleName(), List.of());
+        call.whenKept(() -> UserCode.whenDone(inside, (value, failure) -> results.release(outside, value, failure)));
+        call.ifUndone(() -> {
+            inside.cancel(false);
+            if (!asker.transactions().root().isSuspended()) {
+                results.release(outside, null,
+                        new CancellationException("The handler that asked was undone, so nothing was asked"));
+            }
+        });
+        return outside;
     }
 
     /** Has the answer handles in a question or birth fail with its reply. */

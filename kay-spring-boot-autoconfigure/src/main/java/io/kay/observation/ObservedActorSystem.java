@@ -33,6 +33,7 @@ import io.kay.Snapshot;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.api.Internal;
+import io.kay.engine.SystemTransactions;
 import io.kay.guard.UserCode;
 import io.kay.observation.KayObservationContext.Operation;
 import io.kay.redact.HiddenValues;
@@ -201,6 +202,10 @@ public final class ObservedActorSystem implements ActorSystem, Watchable, Transa
     private <T> CompletableFuture<T> observe(Operation operation, Id<?> to, @Nullable KeyAddress<?> key,
             Question<?, ?> question,
             Supplier<CompletableFuture<T>> request) {
+        // The future of a run that is repeated never ends, nor would its observation.
+        if (SystemTransactions.isInUndoableHandler()) {
+            return request.get();
+        }
         UserCode.Outcome<Observation> begun = UserCode.call(() -> KayObservationDocumentation.REQUEST
                 .observation(convention, DEFAULT,
                         () -> new KayObservationContext(operation, question, to, recipients.of(to), key), registry)

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.kay.Id;
+import io.kay.plain.OpenTransaction;
 import io.kay.reply.SystemFuture;
 
 /** Runs the steps of all parts of a simulation, one at a time in an order that a seed decides. One thread. */
@@ -103,6 +104,9 @@ final class Schedule {
     }
 
     private boolean runNext() {
+        if (OpenTransaction.current() != null) { // a step stands for another thread than that of the waiting lambda
+            return OpenTransaction.within(null, this::runNext);
+        }
         if (sources.isEmpty()) {
             throw new IllegalStateException("No system was built with this simulation");
         }

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,22 +17,29 @@ import io.kay.AskTimeoutException;
 import io.kay.Id;
 import io.kay.KayException;
 import io.kay.KeyAddress;
+import io.kay.Message;
 import io.kay.RefusedException;
 import io.kay.Spawning;
 import io.kay.guard.PlaceWarnings;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
+import io.kay.message.Envelope;
 import io.kay.plain.Creation;
 import io.kay.plain.LambdaRequest;
 import io.kay.plain.OpenTransaction;
+import io.kay.plain.OutsideCalls;
 import io.kay.reply.Throttled;
+import io.kay.route.EncodedMessage;
+import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.timer.JoiningTimers;
 import io.kay.turn.Suspended;
 import io.kay.turn.transaction.LambdaProtocol.Request;
 import io.kay.turn.transaction.LambdaProtocol.Response;
 
 /** One attempt of a lambda, as its thread sees it. That thread only. */
-public final class LambdaAttempt extends OpenTransaction implements GeneratedKeys.Creator, TransactionReads.Source {
+public final class LambdaAttempt extends OpenTransaction
+        implements GeneratedKeys.Creator, JoiningTimers.Source, TransactionReads.Source {
 
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final Setback UNHEARD = Setback.busy("its coordinator");
@@ -50,6 +58,10 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
     private End end = End.ROLLED_BACK;
     private boolean rollbackOnly;
     private @Nullable TransactionReads reads;
+    private @Nullable LambdaSends sends;
+
+    /** The address of the partition that coordinates the attempt, once that is chosen. */
+    private @Nullable Long coordinator;
 
     /** What the attempts of one lambda share. */
     static final class Series {
@@ -61,6 +73,12 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
 
         /** Whether the next attempt that comes to its end is repeated all the same, for a test. */
         boolean forcesRepetition;
+
+        /** Why spawns do not join, with the way out; null while they do. */
+        @Nullable String whySpawnsLeave;
+
+        /** How many coordinators could not send the letters, as they run another version. */
+        int otherBuilds;
 
         Series(Options options, Consumer<Object> check, Retries retries) {
             this.options = options;
@@ -126,6 +144,61 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
     @Override
     public PlaceWarnings warnings() {
         return system.warnings();
+    }
+
+    // Sends
+
+    public OpenWork work() {
+        return sends();
+    }
+
+    private LambdaSends sends() {
+        if (sends == null) {
+            sends = new LambdaSends(this, system, series);
+        }
+        return sends;
+    }
+
+    @Override
+    public @Nullable OpenWork workOn(Registry other) {
+        return other.equals(registry) || registry.fronts().contains(registry.domain()) ? sends() : null;
+    }
+
+    @Override
+    public void send(Object to, Message<?> message) {
+        sends().sendOrRefuse(to, message);
+    }
+
+    private List<byte[]> letters() {
+        return sends == null ? List.of() : sends.letters;
+    }
+
+    /** Whether something waits for the commit that goes to the actor type with a number. */
+    public boolean hasSentTo(int type) {
+        return letters().stream().anyMatch(letter -> Id.type(recipientOf(letter)) == type);
+    }
+
+    private static long recipientOf(byte[] letter) {
+        return Envelope.recipient(EncodedMessage.open(letter), 0);
+    }
+
+    /** The address of the coordinator. The first recipient of any kind chooses it. */
+    long coordinatorNear(long to) {
+        RegisteredType<?> type = Objects.requireNonNullElse(registry.typeAnywhere(to), registry.types().getFirst());
+        int home = registry.homes().all().contains(Id.domain(to)) ? Id.domain(to) : birthplace();
+        return coordinatorAt(Id.bits(home, type.number(), Id.slot(to) == Id.ALL_SLOTS ? 0 : Id.slot(to), 0));
+    }
+
+    /** After a coordinator of another version, the domains are tried in turn, beginning with those of this machine. */
+    private long coordinatorAt(long wanted) {
+        if (coordinator == null && series.otherBuilds > 0) {
+            List<Integer> domains =
+                    Stream.concat(registry.fronts().here().stream(), registry.homes().all().stream()).toList();
+            coordinator = Id.bits(domains.get((series.otherBuilds - 1) % domains.size()), Id.type(wanted), 0, 0);
+        } else if (coordinator == null) {
+            coordinator = wanted;
+        }
+        return coordinator;
     }
 
     // Lambdas
@@ -199,11 +272,15 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
 
     // Calls
 
-    @Override
-    public @Nullable Object invoke(Object to, @Nullable Object question) {
+    void requireNoSetback() {
         if (setback != null) {
             throw Suspended.SIGNAL;
         }
+    }
+
+    @Override
+    public @Nullable Object invoke(Object to, @Nullable Object question) {
+        requireNoSetback();
         if (to instanceof Creation creation) {
             return domain.keys.create(creation, this);
         }
@@ -213,9 +290,15 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         if (question != null) {
             series.check.accept(question);
         }
+        if (!(to instanceof Receipt.Open)) {
+            OutsideCalls.note(question == null ? to : question);
+        }
         Invocation call = Invocation.of(registry, system.blocks, to instanceof Spawning ? birthplace() : registry.domain(),
                 to, question);
         Outcome outcome = exchange(call);
+        if (sends != null && outcome.kind() == Outcome.Kind.ILLEGAL && outcome.text().equals(Progress.TOO_MANY)) {
+            sends.callsAreUsedUp();
+        }
         if (outcome.kind() == Outcome.Kind.UNAVAILABLE) {
             throw new Throttled.Unavailable(outcome.text()).forAsker();
         }
@@ -227,15 +310,15 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
 
     private Outcome exchange(Invocation call) {
         Outcome outcome =
-                setback != null ? null : send(attempt == null ? beginAt(call.to()) : attempt, call, false).outcome();
+                setback != null ? null : request(attempt == null ? beginAt(call.to()) : attempt, call, false).outcome();
         if (outcome == null) {
             throw Suspended.SIGNAL;
         }
         return outcome;
     }
 
-    private Attempt beginAt(long coordinator) {
-        return new Attempt(coordinator, 0, 0, series.age, isReadOnly());
+    private Attempt beginAt(long wanted) {
+        return new Attempt(coordinatorAt(wanted), 0, 0, series.age, isReadOnly());
     }
 
     @Override
@@ -291,10 +374,8 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
                 series.forcesRepetition = false;
                 abort(Setback.WOUNDED);
             }
-            if (setback == null && attempt != null) {
-                boolean keeps = returned && !isReadOnly();
-                end = keeps ? End.UNKNOWN : end;
-                var _ = send(attempt, null, keeps);
+            if (setback == null) {
+                decide(returned && !isReadOnly());
             }
             end = setback != null ? End.REPEATED : returned ? End.COMMITTED : End.ROLLED_BACK;
             return setback == null;
@@ -305,27 +386,37 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         }
     }
 
-    /** Undoes the attempt, so that another one follows. */
-    private void abort(Setback reason) {
+    private void decide(boolean keeps) {
+        if (attempt == null && keeps && !letters().isEmpty()) {
+            attempt = beginAt(coordinatorNear(recipientOf(letters().getFirst())));
+        }
         if (attempt != null) {
-            var _ = send(attempt, null, false);
+            end = keeps ? End.UNKNOWN : end;
+            if (LambdaProtocol.OTHER_BUILD.equals(request(attempt, null, keeps).setback())) {
+                end = End.REPEATED;
+                abort(series.otherBuilds++ == 0 ? Setback.WOUNDED : LambdaProtocol.OTHER_BUILD);
+            }
+        }
+    }
+
+    /** Undoes the attempt, so that another one follows. */
+    void abort(Setback reason) {
+        if (attempt != null) {
+            var _ = request(attempt, null, false);
         }
         setback = reason;
     }
 
-    private Response send(Attempt known, @Nullable Invocation call, boolean keeps) {
+    private Response request(Attempt known, @Nullable Invocation call, boolean keeps) {
         long nanosLeft = retries.nanosLeft(time.nanoTime());
-        Request request = new Request(known, nanosLeft, retries.patienceNanos(), call, keeps);
+        Request request =
+                new Request(known, nanosLeft, retries.patienceNanos(), call, keeps, keeps ? letters() : List.of());
         Duration timeout = keeps ? domain.options.timeout()
                 : domain.options.timeout().dividedBy(10).plusNanos(Math.max(0, nanosLeft));
         int home = Id.domain(known.root());
         attempt = known;
         setback = UNHEARD; // stays if the wait throws, which the lambda may catch
-        Optional<Response> heard = system.await(home == registry.domain() ? system.serve(request)
-                : domain.calls
-                        .callBriefly(home, LambdaProtocol.SERVICE, request.bytes(domain.router.codec), timeout)
-                        .thenApply(Response::of),
-                timeout);
+        Optional<Response> heard = system.await(system.deliver(request, timeout), timeout);
         if (heard.isEmpty() && keeps) {
             throw KayException.inDoubt(
                     new AskTimeoutException("Domain " + home + " has not confirmed the commit of a transaction."

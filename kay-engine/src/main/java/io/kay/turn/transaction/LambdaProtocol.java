@@ -1,5 +1,7 @@
 package io.kay.turn.transaction;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.turn.Bytes;
@@ -10,6 +12,12 @@ final class LambdaProtocol {
     static final String SERVICE = "transaction-lambdas/1";
     static final long NO_AGE = 0;
 
+    /** Takes the last request of a lambda that has letters. The release Elm does not offer it. */
+    static final String SENDING_SERVICE = "transaction-sends/1";
+
+    /** The coordinator has not taken the request, as it cannot send the letters. */
+    static final Setback OTHER_BUILD = Setback.busy("a domain whose version can send its messages");
+
     private LambdaProtocol() {}
 
     /**
@@ -18,8 +26,14 @@ final class LambdaProtocol {
      * @param attempt for the first call, one with the number 0 that says where and with which age to begin
      * @param call null at the end
      * @param keeps whether the lambda has returned, and its changes are to count
+     * @param letters what the lambda itself has sent, if it keeps
      */
-    record Request(Attempt attempt, long nanosLeft, long patience, @Nullable Invocation call, boolean keeps) {
+    record Request(Attempt attempt, long nanosLeft, long patience, @Nullable Invocation call, boolean keeps,
+            List<byte[]> letters) {
+
+        Request with(List<byte[]> sent) {
+            return new Request(attempt, nanosLeft, patience, call, keeps, sent);
+        }
 
         boolean begins() {
             return attempt.number() == 0;
@@ -40,7 +54,7 @@ final class LambdaProtocol {
 
         static Request of(byte[] bytes, NoteCodec codec) {
             return Bytes.parse(bytes, in -> new Request(Attempt.read(in), in.readLong(), in.readLong(),
-                    in.readBoolean() ? codec.readInvocation(in) : null, in.readBoolean()));
+                    in.readBoolean() ? codec.readInvocation(in) : null, in.readBoolean(), List.of()));
         }
     }
 

@@ -25,11 +25,7 @@ final class LambdaRoots {
     }
 
     void serve(Request request, CompletableFuture<Response> response, Participant participant) {
-        serve(request, response);
-    }
-
-    void serve(Request request, CompletableFuture<Response> response) {
-        Root root = request.begins() ? new Root(request) : open.get(request.attempt());
+        Root root = request.begins() ? new Root(request, participant) : open.get(request.attempt());
         if (root == null) {
             response.complete(new Response(request.attempt(), null, ENDED));
         } else {
@@ -47,10 +43,13 @@ final class LambdaRoots {
     private final class Root implements Coordinator.Root {
 
         private final Coordinator.Transaction transaction;
+        private final Participant participant;
         private CompletableFuture<Response> response = new CompletableFuture<>();
         private Progress progress = Progress.NONE;
+        private List<byte[]> letters = List.of();
 
-        Root(Request first) {
+        Root(Request first, Participant participant) {
+            this.participant = participant;
             long age = first.attempt().age() == LambdaProtocol.NO_AGE ? site.domain.router.nextAge()
                     : first.attempt().age();
             transaction = coordinator.begin(this, age, first.attempt().readOnly(), first.nanosLeft(), first.patience());
@@ -60,6 +59,7 @@ final class LambdaRoots {
             response = next;
             Invocation call = request.call();
             if (call == null) {
+                letters = request.letters();
                 if (!coordinator.askForVotes(transaction, request.keeps())) {
                     voted();
                 }
@@ -89,8 +89,20 @@ final class LambdaRoots {
             }
             open.remove(transaction.attempt);
             coordinator.commit(transaction);
+            if (!letters.isEmpty()) {
+                sendLetters();
+            }
             CompletableFuture<Response> last = response;
             site.afterCommit(() -> last.complete(new Response(transaction.attempt, null, null)));
+        }
+
+        /** They get a branch of their own, as one of the attempt on this partition has yet to hear the decision. */
+        private void sendLetters() {
+            Attempt of = transaction.attempt;
+            WriteSet writes = new WriteSet();
+            writes.letters.addAll(letters);
+            participant.commitSends(new Attempt(of.root(), of.start(), -of.number(), of.age(), false), writes);
+            site.turn.runner().publishSent(); // what the lambda's thread sends next must not overtake them
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.kay.turn.transaction;
 
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -15,10 +17,12 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.door.Ingress;
 import io.kay.guard.PlaceWarnings;
 import io.kay.inbox.BlockShelf;
 import io.kay.lifecycle.LifeCycle;
+import io.kay.link.DomainCallException;
 import io.kay.plain.Caller;
 import io.kay.plain.LambdaRequest;
 import io.kay.plain.OpenTransaction;
@@ -28,6 +32,7 @@ import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.timer.Timers;
+import io.kay.turn.Bytes;
 import io.kay.turn.transaction.LambdaAttempt.Refused;
 import io.kay.turn.transaction.LambdaAttempt.Series;
 import io.kay.turn.transaction.LambdaProtocol.Request;
@@ -50,6 +55,9 @@ public final class LambdaTransactions {
     final AtomicInteger births = new AtomicInteger();
     private final PlaceWarnings warnings = new PlaceWarnings();
 
+    /** Volatile: any thread may make it first. */
+    private volatile @Nullable LetterCodec letterCodec;
+
     public LambdaTransactions(DomainTransactions domain, Function<Mailbox, PartitionTransactions> partitions,
             Results results, Timers timers, Ingress ingress) {
         this.domain = domain;
@@ -61,9 +69,51 @@ public final class LambdaTransactions {
         this.ingress = ingress;
         domain.calls.serve(LambdaProtocol.SERVICE,
                 bytes -> serve(Request.of(bytes, domain.router.codec)).thenApply(Response::bytes));
+        domain.calls.serve(LambdaProtocol.SENDING_SERVICE,
+                bytes -> Bytes.parse(bytes, this::serveSending).thenApply(Response::bytes));
     }
 
-    CompletableFuture<Response> serve(Request request) {
+    private LetterCodec letterCodec() {
+        LetterCodec known = letterCodec;
+        if (known == null) {
+            known = new LetterCodec(registry);
+            letterCodec = known;
+        }
+        return known;
+    }
+
+    /** Brings a request to its coordinator. */
+    CompletableFuture<Response> deliver(Request request, Duration timeout) {
+        int home = Id.domain(request.attempt().root());
+        if (home == registry.domain()) {
+            return serve(request);
+        }
+        byte[] bytes = request.bytes(domain.router.codec);
+        if (request.letters().isEmpty()) {
+            return domain.calls.callBriefly(home, LambdaProtocol.SERVICE, bytes, timeout).thenApply(Response::of);
+        }
+        byte[] withLetters = Bytes.of(out -> {
+            Bytes.write(out, bytes);
+            letterCodec().write(request.letters(), out);
+        });
+        return domain.calls.callBriefly(home, LambdaProtocol.SENDING_SERVICE, withLetters, timeout)
+                .thenApply(Response::of)
+                .exceptionallyCompose(failure -> failure.getCause() instanceof DomainCallException known
+                        && known.reason() == DomainCallException.Reason.UNSUPPORTED ? otherBuild(request)
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<Response> serveSending(DataInputStream in) throws IOException {
+        Request request = Request.of(Bytes.read(in), domain.router.codec);
+        List<byte[]> letters = letterCodec().read(in);
+        return letters == null ? otherBuild(request) : serve(request.with(letters));
+    }
+
+    private static CompletableFuture<Response> otherBuild(Request request) {
+        return CompletableFuture.completedFuture(new Response(request.attempt(), null, LambdaProtocol.OTHER_BUILD));
+    }
+
+    private CompletableFuture<Response> serve(Request request) {
         Mailbox mailbox = registry.mailboxOf(request.attempt().root());
         CompletableFuture<Response> response = new CompletableFuture<>();
         Consumer<String> turnAway = why -> response.complete(

@@ -157,8 +157,8 @@ class TransactionsTest {
             assertThatThrownBy(() -> transactions.run(ann::keepCompanion))
                     .hasStackTraceContaining("cannot use a new External");
             assertThatThrownBy(() -> transactions.read(() -> ann.book(1))).hasMessageContaining("only reads");
-            assertThatThrownBy(() -> transactions.run(() -> kay.actors(Purse.class).send("bob", Purse::cents)))
-                    .hasMessageContaining("Actors.send cannot be part");
+            assertThatThrownBy(() -> transactions.get(() -> kay.actors(Purse.class).ask("bob", Purse::cents)))
+                    .hasMessageContaining("Actors.ask cannot be part");
             assertThatThrownBy(() -> ann.mailOf(kay.actors(Person.class).all()))
                     .hasStackTraceContaining("goes to one instance");
 

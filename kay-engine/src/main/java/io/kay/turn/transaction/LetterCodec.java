@@ -1,0 +1,86 @@
+package io.kay.turn.transaction;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
+import io.kay.route.EncodedMessage;
+import io.kay.route.KeySchema;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.state.KeyFormat;
+import io.kay.turn.Bytes;
+
+/**
+ * The bytes of a lambda's letters on the way to its coordinator. That may run another build, with other tags, so each
+ * letter comes with fingerprints of its message and of its recipient's key. Any thread.
+ */
+final class LetterCodec {
+
+    private final Registry registry;
+    private final Map<Long, MessageType> messages = new HashMap<>();
+    private final long[] byTag;
+    private final Map<RegisteredType<?>, Long> keys = new HashMap<>();
+
+    LetterCodec(Registry registry) {
+        this.registry = registry;
+        this.byTag = new long[registry.messages().size()];
+        for (MessageType type : registry.messages().all()) {
+            byTag[type.tag()] = hash(type.codec().name() + type.codec().schema());
+            messages.put(byTag[type.tag()], type);
+        }
+        for (RegisteredType<?> type : registry.types()) {
+            KeySchema key = KeySchema.of(type.definition());
+            keys.put(type, hash(key.parts().stream().map(KeySchema.Part::encoding).toList() + " " + key.shard()));
+        }
+    }
+
+    private static long hash(String text) {
+        return KeyFormat.hash(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private long keyOf(Block letter) {
+        return keys.getOrDefault(registry.typeAnywhere(Envelope.recipient(letter, 0)), 0L);
+    }
+
+    void write(List<byte[]> letters, DataOutputStream out) throws IOException {
+        out.writeInt(letters.size());
+        for (byte[] letter : letters) {
+            Block block = EncodedMessage.open(letter);
+            Bytes.write(out, letter);
+            out.writeLong(byTag[Envelope.tag(block, 0)]);
+            out.writeLong(keyOf(block));
+        }
+    }
+
+    /** Returns null if this build does not understand all of them. */
+    @Nullable
+    List<byte[]> read(DataInputStream in) throws IOException {
+        List<byte[]> letters = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            letters.add(Bytes.read(in));
+            Block block = EncodedMessage.open(letters.getLast());
+            MessageType type = messages.get(in.readLong());
+            long key = in.readLong();
+            byte kind = Envelope.kind(block, 0);
+            if (kind != Envelope.CANCEL_NAMED_TIMER) { // which has no message
+                if (type == null || key != keyOf(block)) {
+                    return null;
+                }
+                var _ = type.codec().check(block, Envelope.size(kind), block.capacity());
+                Envelope.tag(block, 0, type.tag());
+            }
+        }
+        return letters;
+    }
+}

@@ -1,0 +1,191 @@
+package io.kay.turn.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import io.kay.InvalidIdException;
+import io.kay.KeyAddress;
+import io.kay.RefusedException;
+import io.kay.RequestConflictException;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.SystemTransactions;
+import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.plain.OpenTransaction;
+import io.kay.plain.OpenTransaction.End;
+import io.kay.test.ActorTestKit;
+import io.kay.transaction.Transactions;
+import io.kay.turn.request.RequestHash;
+
+/** Request ids of lambdas, and nested lambdas. */
+@FromTier(Tier.CI)
+class LambdaRequestsTest {
+
+    record Bill(long cents, BigDecimal tax, List<String> lines, Map<Tier, Optional<LocalDateTime>> due) {}
+
+    record ShorterBill(long cents, Optional<String> note) {}
+
+    private final ActorTestKit kay = ActorTestKit.of(Purse.class, Person.class)
+            .failurePolicy(FailurePolicy.UNDO)
+            .settings(ActorSystemBuilder::transactionRequestIds)
+            .commits()
+            .inOrder();
+    private final Transactions transactions = kay.transactions();
+    private final Transactions.Request order = transactions.request("order", "a");
+    private final Purse ann = kay.actors(Purse.class).of("ann");
+
+    @AfterEach
+    void close() {
+        kay.close();
+    }
+
+    @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
+    private <R> R never() {
+        throw new AssertionError("A repetition has run");
+    }
+
+    @Test
+    void twoEqualCallsAreTwoCallsAndTheAnswerOutlastsACrashAndAChangeOfItsRecord() {
+        Bill first = order.get(Bill.class, () -> {
+            ann.book(5);
+            ann.book(5);
+            return new Bill(ann.cents(), new BigDecimal("1.50"), List.of("-", "2:=\ud800", ""),
+                    Map.of(Tier.CI, Optional.of(LocalDateTime.of(2030, 1, 2, 3, 4)), Tier.SOAK, Optional.empty()));
+        });
+        kay.crash();
+        assertThat(order.get(Bill.class, this::never)).isEqualTo(first);
+        assertThat(order.get(ShorterBill.class, this::never)).isEqualTo(new ShorterBill(10, Optional.empty()));
+        assertThatThrownBy(() -> order.get(Long.class, this::never)).hasMessageContaining("has taken effect");
+        assertThat(ann.bookings()).containsExactly(5L, 5L);
+    }
+
+    @Test
+    void aRefusalIsKeptAndAFailureIsNot() {
+        assertThatThrownBy(() -> order.run(() -> {
+            ann.book(1);
+            throw new ArithmeticException();
+        })).isInstanceOf(ArithmeticException.class);
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(() -> order.run(() -> List.of(2L, -5L).forEach(ann::book)))
+                    .isInstanceOfSatisfying(RefusedException.class,
+                            refusal -> assertThat(refusal.reason()).isEqualTo(new Purse.TooLittle(3)));
+            ann.book(10);
+        }
+        assertThat(ann.bookings()).containsExactly(10L, 10L);
+    }
+
+    @Test
+    void aRefusalYieldsToARepetitionThatSucceedsBeforeItIsStored() {
+        assertThat(order.get(String.class, () -> {
+            atEnd(_ -> order.get(String.class, () -> "second"));
+            throw new RefusedException("first");
+        })).isEqualTo("second");
+    }
+
+    @Test
+    void contentCountsByValueAndEachOperationHasItsOwnIds() {
+        order.content(new BigDecimal("1.50"), new LinkedHashSet<>(List.of(1, 2)), null).run(() -> ann.book(1));
+        order.content(new BigDecimal("1.5"), new LinkedHashSet<>(List.of(2, 1)), null).run(this::never);
+        assertThatThrownBy(() -> order.content(BigDecimal.ONE, Set.of(1, 2), null).run(this::never))
+                .isInstanceOf(RequestConflictException.class);
+        transactions.request("refund", "a").run(() -> ann.book(-1));
+        assertThat(ann.bookings()).containsExactly(1L, -1L);
+    }
+
+    @Test
+    void anIdIsNewAgainAfterItsTime() {
+        for (int i = 0; i < 3; i++) {
+            order.keep(Duration.ofSeconds(3)).run(() -> ann.book(1));
+            if (i == 0) {
+                kay.crash();
+            }
+            kay.advance(Duration.ofSeconds(2));
+        }
+        kay.advance(Duration.ofSeconds(2));
+        assertThat(ann.cents()).isEqualTo(2);
+        assertThat(kay.count(Receipt.class)).isZero();
+    }
+
+    @Test
+    void aReceiptKeepsItsFormatAndInspectionHidesIt() {
+        var _ = order.content(7, "x").get(ShorterBill.class, () -> new ShorterBill(5, Optional.empty()));
+        KeyAddress<Receipt> receipt = new KeyAddress<>(Receipt.class, RequestHash.digest("5:ordera"));
+        long[] numbers = kay.ask(receipt, new Receipt.Read());
+        assertThat(numbers).containsExactly(-928423146438340841L, 1L, 25L, 3026418951660059235L, 7308907283381632309L,
+                3763441863594684730L, 3242591731706757120L);
+        assertThat(kay.actors(Receipt.class).inspect(receipt).join()).get().asString().doesNotContain("" + numbers[0]);
+    }
+
+    @Test
+    void whatCannotBeKeptIsRefusedWithoutEffect() {
+        assertThatThrownBy(() -> transactions.request("order", "")).isInstanceOf(InvalidIdException.class);
+        assertThatThrownBy(() -> order.get(List.class, this::never)).hasMessageContaining("return a record");
+        assertThatThrownBy(() -> order.content(new Object()).run(this::never)).hasMessageContaining("be compared");
+        assertThatThrownBy(() -> order.get(String.class, () -> {
+            ann.book(1);
+            return "x".repeat(2 << 20);
+        })).hasMessageContaining("return less");
+        assertThat(ann.cents()).isZero();
+        try (ActorTestKit without = ActorTestKit.of(TestBed.Blank.class).inOrder()) {
+            assertThatThrownBy(() -> without.transactions().request("order", 1).run(this::never))
+                    .hasMessageContaining("transactionRequestIds");
+        }
+    }
+
+    @Test
+    void aNestedLambdaAndItsRequestShareTheFateOfTheOuterOne() {
+        assertThatThrownBy(() -> transactions.run(() -> {
+            order.run(() -> ann.book(1));
+            assertThatThrownBy(() -> transactions.run(() -> ann.book(-5))).isInstanceOf(RefusedException.class);
+        })).hasMessageContaining("rolled back").hasCauseInstanceOf(RefusedException.class);
+        transactions.run(() -> order.run(() -> ann.book(2)));
+        order.run(this::never);
+        assertThat(ann.bookings()).containsExactly(2L);
+    }
+
+    @Test
+    void aListenerHearsTheEndOfEachAttemptAndALateLambdaDoesNotCommit() {
+        SystemTransactions own = (SystemTransactions) transactions;
+        List<End> ends = new ArrayList<>();
+        assertThatThrownBy(() -> own.execute(new OpenTransaction.Options(false, Duration.ofSeconds(1)), () -> {
+            atEnd(ends::add);
+            kay.actors(Purse.class).send("ann", purse -> purse.book(1));
+            kay.advance(Duration.ofSeconds(2));
+            return true;
+        })).hasMessageContaining("timeout of PT1S");
+        own.repeatEach(true);
+        transactions.run(() -> {
+            atEnd(ends::add);
+            ann.book(2);
+        });
+        assertThat(ends).containsExactly(End.ROLLED_BACK, End.REPEATED, End.COMMITTED);
+        assertThat(ann.bookings()).containsExactly(2L);
+    }
+
+    private static void atEnd(Consumer<End> action) {
+        OpenTransaction.current().listen(new OpenTransaction.Listener() {
+            @Override
+            public void beforeCommit() {}
+
+            @Override
+            public void ended(End end) {
+                action.accept(end);
+            }
+        });
+    }
+}

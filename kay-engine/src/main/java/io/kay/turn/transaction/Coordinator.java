@@ -34,6 +34,10 @@ final class Coordinator {
 
         void aborted(Setback setback);
 
+        default CallSource source() {
+            return CallSource.UNTRACED_HANDLER;
+        }
+
         /** Whether it is the application's work, and not kay's housekeeping. */
         default boolean isMetered() {
             return true;
@@ -103,7 +107,8 @@ final class Coordinator {
         transaction.call = call;
         transaction.waitingSince = site.now();
         site.send(call.to(),
-                new Note.Call(transaction.attempt, site.address, Note.ROOT, transaction.progress.withCall(), call));
+                new Note.Call(transaction.attempt, site.address, Note.ROOT, transaction.progress.withCall(), call,
+                        transaction.root.source()));
     }
 
     /** Returns whether a root has waited for it. */

@@ -1,5 +1,7 @@
 package io.kay.turn.transaction;
 
+import io.kay.turn.CallContext;
+
 /** Work of one instance that waits for its lock, or is the root of a transaction. Owner only. */
 public interface Job {
 
@@ -12,6 +14,11 @@ public interface Job {
     /** Whether somebody waits for it. Such work is limited by its askers, while a broadcast may begin millions of transactions. */
     default boolean isAsked() {
         return false;
+    }
+
+    /** Who has sent it, and its span. */
+    default CallContext context() {
+        return CallContext.NONE;
     }
 
     /** The system has stopped first. */

@@ -117,7 +117,7 @@ final class Participant {
             end(branch);
             voteAsReader(attempt);
         } else {
-            branch.state = Branch.State.PREPARED;
+            branch.moveTo(Branch.State.PREPARED);
             store(branch);
             site.turn.watermark().raise();
             vote(branch);
@@ -161,7 +161,7 @@ final class Participant {
             if (branch.state == Branch.State.ACTIVE) {
                 branch.settle(decision.undone());
             }
-            branch.state = Branch.State.COMMITTED;
+            branch.moveTo(Branch.State.COMMITTED);
         }
         return branch;
     }
@@ -177,8 +177,9 @@ final class Participant {
     /** Installs what a lambda itself has sent, in the turn of its decision. The attempt has no branch yet. */
     void commitSends(Attempt attempt, WriteSet writes) {
         Branch branch = new Branch(attempt, site.now());
-        branch.state = Branch.State.COMMITTED;
+        branch.moveTo(Branch.State.COMMITTED);
         branch.writes = writes;
+        branch.sendIn(site.turn.runner().outbox().trace(), writes, site);
         branches.put(attempt, branch);
         install(branch);
     }
@@ -191,7 +192,7 @@ final class Participant {
         assert branch.state == Branch.State.COMMITTED : Invariants.broken("only what is committed is installed");
         installing = true;
         try {
-            installer.install(branch.writes);
+            installer.install(branch.writes, branch.reports);
             end(branch);
         } catch (OutOfMemoryError | RuntimeException e) {
             store(branch);
@@ -245,7 +246,7 @@ final class Participant {
         assert branch.state != Branch.State.COMMITTED || branch.writes.isEmpty()
                 : Invariants.broken("nothing that is committed is dropped");
         branches.remove(branch.attempt);
-        branch.state = Branch.State.ENDED;
+        branch.moveTo(Branch.State.ENDED);
         while (!branch.open.isEmpty()) {
             branch.open.getLast().cancel();
         }
@@ -287,7 +288,7 @@ final class Participant {
     void restore(Attempt attempt, Branch.State state, WriteSet writes) {
         long now = site.services.time().nanoTime();
         Branch branch = new Branch(attempt, now);
-        branch.state = state;
+        branch.moveTo(state);
         branch.writes = writes;
         for (WriteSet.Change change : writes.changes) {
             Lock lock = locks.open(nameOf(change));
@@ -306,7 +307,7 @@ final class Participant {
     void settle(Set<Object> decisions, MessageVisitor sent) {
         for (Branch branch : restored) {
             if (branch.state == Branch.State.COMMITTED || decisions.contains(branch.attempt)) {
-                installer.installChanges(branch.writes);
+                installer.installChanges(branch.writes, null);
                 branch.writes.letters.forEach(sent::visitAll);
             }
             site.stored.remove(Objects.requireNonNull(branch.entry));

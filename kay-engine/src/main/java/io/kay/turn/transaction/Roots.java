@@ -232,6 +232,11 @@ final class Roots {
         }
 
         @Override
+        public CallSource source() {
+            return CallSource.ofHandler(job.context());
+        }
+
+        @Override
         public void voted() {
             runAgain();
         }

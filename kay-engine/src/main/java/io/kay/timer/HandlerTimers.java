@@ -53,6 +53,12 @@ public final class HandlerTimers extends TimerSetter {
 
         /** Runs an action if the running call is undone. */
         void ifUndone(Runnable action);
+
+        /** Whether the effects of the running call may be held back beyond its turn. */
+        boolean mayBeHeld();
+
+        /** Runs one action when they are, and the other when they go on. */
+        void whileHeld(Runnable hide, Runnable show);
     }
 
     public HandlerTimers(Timers all, PartitionTimers own, PartitionTime time, Turn turn) {
@@ -85,13 +91,45 @@ public final class HandlerTimers extends TimerSetter {
         } else {
             startIfMany();
         }
-        beginDelays();
-        TimerHandle timer = homes.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()), null);
+        TimerHandle timer = add(spec);
+        if (turn.mayBeHeld()) {
+            return new HeldTimer(spec, timer);
+        }
         if (turn.isUndoable()) {
             turn.ifUndone(() -> timer.home().cancel(timer, false));
         }
+        return timer;
+    }
+
+    private TimerHandle add(TimerSpec spec) {
+        beginDelays();
+        TimerHandle timer = homes.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()), null);
         added(timer);
         return timer;
+    }
+
+    /** A timer that does not exist while its call is held back, and is set anew afterwards. */
+    private final class HeldTimer implements Timer {
+
+        /** Volatile: replaced by the owner, read by whoever cancels it. */
+        private volatile TimerHandle timer;
+
+        HeldTimer(TimerSpec spec, TimerHandle first) {
+            timer = first;
+            Runnable remove = () -> timer.home().cancel(timer, false);
+            turn.ifUndone(remove);
+            turn.whileHeld(remove, () -> timer = add(spec));
+        }
+
+        @Override
+        public void cancel() {
+            system.registry.calls().whenKept(() -> timer.cancel());
+        }
+
+        @Override
+        public String toString() {
+            return timer.toString();
+        }
     }
 
     private void setNamed(TimerCommand command) {

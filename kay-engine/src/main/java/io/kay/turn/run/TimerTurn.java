@@ -53,4 +53,14 @@ final class TimerTurn implements HandlerTimers.Turn {
     public void ifUndone(Runnable action) {
         turn.runner().call().ifUndone(action);
     }
+
+    @Override
+    public boolean mayBeHeld() {
+        return turn.isEnlisted() && isUndoable();
+    }
+
+    @Override
+    public void whileHeld(Runnable hide, Runnable show) {
+        turn.runner().call().whileHeld(hide, show);
+    }
 }

@@ -27,6 +27,8 @@ final class Lock {
     boolean scheduled;
     /** When the present holders began to hold it. */
     long since;
+    /** Grows whenever it is taken by somebody who may change the instance. */
+    int writers;
     /** For the meters: how many have been waiting, and since when that number holds. */
     int waiting;
     long waitingSince;

@@ -96,6 +96,7 @@ final class Locks {
             lock.guardsQueries = false;
         }
         lock.exclusive |= exclusive;
+        lock.writers += exclusive ? 1 : 0;
         return !lock.holders.contains(attempt) && lock.holders.add(attempt);
     }
 

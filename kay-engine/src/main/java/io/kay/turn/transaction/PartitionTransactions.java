@@ -51,6 +51,7 @@ public final class PartitionTransactions {
     private final BirthWaitlist waitlist;
     private final Requests requests;
     private final RunningRoot root;
+    private final FirstUse firstUse;
     private final Locks locks;
     private final WaitingMessages waiting;
     private final Coordinator coordinator;
@@ -79,6 +80,7 @@ public final class PartitionTransactions {
         this.coordinator = new Coordinator(site);
         this.roots = new Roots(site, locks, coordinator, unique, parts);
         this.root = roots.current;
+        this.firstUse = new FirstUse(site, root);
         this.waiting = roots.waiting;
         this.lambdas = new LambdaRoots(site, coordinator);
         this.callees = new Callees(site, parts, unique);
@@ -91,6 +93,7 @@ public final class PartitionTransactions {
 
     /** Before the first turn, and after the stored state is restored. */
     public void begin() {
+        root.begin();
         if (site.store.count() == 0 && !participant.hasRestored()) {
             claims.skip();
             purge.skip();
@@ -267,6 +270,10 @@ public final class PartitionTransactions {
         return root;
     }
 
+    public FirstUse firstUse() {
+        return firstUse;
+    }
+
     public @Nullable Object call(Object to, @Nullable Object question) {
         return root.call(to, question);
     }
@@ -302,15 +309,23 @@ public final class PartitionTransactions {
     }
 
     /** Undoes the suspended handler of a message, which then waits with its follower. */
-    public void suspend(long instance, Block block, int offset) {
-        Lock lock = locks.open(locks.nameOfRecipient(block, offset));
+    public void suspend(long instance, Block block, int suspended) {
+        Lock lock = locks.open(locks.nameOfRecipient(block, suspended));
         boolean repeatable = root.undo(instance);
+        FirstUse.Birth birth = firstUse.suspend();
+        int offset = birth == null ? suspended : firstUse.offset();
+        boolean unborn = Envelope.isSpawn(Envelope.kind(block, offset));
+        if (unborn) { // first, so that the job counts as a birth, for which broadcasts wait
+            site.store.unspawn(site.store.find(instance), true);
+        }
         if (root.running != null && root.running.job instanceof WaitingMessages.Waiting message) {
             message.continueAt(block, offset);
         }
-        roots.suspend(lock, () -> waiting.add(block, offset), repeatable);
-        if (Envelope.isSpawn(Envelope.kind(block, offset))) {
-            site.store.unspawn(site.store.find(instance), true);
+        Roots.Queued job = roots.suspend(lock, () -> waiting.add(block, offset), repeatable);
+        if (birth != null) {
+            job.birth = birth;
+        }
+        if (unborn) {
             waitlist.born(instance); // what has overtaken the birth waits at the lock from now on
             if (!lock.holders.isEmpty()) {
                 locks.alias(lock, instance);
@@ -320,7 +335,7 @@ public final class PartitionTransactions {
 
     /** Undoes the suspended handler of other work. The job is made unless the work runs as one already. */
     public void suspend(long instance, Supplier<Job> job) {
-        roots.suspend(locks.open(locks.nameOfId(instance)), job, root.undo(instance));
+        var _ = roots.suspend(locks.open(locks.nameOfId(instance)), job, root.undo(instance));
     }
 
     /** Undoes a callee whose thread never returns, and returns whether one was running. Its transaction times out. */

@@ -70,8 +70,9 @@ final class Roots {
      *
      * @param job makes its job, unless it is running as one
      * @param repeatable whether its frame has all that it has drawn, so that its call may leave
+     * @return the job
      */
-    void suspend(Lock lock, Supplier<Job> job, boolean repeatable) {
+    Queued suspend(Lock lock, Supplier<Job> job, boolean repeatable) {
         Frame suspended = current.frame();
         current.endRun();
         Queued root = current.running;
@@ -86,7 +87,11 @@ final class Roots {
         } else {
             suspended.close();
         }
+        root.keep(current.kept);
+        current.kept = null;
+        assert granted || root.kept == null : Invariants.broken("only a run that has the lock is kept");
         locks.wake(lock);
+        return root;
     }
 
     /** Whether a resting job is to try again in the next turn already. */
@@ -129,6 +134,10 @@ final class Roots {
         boolean succeeds;
         /** Whether it counts among the unasked roots. */
         boolean admitted;
+        FirstUse.@Nullable Birth birth;
+        /** Its last run, if only claims have suspended that, and the writers of the lock until then. */
+        private KeptRuns.@Nullable Run kept;
+        private int writers;
 
         Queued(Lock lock, Job job) {
             this.lock = lock;
@@ -166,6 +175,24 @@ final class Roots {
                 current.run(this);
             }
             return true;
+        }
+
+        private void keep(KeptRuns.@Nullable Run run) {
+            current.drop(kept == null ? null : kept.effects());
+            kept = run;
+            writers = lock.writers;
+        }
+
+        /** A kept run outlasts its attempt, unless another transaction may have changed the instance in between. */
+        KeptRuns.@Nullable Run validRun() {
+            if (isOvertaken()) {
+                keep(null);
+            }
+            return kept;
+        }
+
+        private boolean isOvertaken() {
+            return writers != lock.writers;
         }
 
         private void rest() {
@@ -284,6 +311,8 @@ final class Roots {
                 coordinator.abort(transaction);
                 endAttempt();
             }
+            keep(null);
+            current.drop(birth == null ? null : birth.effects());
             jobs--;
             lock.jobs.remove(this);
             leavePlace();

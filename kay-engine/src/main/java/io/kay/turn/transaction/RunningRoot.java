@@ -16,6 +16,7 @@ import io.kay.route.Registry;
 import io.kay.turn.Suspended;
 import io.kay.turn.TransactionHooks;
 import io.kay.turn.TurnState;
+import io.kay.turn.UndoableCall;
 import io.kay.turn.failure.FailedCalls;
 
 /** The run of a handler that is, or may become, the root of a transaction. One for each partition. Owner only. */
@@ -39,6 +40,12 @@ public final class RunningRoot implements TransactionHooks {
     private boolean waits;
     /** What the running handler fails with, as its transaction has no attempt left. */
     private @Nullable RuntimeException failure;
+    /** Whether the running handler has returned without a call of its own, so that only claims can suspend it. */
+    private boolean onlyClaims;
+    /** Null unless the type has unique values. */
+    private @Nullable KeptRuns keptRuns;
+    /** What {@link #undo} has kept of the suspended run, until its job takes it. */
+    KeptRuns.@Nullable Run kept;
 
     RunningRoot(Site site, Locks locks, Roots roots, UniqueValues unique, FailedCalls failures) {
         this.site = site;
@@ -50,7 +57,28 @@ public final class RunningRoot implements TransactionHooks {
         this.calling = turn.undoes() && CallingTypes.calls(turn.type().definition());
     }
 
+    /** Before the first turn. */
+    void begin() {
+        if (calling && unique.exist()) {
+            keptRuns = new KeptRuns(site);
+            turn.dispatchBy(keptRuns);
+        }
+    }
+
+    private void offer(KeptRuns.@Nullable Run run) {
+        if (keptRuns != null) {
+            keptRuns.offer(run);
+        }
+    }
+
+    void drop(UndoableCall.@Nullable Held effects) {
+        if (effects != null) {
+            turn.runner().call().drop(effects);
+        }
+    }
+
     void run(Roots.Queued root) {
+        offer(root.validRun());
         running = root;
         frame = root.ofAttempt;
         if (frame != null) {
@@ -65,6 +93,7 @@ public final class RunningRoot implements TransactionHooks {
 
     /** Ends the running job, unless it is suspended; also one whose thread never returns. */
     void endJob() {
+        offer(null);
         Roots.Queued ended = running;
         running = null;
         endRun();
@@ -144,6 +173,7 @@ public final class RunningRoot implements TransactionHooks {
         }
         waits |= running == null && locks.ofRow(row) != null && (dies || turn.hasChanged(row));
         if (!isSuspended()) {
+            onlyClaims = frame == null || !frame.hasCalled();
             unique.update(row, dies, this::frameForCall);
             conclude(true);
         }
@@ -181,6 +211,7 @@ public final class RunningRoot implements TransactionHooks {
         frame = null;
         failure = null;
         waits = false;
+        onlyClaims = false;
     }
 
     /** Drops the suspension of work that cannot wait. Its caller undoes it, as after any failure. */
@@ -191,8 +222,15 @@ public final class RunningRoot implements TransactionHooks {
 
     /** Undoes the suspended run. Returns whether its frame has all that it has drawn, so that its call may leave. */
     boolean undo(long instance) {
-        frame().undoEffects();
-        turn.undo(site.store.find(instance));
+        int row = site.store.find(instance);
+        if (onlyClaims && keptRuns != null && keptRuns.canKeep()) {
+            kept = keptRuns.take(row);
+            frame().disownIds();
+            frame().undoEffects();
+        } else {
+            frame().undoEffects();
+            turn.undo(row);
+        }
         turn.dispatcher().leave();
         return !endFirstCall(instance);
     }

@@ -47,6 +47,8 @@ public final class Cells {
     public interface Witness {
 
         Script runs(String root, String key, Script.Way way, Script script);
+
+        default void returns(String root, World world) {}
     }
 
     @ActorTrait
@@ -203,6 +205,7 @@ public final class Cells {
                     (root.isEmpty() ? script : witness.runs(root, key(), way, script)).play(new View(this, world));
             if (!root.isEmpty()) {
                 note(world, root + "=" + seen);
+                witness.returns(root, world);
             }
             return seen;
         }

@@ -81,7 +81,7 @@ public final class Faults {
     }
 
     static Callees.Result sending(Callees callees, Invocation call, Callees.Target target, Frame frame,
-            boolean readOnly) throws ReflectiveOperationException {
+            boolean readOnly) {
         Callees.Result result = callees.run(call, target, frame, readOnly);
         if (result.writes() != null) {
             WriteSet sends = new WriteSet();
@@ -93,10 +93,18 @@ public final class Faults {
         return result;
     }
 
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
+    static Object field(Object owner, String name) {
+        try {
+            Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            return field.get(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(name, e);
+        }
+    }
+
+    static boolean never(Roots.Queued root) {
+        return false;
     }
 
     static UUID fresh(Frame frame, Supplier<UUID> fresh) {

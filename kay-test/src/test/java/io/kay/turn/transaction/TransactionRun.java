@@ -28,6 +28,7 @@ import io.kay.Actors;
 import io.kay.Id;
 import io.kay.KayException;
 import io.kay.RefusedException;
+import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
@@ -44,6 +45,7 @@ import io.kay.simulation.CrashingDomains.Domain;
 import io.kay.simulation.LossyCalls;
 import io.kay.simulation.Simulation;
 import io.kay.transaction.Transactions;
+import io.kay.turn.UndoableCall;
 
 /**
  * One seeded run of random transactions on up to three domains, through crashes, moves, freezes, upgrades, lost notes and
@@ -54,7 +56,7 @@ final class TransactionRun implements AutoCloseable {
 
     enum Seen {
         CRASH, MOVE, FREEZE, PREPARED_RESTORED, PREPARED_UPGRADED, NO_ROOM, TAKEN, REPETITION, ALARM, BROADCAST, LAMBDA,
-        DIVERGENCE, GAVE_WAY
+        DIVERGENCE, GAVE_WAY, KEPT_RUN
     }
 
     private static final int EVENTS = 80;
@@ -106,7 +108,18 @@ final class TransactionRun implements AutoCloseable {
     }
 
     private void application(ActorSystemBuilder builder) {
-        Cells.Witness witness = this::witness;
+        Cells.Witness witness = new Cells.Witness() {
+            @Override
+            public Script runs(String root, String key, Script.Way way, Script script) {
+                return witness(root, key, way, script);
+            }
+
+            @Override
+            public void returns(String root, World world) {
+                ((UndoableCall) Faults.field(Faults.field(world, "world"), "call")).whileHeld(() -> {},
+                        () -> resumed(roots.get(root)));
+            }
+        };
         builder.actorType(ActorTypeDefinitions.of(Cells.at(upgraded[starting], "").type()), new Dependencies() {
             @Override
             public <T> T get(int index, Class<T> parameter) {
@@ -143,6 +156,13 @@ final class TransactionRun implements AutoCloseable {
         runs++;
         roots.put(name, new Serial.Root(name, key, way, script, before == null ? runs : before.lastRun(), runs));
         return script;
+    }
+
+    /** A run that was kept for its unique values is put back, which counts as a run in the serial order. */
+    private void resumed(Serial.Root root) {
+        seen.add(Seen.KEPT_RUN);
+        roots.put(root.name(),
+                new Serial.Root(root.name(), root.key(), root.way(), root.script(), root.lastRun(), ++runs));
     }
 
     private void begin() {

@@ -1,0 +1,155 @@
+package io.kay.turn.transaction;
+
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.guard.Invariants;
+import io.kay.message.Block;
+import io.kay.message.Envelope;
+import io.kay.message.MessageType;
+import io.kay.plain.PlainDefinition;
+import io.kay.route.BirthPair;
+import io.kay.state.RowImage;
+import io.kay.state.StateField;
+import io.kay.state.StateLayout;
+import io.kay.store.InstanceStore;
+import io.kay.turn.Ending;
+import io.kay.turn.UndoableCall;
+
+/**
+ * Makes the birth at a first use depend on the call that it came with, for classes without a {@code @Spawn} method. If
+ * that call is refused or fails, no instance stays. While it is suspended, the instance is unborn again, so that no
+ * commit has it. Owner only.
+ */
+public final class FirstUse {
+
+    private final Site site;
+    private final InstanceStore store;
+    private final RunningRoot root;
+    /** Null until the first birth has shown it. */
+    private @Nullable Boolean applies;
+    /** Whether the call of a newborn runs. The other fields then describe its birth. */
+    private boolean open;
+    private long id;
+    private int offset;
+    private UndoableCall.@Nullable Held effects;
+
+    /** A birth that is taken back. Its initializers may have drawn values, so they do not run again. */
+    record Birth(long id, RowImage state, UndoableCall.@Nullable Held effects) {}
+
+    FirstUse(Site site, RunningRoot root) {
+        this.site = site;
+        this.store = site.store;
+        this.root = root;
+    }
+
+    /** A replay of a journal must find each instance that an earlier release has left. */
+    public void keepAllBirths() {
+        applies = false;
+    }
+
+    /** The birth at an offset has returned, and is about to be kept. Its only effect can be a row of history. */
+    public void born(Block block, int at) {
+        if (Boolean.FALSE.equals(applies) || !BirthPair.isAt(block, at) || !isImplicit(block, at)
+                || (root.running != null && root.running.transaction != null)) { // it has claimed a unique value
+            return;
+        }
+        UndoableCall call = site.turn.runner().call();
+        begin(block, at, call.isOpen() && site.turn.runner().outbox().hasWritten() ? call.hold() : null);
+    }
+
+    private boolean isImplicit(Block block, int at) {
+        if (applies == null) {
+            ActorTypeDefinition<?> type = site.turn.type().definition();
+            MessageType birth = site.routing.registry().messages().of(Envelope.tag(block, at));
+            applies = type instanceof PlainDefinition plain && plain.firstUse(Objects.requireNonNull(type.key())
+                    .of(birth.untyped().read(block, at + Envelope.size(Envelope.SPAWN)))) != null;
+        }
+        return applies;
+    }
+
+    private void begin(Block block, int at, UndoableCall.@Nullable Held held) {
+        open = true;
+        id = Envelope.recipient(block, at);
+        offset = at;
+        if (held != null) {
+            effects = held;
+            UndoableCall call = site.turn.runner().call();
+            call.whenKept(() -> call.precede(held));
+        }
+    }
+
+    /** Gives a new row the birth that the running job has taken back, and returns whether there is one. */
+    public boolean resumes(int row, Block block, int at) {
+        Roots.Queued job = root.running;
+        Birth birth = job == null ? null : job.birth;
+        if (job == null || birth == null) {
+            return false;
+        }
+        assert birth.id == store.id(row) : Invariants.broken("a job has one birth");
+        store.touchForRollback(row);
+        site.turn.dispatcher().at(store.chunk(row), store.offset(row));
+        birth.state.restore(store.chunk(row), store.offset(row), store.tails());
+        store.alarms().include(row);
+        job.birth = null;
+        begin(block, at, birth.effects);
+        return true;
+    }
+
+    /** Where the last birth lies in its block. */
+    int offset() {
+        return offset;
+    }
+
+    /** The call is suspended and undone. Returns the birth that is to be taken back too, if there is one. */
+    @Nullable
+    Birth suspend() {
+        if (!open) {
+            return null;
+        }
+        int row = store.find(id);
+        MemorySegment chunk = store.chunk(row);
+        StateLayout layout = store.layout();
+        List<byte[]> contents = layout.fields()
+                .stream()
+                .filter(StateField::hasTail)
+                .map(field -> store.tails().content(chunk, store.offset(row), field))
+                .toList();
+        return new Birth(id, RowImage.of(layout, layout.copy(chunk, store.offset(row)), contents), close());
+    }
+
+    /** The call has thrown. A message that waits for a retry needs its recipient. */
+    public void failed(Ending ending) {
+        if (!open || ending == Ending.PARKED || ending == Ending.HELD || ending == Ending.PANICKED) {
+            confirm();
+            return;
+        }
+        root.drop(close());
+        int row = store.find(id);
+        if (row != InstanceStore.NONE) {
+            store.remove(row); // its tombstone remembers the refusal of a request
+        }
+    }
+
+    /** The instance stays. */
+    public void confirm() {
+        UndoableCall.Held held = close();
+        if (held != null) {
+            site.turn.runner().call().release(held, site.turn.dispatcher());
+        }
+    }
+
+    private UndoableCall.@Nullable Held close() {
+        UndoableCall.Held held = effects;
+        open = false;
+        if (held != null) {
+            effects = null;
+            site.turn.runner().call().precede(null);
+        }
+        return held;
+    }
+}

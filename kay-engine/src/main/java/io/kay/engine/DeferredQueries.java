@@ -84,9 +84,4 @@ final class DeferredQueries implements QuerySource {
     public Consumer<List<? extends Row<?>>> newSizeCheck() {
         return rows().newSizeCheck();
     }
-
-    @Override
-    public boolean isInHandler() {
-        return rows().isInHandler();
-    }
 }

@@ -30,6 +30,7 @@ import io.kay.query.QuerySource.Scope;
 import io.kay.stale.StaleReads;
 import io.kay.state.KeyFormat;
 import io.kay.state.StateField;
+import io.kay.worker.WorkerMarks;
 
 /**
  * A query over the instances of one actor type, on all machines. Immutable; any thread may run it, any number of times.
@@ -133,10 +134,10 @@ public final class Query<A> {
         return source.now();
     }
 
-    /** {@return whether this thread is running a handler or the lambda of a transaction} */
+    /** {@return whether this thread is running a handler that can be undone, or the lambda of a transaction} */
     @Internal
     public boolean isInTransaction() {
-        return OpenTransaction.current() != null || source.isInHandler();
+        return OpenTransaction.current() != null || WorkerMarks.isInUndoableHandler();
     }
 
     /** {@return the names of the fields in its rows} */

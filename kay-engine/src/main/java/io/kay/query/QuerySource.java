@@ -23,11 +23,6 @@ public interface QuerySource {
     /** {@return the time of day by the clock of the system} */
     Instant now();
 
-    /** {@return whether this thread is running a handler} */
-    default boolean isInHandler() {
-        return false;
-    }
-
     /**
      * {@return what runs the queries of another type of the same system}
      *

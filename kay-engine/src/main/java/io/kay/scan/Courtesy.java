@@ -4,7 +4,6 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.reply.PendingAsks;
 import io.kay.route.Mailbox;
 import io.kay.turn.Runner;
-import io.kay.worker.Worker;
 import io.kay.worker.Workers;
 
 /** How queries make room for messages. Any thread. */
@@ -29,12 +28,6 @@ public final class Courtesy {
         this.time = time;
         this.latestAsk = asks.latest();
         this.askedUntil = time.nanoTime();
-    }
-
-    /** A worker that may stand aside is running continuations, and no handler. */
-    boolean isInHandler() {
-        Worker worker = workers.current();
-        return worker != null && !worker.mayStandAside();
     }
 
     /** How many workers a query may use now. Askers need processors too, and would wait milliseconds for a busy one. */

@@ -27,6 +27,7 @@ import io.kay.route.Registry;
 import io.kay.stale.StaleReads;
 import io.kay.turn.transaction.TransactionReads;
 import io.kay.turn.transaction.UniqueRule;
+import io.kay.worker.WorkerMarks;
 
 /** Sends the plans of one actor type to all domains, and merges what they find. Any thread. */
 final class TypeQueries implements QuerySource {
@@ -84,11 +85,6 @@ final class TypeQueries implements QuerySource {
     @Override
     public Instant now() {
         return host.time.now();
-    }
-
-    @Override
-    public boolean isInHandler() {
-        return host.courtesy.isInHandler();
     }
 
     QueryHost host() {
@@ -168,7 +164,7 @@ final class TypeQueries implements QuerySource {
                         .run(mayLock && !scope.inspecting() ? lockables.in(scope.where()) : null, reading, advice);
             }
             QueryWarning.NOT_LOCKED.log(rows, scope, "the transaction is one of another ActorSystem. Query before it");
-        } else if (isInHandler()) {
+        } else if (WorkerMarks.isInUndoableHandler()) {
             QueryWarning.IN_HANDLER.log(rows, scope, "");
         }
         return startAlone(scope.allowing(StaleReads.allowed(scope.staleness())), reading, advice);

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.plain.OpenTransaction;
 import io.kay.reply.Throttled;
 import io.kay.route.KeySuffix;
 import io.kay.route.RegisteredType;
@@ -28,6 +29,8 @@ public final class TransactionReads {
     private final Supplier<@Nullable Attempt> attempt;
     private final Function<Invocation, Outcome> exchange;
     private final Set<Object> named = new HashSet<>();
+    /** An older build counts each read that it refuses as a call, so no read follows the first such. */
+    private @Nullable NotLocked unsupported;
 
     /** What the open transaction of a lambda is too. */
     public interface Source {
@@ -53,7 +56,7 @@ public final class TransactionReads {
      * What a transaction has done before a query that takes no locks.
      *
      * @param locks whether it has locked anything
-     * @param changes whether it has changed an instance of the queried type, or is to spawn one
+     * @param changes whether it has changed an instance of the queried type, or is to spawn or send to one
      */
     public record Guard(boolean locks, boolean changes) {}
 
@@ -116,21 +119,28 @@ public final class TransactionReads {
     /** Makes the locks so far exclusive, unless the transaction only reads, so that they guard a query of a type. */
     public Guard guard(RegisteredType<?> type) {
         Attempt begun = attempt.get();
+        boolean sent = OpenTransaction.current() instanceof LambdaAttempt open && open.hasSentTo(type.number());
         if (begun == null) {
-            return new Guard(false, false);
+            return new Guard(false, sent);
         }
         Read.OfBranches all = (Read.OfBranches) Read
                 .of(ask(new Read.OfBranches(type.number(), 0, false, false).at(begun.root(), Bytes.NONE)));
-        return new Guard(all.locks(), all.changes());
+        return new Guard(all.locks(), sent || all.changes());
     }
 
     private byte[] ask(Invocation read) {
+        if (unsupported != null) {
+            throw unsupported;
+        }
         Outcome outcome = exchange.apply(read);
         return switch (outcome.kind()) {
             case ANSWER -> outcome.bytes();
             case ILLEGAL -> throw new NotLocked(outcome.text());
-            case UNAVAILABLE -> throw new NotLocked("a machine that takes part runs an older kay, or lacks the type."
-                    + " That ends when all machines have one version");
+            case UNAVAILABLE -> {
+                unsupported = new NotLocked("a machine that takes part runs an older kay, or lacks the type."
+                        + " That ends when all machines have one version");
+                throw unsupported;
+            }
             default -> throw new Throttled(outcome.text()).forAsker();
         };
     }

@@ -165,13 +165,19 @@ class JoinedQueriesTests {
                     library.members.of("bob").buy("a", 2);
                     var _ = library.repository.findByTitle("a");
                 });
+                kay.transactions().run(() -> {
+                    library.members.of("bob").check();
+                    library.books.send("a", book -> book.set(3));
+                    var _ = library.repository.count();
+                });
             }
         }
 
         assertThat(log.getAll().lines().filter(line -> line.contains("Logged once for " + getClass().getName())))
                 .satisfiesExactly(line -> assertThat(line).contains("Books.count locks nothing"),
                         line -> assertThat(line).contains("Books.count locks nothing"),
-                        line -> assertThat(line).contains("Books.findByTitle", "may miss"));
+                        line -> assertThat(line).contains("Books.findByTitle", "may miss"),
+                        line -> assertThat(line).contains("Books.count", "may miss"));
     }
 
     @Test

@@ -153,8 +153,7 @@ final class NoteRouter {
             out.writeLong(clock.get());
             for (Addressed next; out.size() < BATCH_BYTES && (next = waiting.poll()) != null;) {
                 batch.add(next);
-                out.writeLong(next.to);
-                codec.write(next.note, out);
+                codec.write(next.to, next.note, out);
             }
         }
 

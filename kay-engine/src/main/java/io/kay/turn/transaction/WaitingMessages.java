@@ -3,17 +3,15 @@ package io.kay.turn.transaction;
 import java.lang.foreign.MemorySegment;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.kay.inbox.Inbox;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.message.TraceContext;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.state.RowAccess;
 import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
+import io.kay.turn.CallContext;
 import io.kay.turn.NamedRecipients;
 import io.kay.turn.Parking;
 
@@ -48,7 +46,7 @@ final class WaitingMessages {
     final class Waiting implements Job {
 
         private final long since;
-        private final @Nullable TraceContext trace;
+        private final CallContext context;
         private final StoredEntries.Entry entry;
         private byte[] letter;
         private int messages;
@@ -56,7 +54,7 @@ final class WaitingMessages {
 
         private Waiting(Block block, int offset) {
             since = block.filledSince() == 0 ? site.services.time().nanoTime() : block.filledSince();
-            trace = block.trace();
+            context = site.turn.probe().postpone();
             letter = Parking.letter(block, offset);
             enter(block, offset);
             KeyedRows keys = site.store.keys();
@@ -108,6 +106,7 @@ final class WaitingMessages {
             } catch (OutOfMemoryError _) {
                 block = site.routing.blocks().onHeap(letter.length);
             }
+            site.turn.probe().resume(context);
             loop.accept(fill(block));
         }
 
@@ -119,13 +118,20 @@ final class WaitingMessages {
         private Block fill(Block block) {
             MemorySegment.copy(letter, 0, block.bytes(), RowAccess.BYTE, 0, letter.length);
             block.fill(since);
-            block.trace(trace);
+            block.origin(context.sender());
+            block.trace(context.trace());
             block.appendAll(letter.length, messages);
             return block;
         }
 
         @Override
+        public CallContext context() {
+            return context;
+        }
+
+        @Override
         public void end() {
+            context.end(null);
             count(-1);
             site.stored.remove(entry);
         }

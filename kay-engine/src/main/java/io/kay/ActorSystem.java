@@ -21,6 +21,9 @@ import io.kay.annotation.CheckReturnValue;
  * system.sendAfter(Duration.ofDays(1), wallets.key("ann"), wallets.message(wallet -> wallet.deposit(5)));
  * }</pre>
  *
+ * <p>In a {@linkplain io.kay.transaction.Transactions transaction}, and in a handler with the policy undo, sends, spawns
+ * and timers take effect with its commit, and not when their method returns. What cannot take part logs a warning.
+ *
  * <p>Messages from outside are limited. While the recipient's inbox is full, the calling thread waits as long as
  * configured and then gets an {@link InboxFullException}. If it is interrupted while waiting, it gets a
  * {@link SendInterruptedException} at once. Essential messages, including essential questions, never wait for room.

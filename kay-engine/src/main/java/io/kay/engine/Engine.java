@@ -54,6 +54,7 @@ import io.kay.message.MessageType;
 import io.kay.parking.ParkedMessages;
 import io.kay.parking.run.ParkingLot;
 import io.kay.persistence.Snapshots;
+import io.kay.plain.CallingActors;
 import io.kay.plain.OpenTransaction;
 import io.kay.plain.OpenTransaction.Options;
 import io.kay.plain.OutsideCalls;
@@ -736,6 +737,11 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
         if (shown().stream().anyMatch(domain -> domain.workers.isCurrent())) {
             throw new IllegalStateException(
                     "A handler is a transaction already, and must not wait for another; call by world.of");
+        }
+        if (CallingActors.isOnEventLoop()) {
+            throw new IllegalStateException(
+                    "A transaction waits for its calls, which the thread " + Thread.currentThread().getName()
+                            + " must not; run it on Schedulers.boundedElastic(), or make the calls in a handler");
         }
         return parts.lambdas.run(calls, options, forcesRepetition, limits::checked);
     }

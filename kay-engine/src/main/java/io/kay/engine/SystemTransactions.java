@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
 import io.kay.plain.Caller;
-import io.kay.plain.CallingActors;
 import io.kay.plain.KeptValues;
 import io.kay.plain.LambdaRequest;
 import io.kay.plain.OpenTransaction;
@@ -58,7 +57,7 @@ public final class SystemTransactions extends Caller implements Transactions {
 
     /** Runs a lambda as a transaction, or as a part of the one that is open. */
     public <R extends @Nullable Object> R execute(Options options, Supplier<R> calls) {
-        Backend backend = backend();
+        Backend backend = system.get();
         return backend.transact(calls, options, backend.repeatsEach().get());
     }
 
@@ -104,15 +103,6 @@ public final class SystemTransactions extends Caller implements Transactions {
         private <R> R once(LambdaRequest request, Supplier<R> calls) {
             return transactions.get(() -> Objects.requireNonNull(OpenTransaction.current()).once(request, calls));
         }
-    }
-
-    private Backend backend() {
-        if (CallingActors.isOnEventLoop()) {
-            throw new IllegalStateException(
-                    "A transaction waits for its calls, which the thread " + Thread.currentThread().getName()
-                            + " must not; run it on Schedulers.boundedElastic(), or make the calls in a handler");
-        }
-        return system.get();
     }
 
     @Override

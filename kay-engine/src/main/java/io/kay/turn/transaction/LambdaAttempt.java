@@ -409,8 +409,8 @@ public final class LambdaAttempt extends OpenTransaction
 
     private Response request(Attempt known, @Nullable Invocation call, boolean keeps) {
         long nanosLeft = retries.nanosLeft(time.nanoTime());
-        Request request =
-                new Request(known, nanosLeft, retries.patienceNanos(), call, keeps, keeps ? letters() : List.of());
+        Request request = new Request(known, nanosLeft, retries.patienceNanos(), call, keeps,
+                keeps ? letters() : List.of(), CallSource.ofLambda(domain.routing.tracing()));
         Duration timeout = keeps ? domain.options.timeout()
                 : domain.options.timeout().dividedBy(10).plusNanos(Math.max(0, nanosLeft));
         int home = Id.domain(known.root());

@@ -29,10 +29,10 @@ final class LambdaProtocol {
      * @param letters what the lambda itself has sent, if it keeps
      */
     record Request(Attempt attempt, long nanosLeft, long patience, @Nullable Invocation call, boolean keeps,
-            List<byte[]> letters) {
+            List<byte[]> letters, CallSource source) {
 
         Request with(List<byte[]> sent) {
-            return new Request(attempt, nanosLeft, patience, call, keeps, sent);
+            return new Request(attempt, nanosLeft, patience, call, keeps, sent, source);
         }
 
         boolean begins() {
@@ -49,12 +49,14 @@ final class LambdaProtocol {
                     codec.write(call, out);
                 }
                 out.writeBoolean(keeps);
+                source.write(out); // the release Elm neither writes nor reads it
             });
         }
 
         static Request of(byte[] bytes, NoteCodec codec) {
             return Bytes.parse(bytes, in -> new Request(Attempt.read(in), in.readLong(), in.readLong(),
-                    in.readBoolean() ? codec.readInvocation(in) : null, in.readBoolean(), List.of()));
+                    in.readBoolean() ? codec.readInvocation(in) : null, in.readBoolean(), List.of(),
+                    in.available() > 0 ? CallSource.read(in) : CallSource.ofLambda(null)));
         }
     }
 

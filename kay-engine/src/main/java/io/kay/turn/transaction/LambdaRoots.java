@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.Id;
+import io.kay.message.TraceContext;
+import io.kay.route.Outbox;
 import io.kay.turn.transaction.LambdaProtocol.Request;
 import io.kay.turn.transaction.LambdaProtocol.Response;
 
@@ -47,9 +49,11 @@ final class LambdaRoots {
         private CompletableFuture<Response> response = new CompletableFuture<>();
         private Progress progress = Progress.NONE;
         private List<byte[]> letters = List.of();
+        private CallSource source;
 
         Root(Request first, Participant participant) {
             this.participant = participant;
+            source = first.source();
             long age = first.attempt().age() == LambdaProtocol.NO_AGE ? site.domain.router.nextAge()
                     : first.attempt().age();
             transaction = coordinator.begin(this, age, first.attempt().readOnly(), first.nanosLeft(), first.patience());
@@ -57,6 +61,7 @@ final class LambdaRoots {
 
         void serve(Request request, CompletableFuture<Response> next) {
             response = next;
+            source = request.source();
             Invocation call = request.call();
             if (call == null) {
                 letters = request.letters();
@@ -73,6 +78,11 @@ final class LambdaRoots {
             } else {
                 coordinator.call(transaction, call);
             }
+        }
+
+        @Override
+        public CallSource source() {
+            return source;
         }
 
         @Override
@@ -101,7 +111,11 @@ final class LambdaRoots {
             Attempt of = transaction.attempt;
             WriteSet writes = new WriteSet();
             writes.letters.addAll(letters);
+            Outbox outbox = site.turn.runner().outbox();
+            TraceContext before = outbox.trace();
+            outbox.trace(source.trace());
             participant.commitSends(new Attempt(of.root(), of.start(), -of.number(), of.age(), false), writes);
+            outbox.trace(before);
             site.turn.runner().publishSent(); // what the lambda's thread sends next must not overtake them
         }
 

@@ -50,7 +50,7 @@ import io.kay.timer.Repeat;
 import io.kay.turn.Runner;
 import io.kay.turn.UndoableCall;
 import io.kay.turn.run.Partition;
-import io.kay.turn.transaction.PartitionTransactions;
+import io.kay.turn.transaction.RunningRoot;
 
 /** The world of the handlers that one worker runs. */
 public final class TurnWorld extends CallingWorld {
@@ -124,14 +124,14 @@ public final class TurnWorld extends CallingWorld {
 
     @Override
     public <A> Id<A> spawn(Spawning<A> spawning) {
-        PartitionTransactions transactions = here().transactions();
+        RunningRoot root = here().transactions().root();
         admit(spawning);
-        return new Id<>(transactions.repeatsDraws() ? transactions.spawn(spawning) : outbox.spawn(spawning));
+        return new Id<>(root.repeatsDraws() ? root.spawn(spawning) : outbox.spawn(spawning));
     }
 
     @Override
     public @Nullable Object invoke(Object to, @Nullable Object question) {
-        return here().transactions().call(to, question);
+        return here().transactions().root().call(to, question);
     }
 
     @Override
@@ -273,6 +273,9 @@ public final class TurnWorld extends CallingWorld {
     private void abandonIfUndone(Partition asker, PendingReply<?> reply) {
         if (call.isOpen()) {
             call.ifUndone(() -> asker.replies().abandon(reply));
+            if (asker.turn().isEnlisted()) {
+                call.whileHeld(() -> asker.replies().hide(reply), () -> asker.replies().show(reply));
+            }
         }
     }
 
@@ -390,11 +393,11 @@ public final class TurnWorld extends CallingWorld {
     }
 
     private <R> Reply<R> offloaded(Callable<R> work) {
-        here();
+        Partition asker = here();
         Objects.requireNonNull(work, "work");
         CompletableFuture<R> future = new CompletableFuture<>();
         Callable<R> traced = BlockingTasks.within(services.sender.routing().tracing(), outbox.trace(), work);
-        call.whenKept(() -> worker.completions().afterTurn(() -> services.offloaded.run(traced, future)));
+        call.whenKept(() -> asker.turn().completions().afterTurn(() -> services.offloaded.run(traced, future)));
         return deliver(null, future);
     }
 
@@ -463,14 +466,14 @@ public final class TurnWorld extends CallingWorld {
     @Override
     public Instant now() {
         Partition running = here();
-        return running.transactions().repeatsDraws() ? running.transactions().now()
+        return running.transactions().root().repeatsDraws() ? running.transactions().root().now()
                 : Instant.ofEpochSecond(0, running.turn().now());
     }
 
     @Override
     public UUID newUuid() {
         Partition running = here();
-        return running.transactions().repeatsDraws() ? running.transactions().uuid(running.uuids()::next)
+        return running.transactions().root().repeatsDraws() ? running.transactions().root().uuid(running.uuids()::next)
                 : running.uuids().next();
     }
 }

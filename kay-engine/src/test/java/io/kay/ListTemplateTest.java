@@ -128,8 +128,12 @@ class ListTemplateTest {
                                 @Override
                                 public int[] toArray() {
                                     long word = word();
-                                    int[] copy = new int[Tails.size(word)];
-                                    if (copy.length > 0) {
+                                    int[] copy = new int[size(word)];
+                                    if (Tails.isPaged(word)) {
+                                        for (int i = 0; i < copy.length; i++) {
+                                            copy[i] = get(i);
+                                        }
+                                    } else if (copy.length > 0) {
                                         MemorySegment.copy(tail(word), RowAccess.LONG, at(word, 0), copy, 0, copy.length);
                                     }
                                     return copy;

@@ -40,6 +40,11 @@ public final class CommitOutput extends OutputStream {
         public TooLargeException(int limit) {
             super("A commit has more than " + limit + " bytes");
         }
+
+        /** For a commit that needs a snapshot for another reason than its size. */
+        public TooLargeException(String reason) {
+            super(reason);
+        }
     }
 
     public CommitOutput(int limit) {

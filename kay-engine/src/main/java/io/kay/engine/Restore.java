@@ -94,6 +94,7 @@ final class Restore {
         }
         events = new Events(parts.ingress, parts.partitions, parts.panics, parts.resolver, times.beginning());
         if (recordedTime) {
+            parts.storage.pages().forbid();
             events.connect();
             times.restore();
         }

@@ -1,20 +1,82 @@
 package io.kay.plain;
 
 import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-/** A stored list as a {@link java.util.Set} in the order of insertion, for one call. */
+import io.kay.state.PageHashes;
+import io.kay.state.StoredCollection;
+
+/**
+ * A stored list as a {@link java.util.Set} in the order of insertion, for one call. A large one finds its elements by
+ * {@link PageHashes}. Only a change builds that table, as a call that reads must not write; until then, it searches.
+ */
 public final class SetView<E> extends AbstractSet<E> {
 
     private final ListView<E> elements;
+    private final Class<?> type;
 
+    /** For code that Elm has generated. */
     public SetView(ListView<E> elements) {
+        this(elements, Object.class);
+    }
+
+    public SetView(ListView<E> elements, Class<?> type) {
         this.elements = elements;
+        this.type = type;
+    }
+
+    /** Returns null for a small set. */
+    private @Nullable PageHashes table() {
+        StoredCollection stored = elements.collection();
+        return stored != null && stored.isLarge() ? stored.hashes(ElementHash.of(type).stamp()) : null;
+    }
+
+    private @Nullable PageHashes validTable() {
+        PageHashes table = table();
+        return table != null && table.isValid() ? table : null;
+    }
+
+    private void ensureTable() {
+        PageHashes table = table();
+        if (table != null) {
+            table.ensure(this::hashAt);
+        }
+    }
+
+    /** Two copies of an element differ in their hashes if these depend on identity. */
+    private long hashAt(int index) {
+        ElementHash function = ElementHash.of(type);
+        long hash = function.hash(elements.decode(index));
+        return function.isOwn() || hash == function.hash(elements.decode(index)) ? hash : ElementHash.NONE;
+    }
+
+    private int indexOf(@Nullable Object element, @Nullable PageHashes table) {
+        long hash = table == null ? ElementHash.NONE : ElementHash.of(type).hash(element);
+        if (table != null && hash != ElementHash.NONE) {
+            return table.find(hash, index -> Objects.equals(element, elements.get(index)));
+        }
+        int index = 0;
+        for (E other : elements) {
+            if (Objects.equals(element, other)) {
+                return index;
+            }
+            index++;
+        }
+        return -1;
     }
 
     @Override
@@ -23,8 +85,35 @@ public final class SetView<E> extends AbstractSet<E> {
     }
 
     @Override
+    public boolean contains(@Nullable Object element) {
+        return indexOf(element, validTable()) >= 0;
+    }
+
+    @Override
     public Iterator<E> iterator() {
-        return elements.iterator();
+        return new Iterator<>() {
+            private final Iterator<E> cursor = elements.iterator();
+            private int next;
+
+            @Override
+            public boolean hasNext() {
+                return cursor.hasNext();
+            }
+
+            @Override
+            public E next() {
+                E element = cursor.next();
+                next++;
+                return element;
+            }
+
+            @Override
+            public void remove() {
+                takeOut(next - 1, cursor::remove);
+                next--;
+                ensureTable();
+            }
+        };
     }
 
     @Override
@@ -34,7 +123,115 @@ public final class SetView<E> extends AbstractSet<E> {
 
     @Override
     public boolean add(E element) {
-        return !elements.contains(element) && elements.add(element);
+        PageHashes table = validTable();
+        if (indexOf(element, table) >= 0) {
+            return false;
+        }
+        elements.add(element);
+        if (table != null) {
+            table.added(size() - 1, hashAt(size() - 1));
+        }
+        ensureTable();
+        return true;
+    }
+
+    @Override
+    public boolean addAll(Collection<? extends E> added) {
+        if (added.size() <= ListView.FEW || validTable() != null) {
+            return super.addAll(added);
+        }
+        ElementHash function = ElementHash.of(type);
+        List<E> all = new ArrayList<>(elements);
+        int before = all.size();
+        all.addAll(added);
+        // A class with equals but without hashCode shows that only once an element is stored.
+        if (before == 0) {
+            elements.add(all.getFirst());
+        }
+        boolean hashed = hashAt(0) != ElementHash.NONE;
+        Map<Long, List<E>> seen = new HashMap<>();
+        for (int i = 0, stored = size(); i < all.size(); i++) {
+            E element = all.get(i);
+            List<E> alike = seen.computeIfAbsent(hashed ? function.hash(element) : 0, _ -> new ArrayList<>(1));
+            if (i < stored || (!alike.contains(element) && elements.add(element))) {
+                alike.add(element);
+            }
+        }
+        if (size() > before) {
+            ensureTable();
+        }
+        return size() > before;
+    }
+
+    @Override
+    public boolean remove(@Nullable Object element) {
+        int index = indexOf(element, validTable());
+        if (index >= 0) {
+            takeOut(index, () -> elements.removeRange(index, index + 1));
+            ensureTable();
+        }
+        return index >= 0;
+    }
+
+    /** Runs a change that removes or replaces an element, and takes that out of the table. */
+    private void takeOut(int index, Runnable change) {
+        PageHashes table = validTable();
+        if (table == null || index < 0 || index >= size()) {
+            change.run();
+            return;
+        }
+        long hash = hashAt(index);
+        int slot = table.slot(index, hash);
+        change.run();
+        table.removed(slot, hash);
+    }
+
+    @Override
+    public boolean removeIf(Predicate<? super E> filter) {
+        BitSet removed = elements.matching(filter);
+        if (removed.isEmpty()) {
+            return false;
+        }
+        if (validTable() == null || removed.cardinality() > size() / 4) {
+            elements.removeEach(removed);
+        } else {
+            for (int i = removed.length() - 1; i >= 0; i = removed.previousSetBit(i - 1)) {
+                int index = i;
+                takeOut(index, () -> elements.removeRange(index, index + 1));
+            }
+        }
+        ensureTable();
+        return true;
+    }
+
+    /** Unlike {@link AbstractSet}, it never searches a long list once for each element. */
+    @Override
+    public boolean removeAll(Collection<?> removed) {
+        if (removed instanceof Set && removed.size() >= size()) {
+            return removeIf(removed::contains);
+        }
+        if (isSlowToSearchFor(removed)) {
+            return removeIf(new HashSet<>(removed)::contains);
+        }
+        boolean changed = false;
+        for (Object element : new ArrayList<>(removed)) {
+            changed |= remove(element);
+        }
+        return changed;
+    }
+
+    @Override
+    public boolean retainAll(Collection<?> kept) {
+        return removeIf(Predicate.not(kept::contains));
+    }
+
+    @Override
+    public boolean containsAll(Collection<?> others) {
+        return isSlowToSearchFor(others) ? new HashSet<>(elements).containsAll(others) : super.containsAll(others);
+    }
+
+    private boolean isSlowToSearchFor(Collection<?> others) {
+        return others.size() > ListView.FEW && table() != null && validTable() == null && hashAt(0) != ElementHash.NONE;
     }
 
     @Override
@@ -48,9 +245,25 @@ public final class SetView<E> extends AbstractSet<E> {
 
     public void assign(@Nullable Collection<? extends E> assigned) {
         elements.assign(assigned);
+        if (elements.row() instanceof StoredCollection stored && stored.isLarge()) { // the view may be detached
+            stored.hashes(ElementHash.of(type).stamp()).ensure(this::hashAt);
+        }
     }
 
     public void flush() {
-        elements.flush();
+        if (elements instanceof TrackingList<E> tracking && validTable() != null) {
+            tracking.flush(this::rewrite);
+            ensureTable();
+        } else {
+            elements.flush();
+        }
+    }
+
+    private void rewrite(E element, int index) {
+        takeOut(index, () -> elements.write(index, element));
+        PageHashes table = validTable();
+        if (table != null) {
+            table.added(index, hashAt(index));
+        }
     }
 }

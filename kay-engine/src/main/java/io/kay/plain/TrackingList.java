@@ -1,10 +1,8 @@
 package io.kay.plain;
 
 import java.util.AbstractList;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
+import java.util.function.ObjIntConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +16,7 @@ public final class TrackingList<E> extends ListView<E> {
 
     private final ListView<E> stored;
     private final ValueCodec<E> codec;
-    /** The objects of the elements from {@link #first} on; null for an element that the handler does not have. */
-    private final List<@Nullable E> known = new ArrayList<>();
-    private int first;
+    private final KnownElements<E> known = new KnownElements<>();
 
     public TrackingList(ListView<E> stored, ValueCodec<E> codec) {
         super(stored.scope());
@@ -40,30 +36,18 @@ public final class TrackingList<E> extends ListView<E> {
     @Override
     protected int count() { return stored.count(); }
 
-    private boolean spans(int index) {
-        return index >= first && index - first < known.size();
-    }
+    @Override
+    protected @Nullable Object row() { return stored.row(); }
 
-    private void remember(int index, E element) {
-        if (known.isEmpty()) {
-            first = index;
-        } else if (index < first) { // doubles the room, so that a loop from the end takes linear time
-            int start = Math.clamp(first - known.size(), 0, index);
-            known.addAll(0, Collections.<@Nullable E>nCopies(first - start, null));
-            first = start;
-        }
-        while (!spans(index)) {
-            known.add(null);
-        }
-        known.set(index - first, element);
-    }
+    @Override
+    E decode(int index) { return stored.read(index); }
 
     @Override
     protected E read(int index) {
-        E element = spans(index) ? known.get(index - first) : null;
+        E element = known.get(index);
         if (element == null) {
             element = stored.read(index);
-            remember(index, element);
+            known.put(index, element);
         }
         return element;
     }
@@ -71,32 +55,34 @@ public final class TrackingList<E> extends ListView<E> {
     @Override
     protected void write(int index, E element) {
         stored.write(index, element);
-        remember(index, element);
+        known.put(index, element);
     }
 
     @Override
     protected void insert(int index, E element) {
         stored.insert(index, element);
-        if (spans(index)) {
-            known.add(index - first, null);
-        } else if (index < first) {
-            first++;
-        }
-        remember(index, element);
+        known.shift(index, 1);
+        known.put(index, element);
     }
 
     @Override
     protected void append(E element) {
         stored.append(element);
-        remember(count() - 1, element);
+        known.put(count() - 1, element);
     }
 
     @Override
     protected E delete(int index) {
         E element = read(index);
         var _ = stored.delete(index);
-        known.remove(index - first);
+        known.remove(index, index + 1);
         return element;
+    }
+
+    @Override
+    void deleteRange(int from, int to) {
+        stored.deleteRange(from, to);
+        known.remove(from, to);
     }
 
     @Override
@@ -121,11 +107,15 @@ public final class TrackingList<E> extends ListView<E> {
 
     @Override
     public void flush() {
-        for (int i = 0; i < known.size(); i++) {
-            E element = known.get(i);
-            if (element != null && CallScope.differs(codec, element, stored.read(first + i))) {
-                stored.write(first + i, element);
+        flush((element, index) -> stored.write(index, element));
+    }
+
+    /** Has each element written that the handler has changed. */
+    void flush(ObjIntConsumer<E> writer) {
+        known.forEach((element, index) -> {
+            if (CallScope.differs(codec, element, stored.read(index))) {
+                writer.accept(element, index);
             }
-        }
+        });
     }
 }

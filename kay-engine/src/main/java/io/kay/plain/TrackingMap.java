@@ -1,7 +1,6 @@
 package io.kay.plain;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,10 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
     protected boolean holdsNull(@Nullable Object key) { return stored.holdsNull(key); }
 
     @Override
-    protected void readKeys(List<K> keys) { stored.readKeys(keys); }
+    protected @Nullable Object row() { return stored.row(); }
+
+    @Override
+    protected K key(Object key) { return stored.key(key); }
 
     @Override
     @SuppressWarnings("unchecked") // only a K has a value

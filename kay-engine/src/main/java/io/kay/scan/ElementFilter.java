@@ -5,6 +5,7 @@ import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.query.FieldPath;
+import io.kay.state.Elements;
 import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
@@ -49,9 +50,17 @@ final class ElementFilter extends Filter {
         return kept;
     }
 
+    /** Returns null if the elements lie side by side. */
+    private @Nullable Elements pages(Batch batch, int row) {
+        return batch.tails.hasPages(batch.chunk, row, stored) ? Elements.of(batch.tails, batch.chunk, row, stored)
+                : null;
+    }
+
     private boolean anyNumber(Batch batch, int row, int size) {
+        Elements pages = pages(batch, row);
         for (int i = 0; i < size; i++) {
-            if (((RankFilter) comparison).matches(batch.tails.element(batch.chunk, row, stored, i))) {
+            long element = pages == null ? batch.tails.element(batch.chunk, row, stored, i) : pages.bits(i);
+            if (((RankFilter) comparison).matches(element)) {
                 return true;
             }
         }
@@ -66,11 +75,13 @@ final class ElementFilter extends Filter {
         } else {
             elements.chunk = MemorySegment.ofArray(batch.tails.content(batch.chunk, row, stored));
         }
+        Elements pages = pages(batch, row);
         boolean slotted = stored.kind().isSlotted();
         at = slotted ? FieldAccess.firstEntry(at) : at;
         for (int left = size; left > 0; left -= STEP) {
             int count = Math.min(left, STEP);
             for (int i = 0; i < count; i++) {
+                at = pages == null ? at : pages.locate(size - left + i);
                 offsets[i] = Math.toIntExact(hasKey == null ? part(at) : at);
                 at += slotted ? FieldAccess.entryBytes(elements.chunk, at) : stored.elementBytes();
             }

@@ -1,6 +1,7 @@
 package io.kay.state;
 
 import java.lang.foreign.MemorySegment;
+import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -15,40 +16,76 @@ final class ElementWrites {
     private ElementWrites() {}
 
     static void set(Tails tails, MemorySegment chunk, long row, int offset, int bytes, int index, long bits) {
+        if (isLarge(tails, chunk, row, offset, bytes)
+                && setInPages(tails, chunk, row, offset, index, toBytes(bytes, bits))) {
+            return;
+        }
         int ref = change(tails, chunk, row, offset, bytes, index);
         write(tails.chunk(ref), tails.offset(ref) + (long) index * bytes, bytes, bits);
     }
 
     static void set(Tails tails, MemorySegment chunk, long row, int offset, int index, byte[] element) {
+        if (isLarge(tails, chunk, row, offset, element.length)
+                && setInPages(tails, chunk, row, offset, index, element)) {
+            return;
+        }
         int ref = change(tails, chunk, row, offset, element.length, index);
         write(tails.chunk(ref), tails.offset(ref) + (long) index * element.length, element);
     }
 
     static void add(Tails tails, MemorySegment chunk, long row, int offset, int bytes, long bits) {
+        if (isLarge(tails, chunk, row, offset, bytes)
+                && addInPages(tails, chunk, row, offset, toBytes(bytes, bits))) {
+            return;
+        }
         long word = tails.append(chunk, row, offset, bytes);
         int ref = (int) word;
         write(tails.chunk(ref), tails.offset(ref) + (Tails.size(word) - 1L) * bytes, bytes, bits);
     }
 
     static void add(Tails tails, MemorySegment chunk, long row, int offset, byte[] element) {
+        if (isLarge(tails, chunk, row, offset, element.length)
+                && addInPages(tails, chunk, row, offset, element)) {
+            return;
+        }
         long word = tails.append(chunk, row, offset, element.length);
         int ref = (int) word;
         write(tails.chunk(ref), tails.offset(ref) + (Tails.size(word) - 1L) * element.length, element);
     }
 
     static void insert(Tails tails, MemorySegment chunk, long row, int offset, int bytes, int index, long bits) {
+        if (isLarge(tails, chunk, row, offset, bytes)
+                && insertInPages(tails, chunk, row, offset, index, toBytes(bytes, bits))) {
+            return;
+        }
         long at = open(tails, chunk, row, offset, bytes, index);
         write(tails.chunk(tails.ref(chunk, row, offset)), at, bytes, bits);
     }
 
     static void insert(Tails tails, MemorySegment chunk, long row, int offset, int index, byte[] element) {
+        if (isLarge(tails, chunk, row, offset, element.length)
+                && insertInPages(tails, chunk, row, offset, index, element)) {
+            return;
+        }
         long at = open(tails, chunk, row, offset, element.length, index);
         write(tails.chunk(tails.ref(chunk, row, offset)), at, element);
     }
 
     /** Removes elements that exist. */
     static void remove(Tails tails, MemorySegment chunk, long row, int offset, int bytes, int index, int count) {
+        if (isLarge(tails, chunk, row, offset, bytes)) {
+            PageTree tree = new PageTree(tails, chunk, row, offset, bytes);
+            if (tree.prepare(index + count, 0)) {
+                tree.remove(index, index + count);
+                return;
+            }
+        }
         tails.splice(chunk, row, offset, bytes, index, count, 0);
+    }
+
+    /** Removes all elements. */
+    static void remove(Tails tails, MemorySegment chunk, long row, int offset, int bytes) {
+        tails.resize(chunk, row, offset, bytes, 0, 0);
     }
 
     /** Adds or replaces an entry of a {@link RowMap}. */
@@ -56,7 +93,15 @@ final class ElementWrites {
         int bytes = Long.BYTES + value.length;
         long word = tails.word(chunk, row, offset);
         int index = RowMap.search(tails, word, bytes, key);
-        if (index >= 0) {
+        if (Tails.isLarge(word, bytes)) {
+            byte[] entry = Arrays.copyOf(toBytes(Long.BYTES, key), bytes);
+            System.arraycopy(value, 0, entry, Long.BYTES, value.length);
+            if (index >= 0) {
+                set(tails, chunk, row, offset, index, entry);
+            } else {
+                insert(tails, chunk, row, offset, -index - 1, entry);
+            }
+        } else if (index >= 0) {
             tails.beforeWrite(chunk, row, offset, word, bytes, index * bytes + Long.BYTES, value.length);
             write(tails.chunk((int) word), tails.offset((int) word) + (long) index * bytes + Long.BYTES, value);
         } else {
@@ -65,6 +110,45 @@ final class ElementWrites {
             tail.set(RowAccess.LONG, at, key);
             write(tail, at + Long.BYTES, value);
         }
+    }
+
+    private static boolean isLarge(Tails tails, MemorySegment chunk, long row, int offset, int bytes) {
+        return Tails.isLarge(tails.word(chunk, row, offset), bytes);
+    }
+
+    // These three return false if the value is flat, and then leave the change to their caller.
+
+    private static boolean setInPages(Tails tails, MemorySegment chunk, long row, int offset, int index,
+            byte[] element) {
+        PageTree tree = new PageTree(tails, chunk, row, offset, element.length);
+        Objects.checkIndex(index, tree.count());
+        boolean paged = tree.prepare(tree.count(), element.length);
+        if (paged) {
+            tree.replace(index, element);
+        }
+        return paged;
+    }
+
+    private static boolean addInPages(Tails tails, MemorySegment chunk, long row, int offset, byte[] element) {
+        int count = new Elements(tails, tails.word(chunk, row, offset), element.length).count();
+        return insertInPages(tails, chunk, row, offset, count, element);
+    }
+
+    private static boolean insertInPages(Tails tails, MemorySegment chunk, long row, int offset, int index,
+            byte[] element) {
+        PageTree tree = new PageTree(tails, chunk, row, offset, element.length);
+        Objects.checkIndex(index, tree.count() + 1);
+        boolean paged = tree.prepare(index, element.length);
+        if (paged) {
+            tree.insert(index, element);
+        }
+        return paged;
+    }
+
+    private static byte[] toBytes(int bytes, long bits) {
+        byte[] element = new byte[bytes];
+        write(MemorySegment.ofArray(element), 0, bytes, bits);
+        return element;
     }
 
     /** Announces that an element will be overwritten. Returns the reference to its tail. */

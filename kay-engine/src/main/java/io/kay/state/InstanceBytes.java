@@ -22,9 +22,9 @@ public record InstanceBytes(StateLayout layout, byte[] row, List<MemorySegment> 
                 layout.withTails().map(field -> value(chunk, row, field, tails)).toList());
     }
 
-    /** The current content of one growing value. */
+    /** The stored bytes of one growing value, which may be {@link Pages}. */
     public static MemorySegment value(MemorySegment chunk, long row, StateField field, Tails tails) {
-        long bytes = field.packsDecimals() ? 0 : (long) tails.size(chunk, row, field.offset()) * field.elementBytes();
+        long bytes = field.packsDecimals() ? 0 : tails.used(chunk, row, field);
         if (bytes == 0) {
             return MemorySegment.ofArray(tails.content(chunk, row, field));
         }
@@ -35,8 +35,7 @@ public record InstanceBytes(StateLayout layout, byte[] row, List<MemorySegment> 
     /** Gives a growing value that is no decimal a size. Returns its content, all of which the caller must write. */
     public static MemorySegment resize(MemorySegment chunk, long row, StateField field, Tails tails, long bytes) {
         tails.requirePossible(field.offset(), bytes);
-        var _ = tails.splice(chunk, row, field.offset(), field.elementBytes(), 0,
-                tails.size(chunk, row, field.offset()), (int) (bytes / field.elementBytes()));
+        tails.resize(chunk, row, field.offset(), field.elementBytes(), 0, (int) bytes);
         return value(chunk, row, field, tails);
     }
 
@@ -75,8 +74,10 @@ public record InstanceBytes(StateLayout layout, byte[] row, List<MemorySegment> 
             MemorySegment now = value(chunk, row, field, tails);
             long first = earlier.mismatch(now);
             if (first >= 0) {
+                // An index learns of changed leaves by the writes to their branches, which a comparison does not see.
+                boolean whole = field.packsDecimals() || (tails.reportsWrites() && tails.hasPages(chunk, row, field));
                 state.undo(field.offset(), tails)
-                        .load(field.packsDecimals() ? from(0, earlier, new byte[0]) : undo(earlier, now, (int) first));
+                        .load(whole ? from(0, earlier, new byte[0]) : undo(earlier, now, (int) first));
             }
         });
         return state;

@@ -30,8 +30,8 @@ abstract class RowCursor<E> implements Iterator<E> {
         long word = list.word();
         this.list = list;
         this.step = list.elementBytes();
-        this.changes = list.tails.changes();
-        this.size = Tails.size(word);
+        this.changes = Tails.isPaged(word) ? -1 : list.tails.changes(); // pages are asked for each element
+        this.size = list.size(word);
         this.tail = size == 0 ? list.chunk : list.tail(word); // of an empty list, nothing is read
         this.start = size == 0 ? 0 : list.tails.offset((int) word);
     }
@@ -54,8 +54,8 @@ abstract class RowCursor<E> implements Iterator<E> {
             throw new NoSuchElementException("The list has only " + size + " elements; ask hasNext() first");
         }
         removable = true;
-        long first = outdated ? list.tails.offset((int) word) : start;
-        return element(outdated ? list.tail(word) : tail, first + (long) next++ * step);
+        int index = next++;
+        return element(outdated ? list.tail(word) : tail, outdated ? list.at(word, index) : start + (long) index * step);
     }
 
     @Override
@@ -77,11 +77,12 @@ abstract class RowCursor<E> implements Iterator<E> {
     /** Takes over the size of the list, and returns its word. */
     private long follow() {
         long word = list.word();
-        if (Tails.size(word) < size) {
+        int now = list.size(word);
+        if (now < size) {
             throw new ConcurrentModificationException(
                     "A list has shrunk within a loop over it; use Iterator.remove(), or loop over toList()");
         }
-        size = Tails.size(word);
+        size = now;
         return word;
     }
 }

@@ -59,7 +59,7 @@ public final class RowDoubleList extends RowValue implements DoubleList {
     @Override
     public int indexOf(double value) {
         long word = word();
-        for (int i = 0; i < Tails.size(word); i++) {
+        for (int i = 0; i < size(word); i++) {
             if (Double.compare(read(tail(word), at(word, i)), value) == 0) {
                 return i;
             }
@@ -88,8 +88,12 @@ public final class RowDoubleList extends RowValue implements DoubleList {
     @Override
     public double[] toArray() {
         long word = word();
-        double[] copy = new double[Tails.size(word)];
-        if (copy.length > 0) {
+        double[] copy = new double[size(word)];
+        if (Tails.isPaged(word)) {
+            for (int i = 0; i < copy.length; i++) {
+                copy[i] = get(i);
+            }
+        } else if (copy.length > 0) {
             MemorySegment.copy(tail(word), RowAccess.DOUBLE, at(word, 0), copy, 0, copy.length);
         }
         return copy;

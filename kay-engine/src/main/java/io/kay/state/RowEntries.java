@@ -8,7 +8,7 @@ import static io.kay.state.SlottedPage.SLOT;
 import java.lang.foreign.MemorySegment;
 import java.util.Objects;
 
-/** A view of a {@link SlottedPage}, which it changes in place. To {@link Tails}, its elements are bytes. */
+/** A view of entries in a {@link SlottedPage} or in {@link Pages}. To {@link Tails}, its elements are bytes. */
 abstract class RowEntries extends RowValue {
 
     /** A page that grows gets this fraction as free bytes, so that its slots seldom move. */
@@ -25,13 +25,37 @@ abstract class RowEntries extends RowValue {
 
     @Override
     public final int size() {
+        int count = countOrMark();
+        return count == Pages.MARK ? number(Pages.COUNT) : count;
+    }
+
+    private int countOrMark() {
         check();
         return pageBytes() == 0 ? 0 : number(COUNT);
     }
 
+    @Override
+    final int width() {
+        return 0;
+    }
+
+    @Override
+    public final boolean isPaged() {
+        return countOrMark() == Pages.MARK;
+    }
+
+    /** As {@link PageTree#prepare}. Even the smallest pages are larger than a leaf. */
+    private boolean usesPages(int index, long added) {
+        return pageBytes() > Pages.LEAF && isLarge() && tree().prepare(index, added);
+    }
+
     /** The location of an entry in {@link #tail()}. */
     final long entry(int index) {
-        Objects.checkIndex(index, size());
+        int count = countOrMark();
+        if (count == Pages.MARK) {
+            return tails.elements(word(), 0).locate(index);
+        }
+        Objects.checkIndex(index, count);
         return page() + start(index);
     }
 
@@ -43,6 +67,10 @@ abstract class RowEntries extends RowValue {
     final void insertEntry(int index, SlottedPage.Entry entry) {
         int count = size();
         Objects.checkIndex(index, count + 1);
+        if (usesPages(index, entry.bytes())) {
+            tree().insert(index, entry.toBytes());
+            return;
+        }
         reserve(entry.bytes() + SLOT);
         int start = index == count ? number(END) : start(index);
         shift(index, (int) entry.bytes(), 1);
@@ -53,6 +81,10 @@ abstract class RowEntries extends RowValue {
     final void setEntry(int index, SlottedPage.Entry entry) {
         long at = entry(index);
         long growth = entry.bytes() - SlottedPage.entryBytes(tail(), at);
+        if (usesPages(growth == 0 ? Integer.MAX_VALUE : index + 1, entry.bytes())) {
+            tree().replace(index, entry.toBytes());
+            return;
+        }
         if (growth != 0) {
             reserve(growth);
             shift(index + 1, (int) growth, 0);
@@ -62,8 +94,18 @@ abstract class RowEntries extends RowValue {
     }
 
     final void removeEntry(int index) {
-        long at = entry(index);
-        shift(index + 1, -SlottedPage.entryBytes(tail(), at), -1);
+        removeRange(index, index + 1);
+    }
+
+    @Override
+    public final void removeRange(int from, int to) {
+        int count = size();
+        Objects.checkIndex(to - 1, count);
+        if (to - from < count ? usesPages(to, 0) : isPaged()) {
+            tree().remove(from, to);
+            return;
+        }
+        shift(to, start(from) - (to == count ? number(END) : start(to)), from - to);
         trim();
     }
 
@@ -89,7 +131,7 @@ abstract class RowEntries extends RowValue {
         if (size() == 0) {
             clear();
         } else if (free() > pageBytes() / 2) {
-            remove(number(END), free());
+            tails.splice(chunk, row, offset, 1, number(END), free(), 0);
         }
     }
 
@@ -110,7 +152,7 @@ abstract class RowEntries extends RowValue {
             erase(end + bytes, -bytes);
         }
         if (places < 0) {
-            erase(slot(count - 1), SLOT);
+            erase(slot(count - 1), -places * SLOT);
         }
         setNumber(COUNT, count + places);
         setNumber(END, end + bytes);

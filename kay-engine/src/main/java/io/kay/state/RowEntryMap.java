@@ -21,6 +21,11 @@ abstract class RowEntryMap<K extends Comparable<K>, V> extends RowEntries {
         return keys.decode(SlottedPage.key(tail(), at));
     }
 
+    @Override
+    public final Object keyAt(int index) {
+        return key(index);
+    }
+
     final V value(int index) {
         return values.decode(valueBytes(index));
     }
@@ -28,6 +33,10 @@ abstract class RowEntryMap<K extends Comparable<K>, V> extends RowEntries {
     /** The index of a key; if it is absent, {@code -index - 1} of the place where it belongs. */
     private int search(K key) {
         Objects.requireNonNull(key, "The key for a map is null; state carries no nulls");
+        if (isPaged()) {
+            return tails.elements(word(), 0)
+                    .search((tail, entry) -> keys.decode(SlottedPage.key(tail, entry)).compareTo(key));
+        }
         int low = 0;
         int high = size() - 1;
         while (low <= high) {

@@ -60,7 +60,7 @@ public final class RowIdList<A> extends RowValue implements IdList<A> {
     @Override
     public int indexOf(Id<A> value) {
         long word = word();
-        for (int i = 0; i < Tails.size(word); i++) {
+        for (int i = 0; i < size(word); i++) {
             if (tail(word).get(RowAccess.LONG, at(word, i)) == value.bits()) {
                 return i;
             }

@@ -38,11 +38,11 @@ public final class RowImage {
     /**
      * An image made of these parts.
      *
-     * @param contents as returned by {@link #contents()}
+     * @param contents as returned by {@link #contents()}, or as they are stored
      */
     public static RowImage of(StateLayout layout, byte[] row, List<byte[]> contents) {
         Iterator<byte[]> next = contents.iterator();
-        return new RowImage(layout, row, layout.withTails().map(_ -> next.next()).toList());
+        return new RowImage(layout, row, layout.withTails().map(field -> Elements.flat(field, next.next())).toList());
     }
 
     /** Restores the state into the row of its instance. An image has no companions, so it gives up its own. */

@@ -57,7 +57,7 @@ public final class RowIntList extends RowValue implements IntList {
     @Override
     public int indexOf(int value) {
         long word = word();
-        for (int i = 0; i < Tails.size(word); i++) {
+        for (int i = 0; i < size(word); i++) {
             if (read(tail(word), at(word, i)) == value) {
                 return i;
             }
@@ -86,8 +86,12 @@ public final class RowIntList extends RowValue implements IntList {
     @Override
     public int[] toArray() {
         long word = word();
-        int[] copy = new int[Tails.size(word)];
-        if (copy.length > 0) {
+        int[] copy = new int[size(word)];
+        if (Tails.isPaged(word)) {
+            for (int i = 0; i < copy.length; i++) {
+                copy[i] = get(i);
+            }
+        } else if (copy.length > 0) {
             MemorySegment.copy(tail(word), RowAccess.INT, at(word, 0), copy, 0, copy.length);
         }
         return copy;

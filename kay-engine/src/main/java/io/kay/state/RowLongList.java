@@ -59,7 +59,7 @@ public final class RowLongList extends RowValue implements LongList {
     @Override
     public int indexOf(long value) {
         long word = word();
-        for (int i = 0; i < Tails.size(word); i++) {
+        for (int i = 0; i < size(word); i++) {
             if (read(tail(word), at(word, i)) == value) {
                 return i;
             }
@@ -88,8 +88,12 @@ public final class RowLongList extends RowValue implements LongList {
     @Override
     public long[] toArray() {
         long word = word();
-        long[] copy = new long[Tails.size(word)];
-        if (copy.length > 0) {
+        long[] copy = new long[size(word)];
+        if (Tails.isPaged(word)) {
+            for (int i = 0; i < copy.length; i++) {
+                copy[i] = get(i);
+            }
+        } else if (copy.length > 0) {
             MemorySegment.copy(tail(word), RowAccess.LONG, at(word, 0), copy, 0, copy.length);
         }
         return copy;

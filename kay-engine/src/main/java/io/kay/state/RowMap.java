@@ -29,6 +29,11 @@ abstract class RowMap<R> extends RowValue {
         return tail(word).get(RowAccess.LONG, at);
     }
 
+    @Override
+    public final Object keyAt(int index) {
+        return key(index);
+    }
+
     final R value(int index) {
         return value(word(), index);
     }
@@ -44,6 +49,10 @@ abstract class RowMap<R> extends RowValue {
 
     /** The index of a key; if it is absent, {@code -index - 1} of the place where it belongs. */
     static int search(Tails tails, long word, long entryBytes, long key) {
+        if (Tails.isPaged(word)) {
+            return tails.elements(word, (int) entryBytes)
+                    .search((tail, entry) -> Long.compare(tail.get(RowAccess.LONG, entry), key));
+        }
         int size = Tails.size(word);
         if (size == 0) {
             return -1;

@@ -10,7 +10,7 @@ import java.util.Objects;
  * <p>HotSpot inlines only about twenty accesses to segments into a loop. So each method reads the row once, by
  * {@link #word}, and leaves writing to {@link ElementWrites}.
  */
-abstract class RowValue {
+abstract class RowValue implements StoredCollection {
 
     final Tails tails;
     final MemorySegment chunk;
@@ -40,13 +40,16 @@ abstract class RowValue {
     }
 
     public int size() {
-        return Tails.size(word());
+        return size(word());
+    }
+
+    final int size(long word) {
+        return Tails.isPaged(word) ? tails.elements(word, elementBytes()).number(Pages.COUNT) : Tails.size(word);
     }
 
     public final void clear() {
-        int size = Tails.size(word());
-        if (size > 0) {
-            remove(0, size);
+        if (Tails.size(word()) > 0) {
+            ElementWrites.remove(tails, chunk, row, offset, elementBytes());
         }
     }
 
@@ -62,11 +65,49 @@ abstract class RowValue {
 
     /** The location of an element in {@link #tail(long)}. */
     final long at(long word, int index) {
+        if (Tails.isPaged(word)) {
+            return tails.elements(word, elementBytes()).locate(index);
+        }
         Objects.checkIndex(index, Tails.size(word));
         return tails.offset((int) word) + (long) index * elementBytes();
     }
 
     final void remove(int index, int count) {
         ElementWrites.remove(tails, chunk, row, offset, elementBytes(), index, count);
+    }
+
+    /** The width of its {@link Pages}. */
+    int width() {
+        return elementBytes();
+    }
+
+    final PageTree tree() {
+        return new PageTree(tails, chunk, row, offset, width());
+    }
+
+    @Override
+    public boolean isPaged() {
+        return Tails.isPaged(word());
+    }
+
+    @Override
+    public final boolean isLarge() {
+        return Tails.isLarge(word(), elementBytes()) || isPaged();
+    }
+
+    @Override
+    public void removeRange(int from, int to) {
+        check();
+        remove(from, to - from);
+    }
+
+    @Override
+    public final PageHashes hashes(long stamp) {
+        return new PageHashes(this, stamp);
+    }
+
+    @Override
+    public Object keyAt(int index) {
+        throw new UnsupportedOperationException("A list has no keys");
     }
 }

@@ -34,6 +34,12 @@ public final class SlottedPage {
             return (long) ENTRY_HEADER + key.length + value.length;
         }
 
+        byte[] toBytes() {
+            byte[] bytes = new byte[(int) bytes()];
+            write(MemorySegment.ofArray(bytes), 0);
+            return bytes;
+        }
+
         void write(MemorySegment page, long at) {
             page.set(RowAccess.INT, at + KEY_BYTES, key.length);
             page.set(RowAccess.INT, at + VALUE_BYTES, value.length);

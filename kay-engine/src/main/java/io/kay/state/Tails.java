@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * eight bytes for each such value: a reference to its tail as an int (0 for none) and the number of elements as an int.
  * One thread at a time.
  *
+ * <p>A large list or map has {@link Pages} in its tail. Its {@link #content} is flat all the same.
+ *
  * <p>A small decimal lies in those eight bytes instead: see {@link DecimalWords}. Its {@link #content} is its text all
  * the same, so evidence, journals and conversions know one form only.
  *
@@ -32,11 +34,17 @@ public abstract class Tails {
     /** Maximum size of a value, in bytes. */
     public static final int MAX_BYTES = 256 << 20;
 
+    /** Stands for all of a value where a leaf of its {@link Pages} could be named. */
+    public static final int WHOLE = -1;
+
     /** Bytes of the longest text that is copied without a temporary array. */
     private static final int SHORT_TEXT = 128;
     /** Brings the size of a tail into the upper half of its word, in either byte order. */
     private static final int ROTATION =
             MemorySegment.ofArray(new byte[] {1, 0}).get(RowAccess.SHORT, 0) == 1 ? 0 : Integer.SIZE;
+
+    /** Set in the word of {@link Pages} with a width, whose size counts bytes. */
+    private static final long PAGED = 1L << 62;
 
     private final StateLayout layout;
     private final StateField[] growing;
@@ -60,6 +68,10 @@ public abstract class Tails {
     private boolean rowsUntouched;
     private boolean reportsWrites;
     private long changes;
+    /** The pages that a view has read last, with their word, and the changes and calls up to then. */
+    private @Nullable Elements lastRead;
+    private long lastWord;
+    private long lastChanges;
 
     protected Tails(StateLayout layout) {
         this.layout = layout;
@@ -124,6 +136,94 @@ public abstract class Tails {
         return changes;
     }
 
+    // Pages
+
+    /** Whether flat values may become {@link Pages}. */
+    protected boolean allowsPages() {
+        return true;
+    }
+
+    /** A value is about to become pages, which earlier releases cannot read. */
+    protected void beforePages() {}
+
+    /** Whether a word is that of pages with a width. */
+    static boolean isPaged(long word) {
+        return (word & PAGED) != 0;
+    }
+
+    /** Whether a word is that of pages with a width, or of a value that is large enough for pages. */
+    static boolean isLarge(long word, int elementBytes) {
+        return (long) size(word) * elementBytes > Pages.LARGE;
+    }
+
+    /** The bytes of the value with a word that is no packed decimal. */
+    static int used(long word, int elementBytes) {
+        return isPaged(word) ? size(word & ~PAGED) : size(word) * elementBytes;
+    }
+
+    /** The bytes that a value has in its tail. */
+    public final int used(MemorySegment chunk, long row, StateField field) {
+        return isPacked(chunk, row, field) ? 0 : used(word(chunk, row, field.offset()), field.elementBytes());
+    }
+
+    private void setUsed(MemorySegment chunk, long row, int offset, int elementBytes, int bytes) {
+        chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES,
+                bytes % elementBytes == 0 ? bytes / elementBytes : bytes | size(PAGED));
+    }
+
+    /** A reader for a view of the current call. It stays the same while nothing changes, and so knows the last leaf. */
+    final Elements elements(long word, int width) {
+        Elements elements = lastRead;
+        if (elements == null || lastWord != word || lastChanges != changes + calls) {
+            elements = new Elements(this, word, width);
+            lastRead = elements;
+            lastWord = word;
+            lastChanges = changes + calls;
+        }
+        return elements;
+    }
+
+    /** Gives a tail the capacity for so many bytes, or throws and changes nothing. */
+    final void reserve(MemorySegment chunk, long row, int offset, int elementBytes, int bytes) {
+        long word = word(chunk, row, offset);
+        if (bytes > capacity((int) word)) {
+            beforeRowWrite(chunk, row);
+            changed();
+            ref(chunk, row, offset, grow(chunk, row, offset, (int) word, used(word, elementBytes), bytes));
+        }
+    }
+
+    /** Gives a tail the capacity for so many bytes. Where memory has a limit, it returns false if that is reached. */
+    protected boolean tryReserve(MemorySegment chunk, long row, int offset, int elementBytes, int bytes) {
+        reserve(chunk, row, offset, elementBytes, bytes);
+        return true;
+    }
+
+    /** Gives a value of either form a size, and announces that all its bytes from an offset on will be written. */
+    final void resize(MemorySegment chunk, long row, int offset, int elementBytes, int from, int bytes) {
+        requirePossible(offset, bytes);
+        long word = word(chunk, row, offset);
+        int used = used(word, elementBytes);
+        changed();
+        if (from == 0) {
+            report(chunk, row, offset, WHOLE);
+        }
+        unreportedUndo(chunk, row, offset).beforeShift((int) word, used, from);
+        if (!kept.isEmpty()) {
+            beforeShiftOfKept(chunk, row, offset, (int) word, used, from);
+        }
+        reserve(chunk, row, offset, elementBytes, bytes);
+        int ref = ref(chunk, row, offset);
+        if (ref != 0) {
+            touch(ref, from, bytes - from);
+            clearRest(ref, bytes, used);
+            setUsed(chunk, row, offset, elementBytes, bytes);
+            if (bytes < used && bytes < capacity(ref) / 4) {
+                shrinkLater(chunk, row, offset, ref);
+            }
+        }
+    }
+
     // Handler calls
 
     /** A handler call on a row begins: views created earlier are rejected from now on. */
@@ -166,8 +266,22 @@ public abstract class Tails {
         reportsWrites = reports;
     }
 
-    /** A handler is about to change the growing value at an offset of a row. */
-    protected void beforeTailWrite(MemorySegment chunk, long row, int offset) {}
+    /**
+     * The growing value at an offset of a row is being changed, and cannot be read meanwhile.
+     *
+     * @param leaf the one of its {@link Leaves} that changes, comes or goes, or {@link #WHOLE}
+     */
+    protected void beforeTailWrite(MemorySegment chunk, long row, int offset, int leaf) {}
+
+    final boolean reportsWrites() {
+        return reportsWrites;
+    }
+
+    final void report(MemorySegment chunk, long row, int offset, int leaf) {
+        if (reportsWrites) {
+            beforeTailWrite(chunk, row, offset, leaf);
+        }
+    }
 
     final long call() {
         return call;
@@ -212,13 +326,13 @@ public abstract class Tails {
         chunk.set(RowAccess.INT, row + layout.distance(offset), ref);
     }
 
-    /** The number of elements of a field. */
+    /** The number of elements of a flat value. */
     protected final int size(MemorySegment chunk, long row, int offset) {
         return chunk.get(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES);
     }
 
     /**
-     * Replaces elements by others of undefined content.
+     * Replaces elements of a flat value by others of undefined content.
      *
      * @return where the first new element is in the {@link #chunk} of the tail, which may have changed
      */
@@ -303,9 +417,16 @@ public abstract class Tails {
 
     /** The same for a caller that has just read the {@link #word}. */
     final void beforeWrite(MemorySegment chunk, long row, int offset, long word, int elementBytes, int at, int length) {
-        int used = size(word) * elementBytes;
+        report(chunk, row, offset, WHOLE);
+        beforeUnreportedWrite(chunk, row, offset, word, elementBytes, at, length);
+    }
+
+    /** The same for pages, which {@link #report} their leaves themselves. */
+    final void beforeUnreportedWrite(MemorySegment chunk, long row, int offset, long word, int elementBytes, int at,
+            int length) {
+        int used = used(word, elementBytes);
         int ref = (int) word;
-        undo(chunk, row, offset).beforeSet(ref, used, at, length);
+        unreportedUndo(chunk, row, offset).beforeSet(ref, used, at, length);
         if (!kept.isEmpty()) {
             kept(chunk, row).forEach(state -> state.undo(offset, this).beforeSet(ref, used, at, length));
         }
@@ -335,10 +456,12 @@ public abstract class Tails {
     }
 
     private TailUndo undo(MemorySegment chunk, long row, int offset) {
+        report(chunk, row, offset, WHOLE);
+        return unreportedUndo(chunk, row, offset);
+    }
+
+    private TailUndo unreportedUndo(MemorySegment chunk, long row, int offset) {
         beforeRowWrite(chunk, row);
-        if (reportsWrites) {
-            beforeTailWrite(chunk, row, offset);
-        }
         TailUndo undo = undos[offset / Integer.BYTES];
         if (undo == null) {
             undo = new TailUndo(this);
@@ -350,8 +473,12 @@ public abstract class Tails {
 
     /** The number of elements of a list of numbers, ids or records, bounded or not. */
     public final int count(MemorySegment chunk, long row, StateField field) {
-        return field.isBoundedList() ? (int) chunk.get(RowAccess.LONG, row + layout.distance(field.offset()))
-                : size(chunk, row, field.offset());
+        if (field.isBoundedList()) {
+            return (int) chunk.get(RowAccess.LONG, row + layout.distance(field.offset()));
+        }
+        long word = word(chunk, row, field.offset());
+        return word > 0 && isPaged(word) ? chunk((int) word).get(RowAccess.INT, offset((int) word) + Pages.COUNT)
+                : size(word);
     }
 
     /** An element below the {@link #count} of a list: a whole number, or the bits of a double or an id. */
@@ -362,17 +489,29 @@ public abstract class Tails {
             return ints ? ListWords.intIn(word, index) : word;
         }
         int ref = ref(chunk, row, field.offset());
-        long at = offset(ref) + (long) index * field.elementBytes();
+        long at = isPaged(word(chunk, row, field.offset())) ? Elements.of(this, chunk, row, field).locate(index)
+                : offset(ref) + (long) index * field.elementBytes();
         return ints ? chunk(ref).get(RowAccess.INT, at) : chunk(ref).get(RowAccess.LONG, at);
     }
 
-    /** The current content of a growing value or a bounded list. */
+    /** Whether a field has {@link Pages} now. */
+    public final boolean hasPages(MemorySegment chunk, long row, StateField field) {
+        long word = field.hasTail() ? word(chunk, row, field.offset()) : 0;
+        return size(word) > 0 && (isPaged(word) || (field.kind().isSlotted()
+                && chunk((int) word).get(RowAccess.INT, offset((int) word)) == Pages.MARK));
+    }
+
+    /** The current content of a growing value or a bounded list, in its flat form. */
     public final byte[] content(MemorySegment chunk, long row, StateField field) {
         if (field.isBoundedList()) {
             return ListWords.content(MemorySegment.ofArray(layout.copy(chunk, row)), field);
         }
         if (isPacked(chunk, row, field)) {
             return DecimalWords.content(word(chunk, row, field.offset()));
+        }
+        if (hasPages(chunk, row, field)) {
+            Elements elements = Elements.of(this, chunk, row, field);
+            return elements.flat(0, elements.count());
         }
         int ref = ref(chunk, row, field.offset());
         byte[] content = new byte[size(chunk, row, field.offset()) * field.elementBytes()];
@@ -391,11 +530,10 @@ public abstract class Tails {
                 return;
             }
         }
-        int size = size(chunk, row, field.offset());
-        long at = splice(chunk, row, field.offset(), field.elementBytes(), 0, size,
-                content.length / field.elementBytes());
+        resize(chunk, row, field.offset(), field.elementBytes(), 0, content.length);
         if (content.length > 0) {
-            MemorySegment.copy(content, 0, chunk(ref(chunk, row, field.offset())), RowAccess.BYTE, at, content.length);
+            int ref = ref(chunk, row, field.offset());
+            MemorySegment.copy(content, 0, chunk(ref), RowAccess.BYTE, offset(ref), content.length);
         }
     }
 
@@ -496,10 +634,16 @@ public abstract class Tails {
                 return;
             }
         }
-        int used = size(chunk, row, offset) * field.elementBytes();
+        changed();
+        int used = used(chunk, row, field);
         int ref = ref(chunk, row, offset);
+        if (reportsWrites) {
+            for (int leaf : Leaves.restoredBy(undo, Elements.of(this, chunk, row, field))) {
+                report(chunk, row, offset, leaf);
+            }
+        }
         if (inCall) {
-            undo.tell(undo(chunk, row, offset), ref, used);
+            undo.tell(unreportedUndo(chunk, row, offset), ref, used);
         }
         for (StateBefore other : kept(chunk, row)) {
             undo.tell(other.undo(offset, this), ref, used);
@@ -515,7 +659,7 @@ public abstract class Tails {
         undo.copySaved(chunk(ref), offset(ref) + undo.savedFrom(), undo.savedFrom(), undo.savedBytes());
         undo.applyLog(chunk(ref), offset(ref), undo.used());
         clearRest(ref, undo.used(), used);
-        chunk.set(RowAccess.INT, row + layout.distance(offset) + Integer.BYTES, undo.used() / field.elementBytes());
+        setUsed(chunk, row, offset, field.elementBytes(), undo.used());
         if (undo.used() < capacity(ref) / 4) {
             shrinkLater(chunk, row, offset, ref);
         }
@@ -527,6 +671,9 @@ public abstract class Tails {
     final RowView.Beginning beginning(MemorySegment chunk, long row, StateField field) {
         if (isPacked(chunk, row, field)) {
             return StateReader.shown(field, content(chunk, row, field));
+        }
+        if (hasPages(chunk, row, field)) {
+            return Elements.of(this, chunk, row, field).beginning(StateReader.shownBytes(field));
         }
         int ref = ref(chunk, row, field.offset());
         int size = size(chunk, row, field.offset()) * field.elementBytes();
@@ -540,6 +687,12 @@ public abstract class Tails {
     /** The first bytes of a growing value as it was before the last handler call, if that was on this row. */
     final RowView.Beginning beginningBefore(MemorySegment chunk, long row, StateField field) {
         TailUndo.Image undo = lastUndo(chunk, row, field);
+        if (undo != null && Pages.width(field) != 1) {
+            Elements earlier = new EarlierElements(Elements.of(this, chunk, row, field), undo);
+            if (earlier.isPaged()) {
+                return earlier.beginning(StateReader.shownBytes(field));
+            }
+        }
         return undo == null ? beginning(chunk, row, field)
                 : new RowView.Beginning(rewound(chunk, row, field, undo, StateReader.shownBytes(field)), undo.used());
     }
@@ -547,10 +700,11 @@ public abstract class Tails {
     /** All of a growing value before the current or last handler call. */
     final byte[] contentBefore(MemorySegment chunk, long row, StateField field) {
         TailUndo.Image undo = lastUndo(chunk, row, field);
-        return undo == null ? content(chunk, row, field) : rewound(chunk, row, field, undo, Integer.MAX_VALUE);
+        return undo == null ? content(chunk, row, field)
+                : Elements.flat(field, rewound(chunk, row, field, undo, Integer.MAX_VALUE));
     }
 
-    private TailUndo.@Nullable Image lastUndo(MemorySegment chunk, long row, StateField field) {
+    final TailUndo.@Nullable Image lastUndo(MemorySegment chunk, long row, StateField field) {
         TailUndo of = undos[field.offset() / Integer.BYTES];
         return of == null || !of.isOf(calls, chunk, row) ? null : of.image();
     }

@@ -1,13 +1,11 @@
 package io.kay.state;
 
 import java.lang.foreign.MemorySegment;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * Cuts a growing value into pieces that fit the heap. Each piece is itself a value of the field, with some of the
+ * Cuts a growing value into pieces that fit the heap. Each piece is itself a flat value of the field, with some of the
  * elements. So what converts a small value also converts one of any size. One thread.
  */
 public final class ValuePieces {
@@ -17,16 +15,14 @@ public final class ValuePieces {
 
     private final StateField field;
     private final MemorySegment value;
-    private final long end;
-    private long at;
+    private final Elements elements;
+    private int next;
 
     /** Begins before the first piece. */
     public ValuePieces(StateField field, MemorySegment value) {
-        boolean page = field.kind().isSlotted() && value.byteSize() > 0;
         this.field = field;
         this.value = value;
-        this.at = page ? SlottedPage.HEADER : 0;
-        this.end = page ? value.get(RowAccess.INT, SlottedPage.END) : value.byteSize();
+        this.elements = Elements.of(field, value);
     }
 
     /** Whether a value must be cut. A decimal has no elements, and was on the heap as a whole when it was set. */
@@ -35,20 +31,19 @@ public final class ValuePieces {
     }
 
     public boolean hasNext() {
-        return at < end;
+        return next < count();
     }
 
     public byte[] next() {
-        long from = at;
-        if (!field.kind().isSlotted()) {
-            at = Math.min(end, from + (long) Math.ceilDiv(BYTES, field.elementBytes()) * field.elementBytes());
-            return value.asSlice(from, at - from).toArray(RowAccess.BYTE);
+        int from = next;
+        if (field.kind().isSlotted()) {
+            for (long bytes = 0; hasNext() && bytes < BYTES; next++) {
+                bytes += elements.elementBytes(elements.place(next));
+            }
+        } else {
+            next = Math.min(count(), from + Math.ceilDiv(BYTES, field.elementBytes()));
         }
-        List<SlottedPage.Entry> entries = new ArrayList<>();
-        for (; at < end && at - from < BYTES; at += SlottedPage.entryBytes(value, at)) {
-            entries.add(new SlottedPage.Entry(SlottedPage.key(value, at), SlottedPage.value(value, at)));
-        }
-        return SlottedPage.write(entries);
+        return elements.flat(from, next);
     }
 
     /**
@@ -59,7 +54,7 @@ public final class ValuePieces {
      * @param memory gives the memory of the result, once
      */
     public MemorySegment convert(StateField now, UnaryOperator<byte[]> conversion, LongFunction<MemorySegment> memory) {
-        if (field.holdsTexts() && now.holdsTexts() && now.form() == null) {
+        if (now.form() == null && ((field.holdsTexts() && now.holdsTexts()) || keepsPages(now))) {
             return memory.apply(value.byteSize()).copyFrom(value);
         }
         if (now.kind().isSlotted()) {
@@ -74,9 +69,13 @@ public final class ValuePieces {
         return whole;
     }
 
+    private boolean keepsPages(StateField now) {
+        return elements.isPaged() && field.kind() == now.kind() && field.elementBytes() == now.elementBytes()
+                && field.element().equals(now.element());
+    }
+
     private int count() {
-        return field.kind().isSlotted() ? value.get(RowAccess.INT, SlottedPage.COUNT)
-                : (int) (value.byteSize() / field.elementBytes());
+        return elements.count();
     }
 
     /** Each entry may grow or shrink by another amount, so a first pass only measures the page. */

@@ -59,6 +59,7 @@ public final class ChunkStorage implements AutoCloseable {
     /** Bytes of released large chunks kept for reuse. */
     private final long usualSpare;
     private final MemoryWarning warning;
+    private final PageUse pages = new PageUse();
     /** Volatile: set by the thread that builds the system. */
     private volatile LongPredicate reserve = _ -> false;
     private final LongConsumer asked;
@@ -321,6 +322,11 @@ public final class ChunkStorage implements AutoCloseable {
             }
         }
         return allocateForInstances(bytes);
+    }
+
+    /** Whether the collections in this memory have pages. */
+    public PageUse pages() {
+        return pages;
     }
 
     private static long nearlyFull(long limit) {

@@ -477,7 +477,12 @@ public final class InstanceStore implements Rows {
         List<TailImage> tailImages = grows ? tails.image("tails-" + name, snapshot) : List.of();
         return new StoreImage(count, tails.externalLimit(), rows.image("rows-" + name, count, snapshot),
                 slots.image("slots-" + name, snapshot), tailImages,
-                keys == null ? null : keys.image(name, snapshot), cleared);
+                keys == null ? null : keys.image(name, snapshot), cleared, mayHavePages());
+    }
+
+    /** Whether any collection of the domain has ever had pages. */
+    public boolean mayHavePages() {
+        return tails.pages().isUsed();
     }
 
     /**
@@ -515,6 +520,9 @@ public final class InstanceStore implements Rows {
         count = StoreChanges.count(image, sections);
         alarms.loaded(count);
         cleared = image.cleared();
+        if (image.paged()) {
+            tails.pages().use();
+        }
     }
 
     /**
@@ -525,6 +533,9 @@ public final class InstanceStore implements Rows {
      */
     public void takeOver(InstanceStore before, IntConsumer conversion) {
         cleared = before.cleared; // a conversion may copy unused bytes with the values
+        if (before.mayHavePages()) {
+            tails.pages().use();
+        }
         for (int slot = 0; slot < before.slots.size(); slot++) {
             int entry = before.slots.get(slot);
             if (entry != 0) {

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param keys their keys, null if the type had none
  * @param timers the timers of the partition
  * @param cleared whether its unused bytes are known to be zero; see {@link Leftovers}
+ * @param paged whether collections of its domain may have pages, also by later commits; see {@link PageUse}
  */
 public record StoreImage(int count, int externals, ChunkImage rows, ChunkImage slots, List<TailImage> tails,
-        @Nullable KeyIndexImage keys, List<TimerTableImage> timers, boolean cleared) {
+        @Nullable KeyIndexImage keys, List<TimerTableImage> timers, boolean cleared, boolean paged) {
 
     public StoreImage {
         tails = List.copyOf(tails);
@@ -27,13 +28,13 @@ public record StoreImage(int count, int externals, ChunkImage rows, ChunkImage s
 
     /** An image without timers. */
     public StoreImage(int count, int externals, ChunkImage rows, ChunkImage slots, List<TailImage> tails,
-            @Nullable KeyIndexImage keys, boolean cleared) {
-        this(count, externals, rows, slots, tails, keys, List.of(), cleared);
+            @Nullable KeyIndexImage keys, boolean cleared, boolean paged) {
+        this(count, externals, rows, slots, tails, keys, List.of(), cleared, paged);
     }
 
     /** The same instances with timers. */
     public StoreImage with(List<TimerTableImage> tables) {
-        return new StoreImage(count, externals, rows, slots, tails, keys, tables, cleared);
+        return new StoreImage(count, externals, rows, slots, tails, keys, tables, cleared, paged);
     }
 
     /** All chunks. */

@@ -122,7 +122,7 @@ final class TailStore extends Tails implements IndexMarks {
 
     /** A list has no setter that could tell its index. */
     @Override
-    protected void beforeTailWrite(MemorySegment chunk, long row, int offset) {
+    protected void beforeTailWrite(MemorySegment chunk, long row, int offset, int leaf) {
         int index = instances.indexes().ofList(offset);
         if (index >= 0) {
             beforeIndexedWrite(index, chunk, row);
@@ -137,6 +137,30 @@ final class TailStore extends Tails implements IndexMarks {
     @Override
     protected int grow(MemorySegment chunk, long row, int offset, int ref, int used, int bytes) {
         return move(ref, instances.localSlot(chunk, row), offset, used, classFor(bytes));
+    }
+
+    @Override
+    protected boolean tryReserve(MemorySegment chunk, long row, int offset, int elementBytes, int bytes) {
+        try {
+            return super.tryReserve(chunk, row, offset, elementBytes, bytes);
+        } catch (OutOfMemoryError e) { // a full memory must not keep a handler from removing elements
+            LOG.debug("A collection keeps its form, as there is no memory for another one", e);
+            return false;
+        }
+    }
+
+    @Override
+    protected boolean allowsPages() {
+        return storage.pages().isAllowed();
+    }
+
+    @Override
+    protected void beforePages() {
+        storage.pages().use();
+    }
+
+    PageUse pages() {
+        return storage.pages();
     }
 
     /** Moves the content of a tail to a tail of another class and frees the old tail. */
@@ -209,7 +233,7 @@ final class TailStore extends Tails implements IndexMarks {
             return;
         }
         SizeClass of = sizeClass(ref);
-        int used = size(chunk, row, field) * layout().at(field).elementBytes();
+        int used = used(chunk, row, layout().at(field));
         of.field(index(ref), field);
         if (used == 0) {
             free(ref);
@@ -279,9 +303,9 @@ final class TailStore extends Tails implements IndexMarks {
     void eraseUnused(MemorySegment chunk, long row, StateField field) {
         int ref = tailOf(chunk, row, field.offset());
         if (ref != 0) {
-            int used = size(chunk, row, field.offset()) * field.elementBytes();
+            int used = used(chunk, row, field);
             sizeClass(ref).erase(index(ref), used, capacity(ref));
-            if (used > 0 && field.kind().isSlotted()) {
+            if (used > 0 && field.kind().isSlotted() && !hasPages(chunk, row, field)) {
                 sizeClass(ref).erase(index(ref), SlottedPage.freeStart(chunk(ref), offset(ref)),
                         SlottedPage.freeEnd(chunk(ref), offset(ref), used));
             }

@@ -12,6 +12,7 @@ import io.kay.commit.CommitOutput;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
 import io.kay.state.FieldKind;
+import io.kay.state.InstanceBytes;
 import io.kay.state.KeyFormat;
 import io.kay.state.RowAccess;
 import io.kay.state.SlottedPage;
@@ -94,9 +95,10 @@ public final class StoreReplica {
             } else if (field.hasTail() && first != 0 && bytes.get(RowAccess.LONG, field.offset()) > 0) {
                 MemorySegment tail = store.tails.chunk(first);
                 long start = store.tails.offset(first);
-                int used = store.tails.content(store.chunk(row), store.offset(row), field).length;
+                int used = store.tails.used(store.chunk(row), store.offset(row), field);
+                boolean paged = store.tails.hasPages(store.chunk(row), store.offset(row), field);
                 require(isZero(tail, start + used, start + store.tails.capacity(first)), what, row);
-                require(used == 0 || !field.kind().isSlotted() || isZero(tail,
+                require(used == 0 || paged || !field.kind().isSlotted() || isZero(tail,
                         start + SlottedPage.freeStart(tail, start), start + SlottedPage.freeEnd(tail, start, used)),
                         what,
                         row);
@@ -109,6 +111,10 @@ public final class StoreReplica {
     }
 
     private boolean isEqual(int row, StateField field) {
+        if (store.tails.hasPages(store.chunk(row), store.offset(row), field)) {
+            return InstanceBytes.value(store.chunk(row), store.offset(row), field, store.tails)
+                    .mismatch(InstanceBytes.value(copy.chunk(row), copy.offset(row), field, copy.tails)) < 0;
+        }
         if (field.kind().hasTail()) {
             return Arrays.equals(store.tails.content(store.chunk(row), store.offset(row), field),
                     copy.tails.content(copy.chunk(row), copy.offset(row), field));

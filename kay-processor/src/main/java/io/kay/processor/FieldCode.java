@@ -22,6 +22,7 @@ record FieldCode(PlainField field, String actor) {
                 @java.lang.Override protected java.lang.String field() { return "#path"; }
                 @java.lang.Override protected boolean takesNull() { return #takesNull; }
                 @java.lang.Override protected int count() { return #row.size(); }
+                @java.lang.Override protected java.lang.Object row() { return #row; }
                 @java.lang.Override protected #last read(int i) { return #row.get(i); }
                 @java.lang.Override protected void write(int i, #last element) { #row.set(i, element); }
                 @java.lang.Override protected void insert(int i, #last element) { #row.insert(i, element); }
@@ -45,9 +46,8 @@ record FieldCode(PlainField field, String actor) {
                 @java.lang.Override protected #last read(java.lang.Object key) {
                     return key instanceof #keyClass ? #row.getOrDefault(#storedKey, null) : null;
                 }
-                @java.lang.Override protected void readKeys(java.util.List<#first> keys) {
-                    #row.forEach((key, _) -> keys.add(#loadedKey));#sort
-                }
+                @java.lang.Override protected java.lang.Object row() { return #row; }
+                @java.lang.Override protected #first key(java.lang.Object key) { return #loadedKey; }
                 @java.lang.Override protected void write(#first key, #last value) { #row.put(#storedKey, value); }
                 @java.lang.Override protected void delete(#first key) { #row.remove(#storedKey); }
                 @java.lang.Override protected void deleteAll() { #row.clear(); }
@@ -94,6 +94,21 @@ record FieldCode(PlainField field, String actor) {
         return field.isMutable() ? "new " + tracking() + "(new View$#name(), codec$#name())" : "new View$#name()";
     }
 
+    private static String asSet(String list) {
+        return "new io.kay.plain.SetView<>(" + list + ", #keyClass.class)";
+    }
+
+    private String loadedKey(TypeName key) {
+        if (field.hasKeysAsTexts()) {
+            return "io.kay.form.ValueTexts.parse(#keyClass.class, (java.lang.String) key)";
+        }
+        return switch (PlainField.raw(key)) {
+            case "java.lang.Integer" -> "java.lang.Math.toIntExact((java.lang.Long) key)";
+            case "io.kay.Id" -> "new io.kay.Id<>((java.lang.Long) key)";
+            default -> "(#keyClass) key";
+        };
+    }
+
     private String load() {
         return switch (field.kind()) {
             // Storing a reference costs the barriers of the garbage collector, and these mostly stay the same.
@@ -105,7 +120,7 @@ record FieldCode(PlainField field, String actor) {
             case TEXT -> remembered("use.reads(#bit) ? this.#name() : io.kay.plain.CallScope.UNREAD");
             case LARGE -> remembered("this.#name()");
             case LIST, MAP -> remembered(newView());
-            case SET -> remembered("new io.kay.plain.SetView<>(" + newView() + ")");
+            case SET -> remembered(asSet(newView()));
         };
     }
 
@@ -142,7 +157,8 @@ record FieldCode(PlainField field, String actor) {
 
     /** Stores the value of the initializer, which {@code it} has. */
     String initialize() {
-        return filled(field.isView() ? "if (#get != null && !#get.isEmpty()) new View$#name().assign(#get);\n"
+        String view = field.kind() == Kind.SET ? asSet("new View$#name()") : "new View$#name()";
+        return filled(field.isView() ? "if (#get != null && !#get.isEmpty()) " + view + ".assign(#get);\n"
                 : !field.hasSetter() ? ""
                         : field.type().isPrimitive() ? "this.#name(#get);\n" : "if (#get != null) this.#name(#get);\n");
     }
@@ -165,13 +181,10 @@ record FieldCode(PlainField field, String actor) {
                                 : field.isMutable() ? tracking() : "View$#name")
                 .replace("#takesNull", String.valueOf(field.takesNull()))
                 .replace("#storedKey", field.hasKeysAsTexts() ? "io.kay.form.ValueTexts.of(key)" : "(#first) key")
-                .replace("#loadedKey",
-                        field.hasKeysAsTexts() ? "io.kay.form.ValueTexts.parse(#keyClass.class, key)" : "#narrow(key)")
-                .replace("#sort", field.hasKeysAsTexts() ? " sort(keys);" : "")
+                .replace("#loadedKey", loadedKey(first))
                 .replace("#row", actor + ".this.#name()")
                 .replace("#path", Members.path(field.element()))
-                .replace("#keyClass", PlainField.raw(first))
-                .replace("#narrow", first.equals(TypeName.INT.box()) ? "java.lang.Math.toIntExact" : "")
+                .replace("#keyClass", PlainField.raw(first).replaceFirst("<.*>", ""))
                 .replace("#first", first.toString())
                 .replace("#last", field.isView() ? field.arguments().getLast().toString() : "#type")
                 .replace("#type", field.type().toString())

@@ -13,6 +13,8 @@ public final class StateChanges implements CommitPart {
 
     private final Partitions partitions;
     private final TrackingBudget budget;
+    /** Whether the snapshot that the commits build on says that collections may have pages. */
+    private boolean marked;
 
     public StateChanges(Partitions partitions, TrackingBudget budget) {
         this.budget = budget;
@@ -21,6 +23,9 @@ public final class StateChanges implements CommitPart {
 
     @Override
     public void write(CommitOutput out) {
+        if (!marked && mayHavePages()) { // commits have no version by which Elm could refuse them
+            throw new CommitOutput.TooLargeException("The first large collection needs a newer snapshot format");
+        }
         for (Partition partition : partitions.all()) {
             int key = Section.key(partition.type().number(), partition.mailbox().index());
             partition.store().writeChanges(out, key);
@@ -37,6 +42,7 @@ public final class StateChanges implements CommitPart {
 
     @Override
     public void reset() {
+        marked = mayHavePages();
         for (Partition partition : partitions.all()) {
             partition.store().track(budget);
             partitions.timers().of(partition.mailbox()).track(budget);
@@ -45,5 +51,9 @@ public final class StateChanges implements CommitPart {
                 tombstones.store().track(budget);
             }
         }
+    }
+
+    private boolean mayHavePages() {
+        return !partitions.all().isEmpty() && partitions.all().getFirst().store().mayHavePages();
     }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.SnapshotException;
+import io.kay.state.Elements;
 import io.kay.state.InstanceBytes;
 import io.kay.state.RowImage;
 import io.kay.state.StateBefore;
@@ -150,7 +151,7 @@ public final class InstanceConversion {
     private RowImage convertBeginning(long id, InstanceBytes stored) {
         for (StateField field : now.fields()) {
             if (field.isBoundedList() && isLarge(stored, source(field))) { // the migration would count one piece
-                long size = stored.values().get(source(field)).byteSize() / oldTails.get(source(field)).elementBytes();
+                long size = Elements.of(oldTails.get(source(field)), stored.values().get(source(field))).count();
                 throw refusal(id, field.name() + " has " + size + " elements, but @MaxLength declares " + field.inRow()
                         + ". Raise or remove it, or have instances shorten the list before the upgrade");
             }

@@ -182,6 +182,10 @@ final class ManifestReader {
 
     private Manifest.Store store() {
         String[] words = take("store");
+        boolean paged = isNext(ManifestWriter.PAGED);
+        if (paged) {
+            take(ManifestWriter.PAGED);
+        }
         ChunkImage rows = chunks(Integer.parseInt(take("rows")[1]));
         ChunkImage slots = chunks(Integer.parseInt(take("slots")[1]));
         List<TailImage> tails = new ArrayList<>();
@@ -193,7 +197,7 @@ final class ManifestReader {
         return new Manifest.Store(Integer.parseInt(words[1]), Integer.parseInt(words[2]),
                 new StoreImage(Integer.parseInt(words[3]), Integer.parseInt(words[4]), rows, slots, tails,
                         isNext("keys") ? keys() : null, timers(),
-                        words.length > 5 && words[5].equals(ManifestWriter.CLEARED)));
+                        words.length > 5 && words[5].equals(ManifestWriter.CLEARED), paged));
     }
 
     private List<TimerTableImage> timers() {

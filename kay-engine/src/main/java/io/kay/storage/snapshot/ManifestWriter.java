@@ -44,6 +44,7 @@ import io.kay.store.TimerTableImage;
  * message 4 Account$Pay (amount%0020long)  tag, class, components; %0020 is a blank. Keys follow in the same form
  * store 1 0 40 1 cleared                   type, partition, instances, first companion handle never used; whether unused
  *                                          bytes are zero, which formats before 5 do not say
+ * paged                                    only if lists and maps may have pages, here or in the commits that follow
  * rows 6                                   a row's number shifted right by this is its chunk's number
  * part rows-1-0-0 2048 1920 1841 a4f25a8e  name, capacity, bytes used, offset or "own" for a file of its own, checksum
  * slots 10                                 as rows; parts follow
@@ -68,6 +69,7 @@ public final class ManifestWriter {
     static final String NONE = "-";
     static final String COLUMNS = "columns";
     static final String CLEARED = "cleared";
+    static final String PAGED = "paged";
     static final String THIN = "thin";
 
     private final StringBuilder text = new StringBuilder();
@@ -93,6 +95,7 @@ public final class ManifestWriter {
     /** A snapshot that has nothing of format 7 keeps format 6, so pods of Elm can take it over during an update. */
     private static int version(Manifest manifest) {
         return manifest.types().stream().anyMatch(it -> it.layout().fields().stream().anyMatch(ManifestWriter::isNew))
+                || manifest.stores().stream().anyMatch(store -> store.image().paged())
                 || manifest.messageTypes().stream().anyMatch(type -> type.schema().contains("<")) ? VERSION
                         : BEFORE_FORMS;
     }
@@ -160,6 +163,9 @@ public final class ManifestWriter {
         StoreImage image = store.image();
         line("store", store.type(), store.partition(), image.count(), image.externals(),
                 image.cleared() ? CLEARED : NONE);
+        if (image.paged()) {
+            line(PAGED);
+        }
         line("rows", image.rows().shift());
         parts(image.rows());
         line("slots", image.slots().shift());

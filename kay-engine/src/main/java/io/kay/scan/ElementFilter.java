@@ -8,6 +8,7 @@ import io.kay.query.FieldPath;
 import io.kay.state.Elements;
 import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
+import io.kay.state.Leaves;
 import io.kay.state.StateField;
 
 /**
@@ -58,8 +59,10 @@ final class ElementFilter extends Filter {
 
     private boolean anyNumber(Batch batch, int row, int size) {
         Elements pages = pages(batch, row);
+        int first = pages == null ? 0 : Leaves.likelyIndex(batch.tails, batch.chunk, row, stored);
         for (int i = 0; i < size; i++) {
-            long element = pages == null ? batch.tails.element(batch.chunk, row, stored, i) : pages.bits(i);
+            long element = pages == null ? batch.tails.element(batch.chunk, row, stored, i)
+                    : pages.bits((first + i) % size);
             if (((RankFilter) comparison).matches(element)) {
                 return true;
             }
@@ -76,12 +79,13 @@ final class ElementFilter extends Filter {
             elements.chunk = MemorySegment.ofArray(batch.tails.content(batch.chunk, row, stored));
         }
         Elements pages = pages(batch, row);
+        int first = pages == null ? 0 : Leaves.likelyIndex(batch.tails, batch.chunk, row, stored);
         boolean slotted = stored.kind().isSlotted();
         at = slotted ? FieldAccess.firstEntry(at) : at;
         for (int left = size; left > 0; left -= STEP) {
             int count = Math.min(left, STEP);
             for (int i = 0; i < count; i++) {
-                at = pages == null ? at : pages.locate(size - left + i);
+                at = pages == null ? at : pages.locate((first + size - left + i) % size);
                 offsets[i] = Math.toIntExact(hasKey == null ? part(at) : at);
                 at += slotted ? FieldAccess.entryBytes(elements.chunk, at) : stored.elementBytes();
             }

@@ -16,6 +16,9 @@ import java.util.List;
 /** Reads a list or map by the leaves of its {@link Pages}, each named by its place. Only the owner of the row may. */
 public final class Leaves {
 
+    /** The size of a leaf. */
+    public static final int BYTES = LEAF;
+
     private Leaves() {}
 
     /** A leaf that was written, or a whole subtree that was not. */
@@ -40,6 +43,12 @@ public final class Leaves {
         int first = pages.isPaged() ? firstIndex(pages, leaf) : -1;
         return StateReader.growing(field,
                 first < 0 ? new byte[0] : pages.flat(first, first + pages.number(leaf + SIZE)));
+    }
+
+    /** The index at which a search of pages had best begin: that of the leaf which an index has just found, or 0. */
+    public static int likelyIndex(Tails tails, MemorySegment chunk, long row, StateField field) {
+        int leaf = tails.foundLeaf(chunk, row, field.offset());
+        return Math.max(0, firstIndex(Elements.of(tails, chunk, row, field), leaf));
     }
 
     /** Some elements of a value in either form, as a list or map. */

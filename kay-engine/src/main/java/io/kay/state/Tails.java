@@ -273,6 +273,11 @@ public abstract class Tails {
      */
     protected void beforeTailWrite(MemorySegment chunk, long row, int offset, int leaf) {}
 
+    /** The leaf of a list in which its index has last found an element, or 0. It may have changed since. */
+    protected int foundLeaf(MemorySegment chunk, long row, int offset) {
+        return 0;
+    }
+
     final boolean reportsWrites() {
         return reportsWrites;
     }

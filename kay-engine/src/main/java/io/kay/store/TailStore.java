@@ -125,8 +125,13 @@ final class TailStore extends Tails implements IndexMarks {
     protected void beforeTailWrite(MemorySegment chunk, long row, int offset, int leaf) {
         int index = instances.indexes().ofList(offset);
         if (index >= 0) {
-            beforeIndexedWrite(index, chunk, row);
+            instances.indexes().markLeaf(index, instances.rowOfSlot(instances.localSlot(chunk, row)), leaf);
         }
+    }
+
+    @Override
+    protected int foundLeaf(MemorySegment chunk, long row, int offset) {
+        return instances.indexes().foundLeaf(offset, instances.rowOfSlot(instances.localSlot(chunk, row)));
     }
 
     @Override

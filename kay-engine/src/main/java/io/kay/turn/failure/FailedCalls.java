@@ -59,6 +59,7 @@ public final class FailedCalls {
     private final Parking parking;
     private final FailureLog log;
     private final HeldInstances held;
+    private Ending lastEnding = Ending.FAILED;
 
     /** The call of a message, question or birth that has thrown, and how it is to end. */
     private record Call(long instance, EncodedMessage message, Subject subject, Route route, Throwable cause,
@@ -97,6 +98,11 @@ public final class FailedCalls {
         return held;
     }
 
+    /** How the last {@link #message} has ended. */
+    public Ending lastEnding() {
+        return lastEnding;
+    }
+
     // The places where handlers are called
 
     /**
@@ -117,6 +123,7 @@ public final class FailedCalls {
                 EncodedMessage.at(messages.of(Envelope.tag(block, offset)), block, offset), subject,
                 Envelope.isFromGuest(block, offset) ? Route.BROWSER : Route.DIRECT);
 
+        lastEnding = call.ending;
         KayException reason = carryOut(call, () -> Parking.letter(block, offset));
         boolean paused = reason instanceof PanickedException && !(reason instanceof HandlerFailedException);
         if (call.isBirth() && !paused) {

@@ -25,6 +25,7 @@ import io.kay.turn.PartitionServices;
 import io.kay.turn.TurnState;
 import io.kay.turn.Way;
 import io.kay.turn.request.Requests;
+import io.kay.turn.transaction.FirstUse;
 
 /**
  * Creates the instances of one partition, unless their key is taken. Owner only.
@@ -41,9 +42,10 @@ final class Births {
     private final DeadLetters deadLetters;
     private final Panics panics;
     private final Requests requests;
+    private final FirstUse firstUse;
 
     Births(TurnState turn, BirthWaitlist waitlist, Answers answers, KeyForwarder forwarder,
-            Requests requests, PartitionServices services) {
+            Passes passes, PartitionServices services) {
         this.turn = turn;
         this.store = turn.store();
         this.keys = store.keys();
@@ -53,7 +55,8 @@ final class Births {
         this.messages = services.routing().registry().messages();
         this.deadLetters = services.deadLetters();
         this.panics = services.panics();
-        this.requests = requests;
+        this.requests = passes.requests();
+        this.firstUse = passes.transactions().firstUse();
     }
 
     /** Creates the recipient of the message at an offset. */
@@ -78,10 +81,14 @@ final class Births {
             return;
         }
         row = place(row, id, block, offset);
+        if (resumes(row, block, offset)) {
+            return;
+        }
         int handler = turn.type().handler(Envelope.tag(block, offset));
         turn.run().begin(Way.BIRTH, row, block, offset);
         turn.dispatcher().spawn(handler, block, offset + Envelope.size(kind), turn.world());
         turn.run().returned(row, false);
+        firstUse.born(block, offset);
         turn.run().keep(row, false);
         waitlist.born(id);
         if (keys != null) {
@@ -135,6 +142,16 @@ final class Births {
             if (row != InstanceStore.NONE) { // or the rollback would bring the state from before the previous call
                 turn.dispatcher().at(store.chunk(row), store.offset(row));
             }
+            turn.run().savepoint();
+            throw e;
+        }
+    }
+
+    /** Repeats a birth that its suspended first call has taken back. Without memory, it fails as in {@link #place}. */
+    private boolean resumes(int row, Block block, int offset) {
+        try {
+            return firstUse.resumes(row, block, offset);
+        } catch (OutOfMemoryError e) {
             turn.run().savepoint();
             throw e;
         }

@@ -34,6 +34,7 @@ import io.kay.timer.Tick;
 import io.kay.turn.Answers;
 import io.kay.turn.BirthWaitlist;
 import io.kay.turn.CallProbe;
+import io.kay.turn.Ending;
 import io.kay.turn.HandlerRun;
 import io.kay.turn.MessageBatch;
 import io.kay.turn.NamedRecipients;
@@ -113,7 +114,7 @@ final class MessageLoop {
         this.named = new NamedRecipients(store);
         this.batch = new MessageBatch(type, store, named);
         this.forwarder = new KeyForwarder(turn, routing.registry(), services.sender().durability());
-        this.births = new Births(turn, waitlist, answers, forwarder, requests, services);
+        this.births = new Births(turn, waitlist, answers, forwarder, passes, services);
         this.failures = passes.failures();
         this.transactions = passes.transactions();
     }
@@ -301,6 +302,7 @@ final class MessageLoop {
             failures.abortBirth(Envelope.recipient(block, current));
         } else {
             turn.undo(row);
+            transactions.firstUse().failed(Ending.FAILED);
         }
         read(from, block);
     }
@@ -487,6 +489,7 @@ final class MessageLoop {
         if (BirthPair.isAt(block, offset) && from.isCurrent(block)) { // else earlier messages waited for this birth
             handleNext(from, block);
         }
+        transactions.firstUse().confirm();
     }
 
     /** Handles one message, even if the turn should end or a cut waits. */
@@ -633,6 +636,7 @@ final class MessageLoop {
             counters.handled++;
             reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
         }
+                transactions.firstUse().failed(failures.lastEnding());
     }
 
 }

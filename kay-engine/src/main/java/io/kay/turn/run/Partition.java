@@ -175,6 +175,9 @@ public final class Partition implements Asker {
     public void begin(Dispatcher dispatcher) {
         recorded = timers.ticks().isRecorded();
         requests.keepFullEntries(recorded);
+        if (recorded) {
+            transactions.firstUse().keepAllBirths();
+        }
         turn.begin(execution.dispatcher(turn, dispatcher));
         requests.answers().owed().begin();
         firings.announceAlarms();

@@ -632,11 +632,13 @@ final class MessageLoop {
         run.threw(thrown, instance, () -> EncodedMessage.at(messages.of(Envelope.tag(block, offset)), block, offset));
         if (thrown instanceof Suspended) {
             suspend(block);
-        } else if (failures.message(thrown, instance, block, offset, from.essential)) {
+            return;
+        }
+        if (failures.message(thrown, instance, block, offset, from.essential)) {
             counters.handled++;
             reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
         }
-                transactions.firstUse().failed(failures.lastEnding());
+        transactions.firstUse().failed(failures.lastEnding());
     }
 
 }

@@ -128,6 +128,24 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyHandlerRunBeginsAndEndsACall() {
+        Map.of("UndoableCall", "begin end undoKeeping", "TransactionHooks", "returned threw", "CallProbe", "before after",
+                "GuardedDeaths", "check", "FailureRedaction", "apply", "Watches", "describe")
+                .forEach((owner, steps) -> assertThat(steps.split(" ", -1)).allSatisfy(
+                        step -> assertThat(callersOf("io.kay.turn." + owner, step)).as("callers of %s.%s", owner, step)
+                                .containsOnly("HandlerRun")));
+    }
+
+    private static List<String> callersOf(String owner, String method) {
+        return CLASSES.stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(call -> call.getName().equals(method) && call.getTargetOwner().isAssignableTo(owner)
+                        && !call.getOriginOwner().equals(call.getTargetOwner()))
+                .map(call -> call.getOriginOwner().getSimpleName())
+                .toList();
+    }
+
+    @Test
     void theEngineHasNoSocketCode() {
         noClasses().should()
                 .dependOnClassesThat()

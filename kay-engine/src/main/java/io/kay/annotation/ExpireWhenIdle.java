@@ -20,7 +20,7 @@ import java.lang.annotation.Target;
  *
  * <p>The annotation may also be on a supertype. A changed duration applies from an instance's next message. A refused
  * question and the message of a timer restart the time too, and so does a broadcast that had to wait for the instance's
- * panic.
+ * panic or lock, or whose handler calls.
  *
  * <p>If the time ends while an instance waits as described above, it starts again, and the idle handler is not called.
  * A restart ends the wait for a {@code Reply}, and so does the replay of a journal for a reply from before its

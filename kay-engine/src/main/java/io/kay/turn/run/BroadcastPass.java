@@ -352,6 +352,7 @@ public final class BroadcastPass {
             }
         }
 
+        @Override
         public CallContext context() {
             return context;
         }

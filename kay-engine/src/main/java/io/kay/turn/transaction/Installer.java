@@ -60,14 +60,6 @@ final class Installer {
         }
     }
 
-    void install(WriteSet writes) {
-        install(writes, null);
-    }
-
-    void installChanges(WriteSet writes) {
-        installChanges(writes, null);
-    }
-
     void installChanges(WriteSet writes, @Nullable BranchReports reports) {
         for (; !writes.changes.isEmpty(); writes.changes.remove()) {
             store.settle();

@@ -21,10 +21,6 @@ sealed interface Note {
     record Call(Attempt attempt, long from, int caller, Progress progress, Invocation invocation, CallSource source)
             implements Note {
 
-        Call(Attempt attempt, long from, int caller, Progress progress, Invocation invocation) {
-            this(attempt, from, caller, progress, invocation, CallSource.UNTRACED_HANDLER);
-        }
-
         Call with(Progress later, Invocation directed) {
             return new Call(attempt, from, caller, later, directed, source);
         }

@@ -65,7 +65,7 @@ final class NoteCodec {
         write(note, out);
     }
 
-    void write(Note note, DataOutputStream out) throws IOException {
+    private void write(Note note, DataOutputStream out) throws IOException {
         note.attempt().write(out);
         switch (note) {
             case Call call -> {

@@ -1,13 +1,11 @@
 package io.kay.turn.transaction;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -272,30 +270,6 @@ public final class PartitionTransactions {
 
     public FirstUse firstUse() {
         return firstUse;
-    }
-
-    public @Nullable Object call(Object to, @Nullable Object question) {
-        return root.call(to, question);
-    }
-
-    public boolean repeatsDraws() {
-        return root.repeatsDraws();
-    }
-
-    public Instant now() {
-        return root.now();
-    }
-
-    public UUID uuid(Supplier<UUID> fresh) {
-        return root.uuid(fresh);
-    }
-
-    public long spawn(Object spawning) {
-        return root.spawn(spawning);
-    }
-
-    public void dropSuspension() {
-        root.dropSuspension();
     }
 
     /** Whether the partition is installing what is committed, which may use the reserve of the memory. */

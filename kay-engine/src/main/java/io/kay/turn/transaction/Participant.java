@@ -33,6 +33,7 @@ final class Participant {
     private final Installer installer;
     private final Map<Attempt, Branch> branches = new LinkedHashMap<>();
     private final List<Branch> restored = new ArrayList<>();
+    private final List<UniqueRule> rules;
     private boolean installing;
 
     Participant(Site site, Locks locks, IncomingCalls calls, Installer installer) {
@@ -40,6 +41,7 @@ final class Participant {
         this.locks = locks;
         this.calls = calls;
         this.installer = installer;
+        this.rules = UniqueRule.of(site.turn.type().definition());
     }
 
     boolean isIdle() {
@@ -77,9 +79,20 @@ final class Participant {
             turnAway(call, Setback.LOST_LOCKS);
         } else if (!site.isHere(attempt.root()) && !site.domain.lifeCycle.accepting()) {
             turnAway(call, Setback.busy(site.describe(site.address) + ", which is stopping"));
+        } else if (call.invocation().birth() != null && call.invocation().question() == null && awaitsRules()) {
+            turnAway(call, Setback.busy("all domains to confirm the @Unique of " + site.turn.type().name()));
         } else {
             join(call);
         }
+    }
+
+    /** A birth would find that out only after its run, and would then run again. It asks about all rules at once. */
+    private boolean awaitsRules() {
+        boolean pending = false;
+        for (UniqueRule rule : rules) {
+            pending |= site.domain.rules.isPending(rule);
+        }
+        return pending;
     }
 
     private void join(Note.Call call) {

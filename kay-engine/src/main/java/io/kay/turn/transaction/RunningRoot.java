@@ -78,7 +78,9 @@ public final class RunningRoot implements TransactionHooks {
     }
 
     void run(Roots.Queued root) {
+        waits = true; // a kept run that is dropped here is repeated, and has not failed
         offer(root.validRun());
+        waits = false;
         running = root;
         frame = root.ofAttempt;
         if (frame != null) {

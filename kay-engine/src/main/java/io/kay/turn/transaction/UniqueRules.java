@@ -40,6 +40,8 @@ public final class UniqueRules {
         final AtomicBoolean asking = new AtomicBoolean();
         /** Volatile: set by whoever hears the last answer, and never cleared. */
         volatile boolean everywhere;
+        /** Whether the other domains have answered, or failed to, at least once. Volatile like the flag above. */
+        volatile boolean asked;
 
         State(int partitions) {
             unclaimedPartitions = new AtomicInteger(partitions);
@@ -101,6 +103,12 @@ public final class UniqueRules {
         return !inCluster || state.everywhere;
     }
 
+    /** Whether the first answers of the other domains are on their way, which mostly put the rule in force. */
+    boolean isPending(UniqueRule rule) {
+        State state = state(rule);
+        return !state.asked && !isInForce(rule) && state.asking.get();
+    }
+
     private void ask(String rule, State state) {
         List<Integer> domains = registry.homes().all();
         if (domains.isEmpty() || state.asking.getAndSet(true)) {
@@ -118,6 +126,7 @@ public final class UniqueRules {
             if (failure == null && claimed) {
                 state.everywhere = true;
             }
+            state.asked = true;
             state.asking.set(false);
         });
     }

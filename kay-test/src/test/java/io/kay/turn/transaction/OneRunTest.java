@@ -2,6 +2,7 @@ package io.kay.turn.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
+import io.kay.simulation.CrashingDomains;
+import io.kay.simulation.LossyCalls;
+import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 import io.kay.transaction.Unique;
@@ -159,6 +163,21 @@ class OneRunTest {
                 assertRuns(1, kay, kay.actors(Badge.class).of(number)::issue);
             }
         });
+    }
+
+    @Test
+    void theFirstBirthsOfAClusterRunOnceWhileItsDomainsAgreeOnTheRule() throws IOException {
+        Simulation simulation = Simulation.seeded(1);
+        try (CrashingDomains domains = new CrashingDomains(simulation, 2, builder -> builder.actorType(Badge.class))) {
+            LossyCalls calls = new LossyCalls(simulation);
+            domains.all().forEach(domain -> calls.connect(domain.engine()));
+            Actors<Badge> badges = domains.all().getFirst().engine().actors(Badge.class);
+            int before = RUNS.get();
+
+            IntStream.range(0, 6).forEach(_ -> badges.create(Long.class, Badge::issue));
+
+            assertThat(RUNS.get() - before).isEqualTo(6);
+        }
     }
 
     @Test

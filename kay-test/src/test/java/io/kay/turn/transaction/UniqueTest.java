@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
@@ -226,7 +227,53 @@ class UniqueTest {
         }
         try (ActorSystem system = version(folder, Loose.class).start()) {
             assertTaken("mail", () -> system.actors(Loose.class).of(-1).change("NEW"));
-            system.actors(Loose.class).of(-1).change("m999"); // its claim still lists the former owner
+            system.actors(Loose.class).of(-1).change("m999");
+        }
+    }
+
+    @Test
+    void theEntriesOfAFormerRuleArePurgedOnceAllDomainsHaveLeftIt() throws IOException {
+        Simulation simulation = Simulation.seeded(1);
+        AtomicReference<Class<?>> version = new AtomicReference<>(Exact.class);
+        try (CrashingDomains domains = new CrashingDomains(simulation, 2,
+                builder -> builder.actorType(version.get()).actorType(FirstUseTest.Guest.class))) {
+            ActorSystem first = domains.all().getFirst().engine();
+            IntStream.range(0, 20).forEach(number -> first.actors(Exact.class).of(number).change("m" + number));
+            IntStream.range(0, 5)
+                    .forEach(number -> first.actors(FirstUseTest.Guest.class).of(number).register("g" + number));
+            version.set(Free.class);
+
+            for (int domain = 0; domain < 2; domain++) {
+                domains.all().get(domain).crash();
+                domains.all().get(domain).resume(domain);
+                long end = simulation.time() + Duration.ofSeconds(5).toNanos();
+                while (simulation.step() || simulation.moveToTimer(end)) {
+                    assertThat(domains.all().get(domain).engine().panics()).isEmpty();
+                }
+                assertThat(domains.all().stream().mapToLong(each -> each.engine().actors(Claim.class).count()).sum())
+                        .isEqualTo(domain == 0 ? 25 : 5);
+            }
+        }
+    }
+
+    @Test
+    void theLastRuleCanBeRemovedAndAddedAgain(@TempDir Path folder) {
+        Function<Class<?>, ActorSystem> start = type -> new ActorSystemBuilder().actorType(type)
+                .workers(1)
+                .askTimeout(Duration.ofMinutes(1))
+                .snapshots(SnapshotSettings.in(folder))
+                .commits(true)
+                .start();
+        try (ActorSystem system = start.apply(Exact.class)) {
+            system.actors(Exact.class).of(1).change("a");
+            system.actors(Exact.class).of(2).change("b");
+        }
+        try (ActorSystem system = start.apply(Free.class)) {
+            system.actors(Free.class).of(2).change("");
+        }
+        try (ActorSystem system = start.apply(Exact.class)) {
+            assertTaken("mail", () -> system.actors(Exact.class).of(3).change("a"));
+            assertThat(Query.from(system.actors(Claim.class)).count().join()).isOne();
         }
     }
 

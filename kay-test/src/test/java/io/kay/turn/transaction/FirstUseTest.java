@@ -1,0 +1,161 @@
+package io.kay.turn.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import io.kay.ActorSystem;
+import io.kay.Actors;
+import io.kay.Id;
+import io.kay.RefusedException;
+import io.kay.World;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.RequestId;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.extension.CallRecorder;
+import io.kay.extension.EventSink;
+import io.kay.extension.Publisher;
+import io.kay.failure.FailurePolicy;
+import io.kay.failure.OnFailure;
+import io.kay.query.Query;
+import io.kay.test.ActorTestKit;
+import io.kay.test.ActorTestKitBuilder;
+import io.kay.transaction.Unique;
+import io.kay.turn.transaction.OneRunTest.Diary;
+
+class FirstUseTest {
+
+    @ActorType
+    public static class Guest {
+
+        private World world;
+        @Key private int number;
+        @Unique private String mail;
+        private List<String> tags = new ArrayList<>(List.of("new"));
+
+        public List<String> register(String address) {
+            mail = address;
+            tags.add("registered");
+            return tags;
+        }
+
+        public void registerOnce(@RequestId String request, String address) {
+            mail = address;
+        }
+
+        public void order(int cents) {
+            world.of(Tab.class, number).charge(cents);
+        }
+    }
+
+    @ActorType
+    @OnFailure(FailurePolicy.UNDO)
+    public static class Tab {
+
+        @Key private int number;
+        private int total;
+
+        public int charge(int cents) {
+            if (cents < 0) {
+                throw new RefusedException("Negative");
+            }
+            total += cents;
+            return total;
+        }
+    }
+
+    private static void everywhere(ActorTestKitBuilder.Scenario scenario) {
+        ActorTestKit.of(Guest.class, Tab.class).seeds(1, scenario);
+        ActorTestKit.of(Guest.class, Tab.class).machines(3).seeds(2, scenario);
+    }
+
+    @Test
+    void aRefusedFirstUseLeavesNoInstanceAndALaterOneRemovesNone() {
+        everywhere(kay -> {
+            Actors<Guest> guests = kay.actors(Guest.class);
+            Actors<Tab> tabs = kay.actors(Tab.class);
+            assertThat(guests.of(0).register("a")).containsExactly("new", "registered");
+            tabs.of(0).charge(0);
+
+            for (Runnable way : List.<Runnable>of(() -> tabs.of(1).charge(-1), () -> guests.of(1).register("a"),
+                    () -> guests.of(2).order(-1), () -> guests.of(3).registerOnce("r", "a"),
+                    () -> tabs.of(0).charge(-1), () -> guests.of(0).order(-1))) {
+                assertThatThrownBy(() -> kay.transactions().run(way)).isInstanceOf(RefusedException.class);
+                assertThatThrownBy(way::run).isInstanceOf(RefusedException.class);
+                assertThat(Query.from(guests).count().join()).isOne();
+                assertThat(Query.from(tabs).count().join()).isOne();
+            }
+
+            guests.of(0).register("b");
+            assertThatThrownBy(() -> guests.of(3).registerOnce("r", "a")).as("the request keeps its refusal")
+                    .isInstanceOf(RefusedException.class);
+            assertThat(guests.find(3).join()).isEmpty();
+        });
+    }
+
+    @Test
+    void whatFollowsAFirstUseThatWaitsFindsItsInstance() {
+        everywhere(kay -> {
+            Actors<Guest> guests = kay.actors(Guest.class);
+            IntStream.range(0, 8).forEach(number -> guests.send(number, guest -> guest.order(1)));
+            guests.send(guests.all(), guest -> guest.order(10));
+            kay.run();
+
+            assertThat(IntStream.range(0, 8).map(number -> kay.actors(Tab.class).of(number).charge(0)))
+                    .containsOnly(11);
+        });
+    }
+
+    @Test
+    void aHistoryHasTheBirthFirstAndNothingOfARefusedFirstUse() {
+        AtomicReference<Id<Diary>> diary = new AtomicReference<>();
+        EventSink history = new EventSink() {
+            @Override
+            public Set<Class<?>> publishers() {
+                return Set.of();
+            }
+
+            @Override
+            public void accept(Object event, Publisher from) {}
+
+            @Override
+            public Optional<CallRecorder> recorderOf(Class<?> type) {
+                return type != Guest.class && type != Tab.class ? Optional.empty()
+                        : Optional.of((call, world) -> world.send(Diary.class, diary.get(),
+                                each -> each.note(call.message().getClass().getSimpleName())));
+            }
+        };
+        try (ActorSystem system = new ActorSystemBuilder().actorType(Guest.class)
+                .actorType(Tab.class)
+                .actorType(Diary.class)
+                .events(history)
+                .failurePolicy(FailurePolicy.UNDO)
+                .workers(2)
+                .askTimeout(Duration.ofMinutes(1))
+                .start()) {
+            diary.set(system.actors(Diary.class).create(Diary::open));
+            Actors<Guest> guests = system.actors(Guest.class);
+            Actors<Tab> tabs = system.actors(Tab.class);
+
+            guests.of(1).register("a");
+            assertThatThrownBy(() -> guests.of(2).register("a")).isInstanceOf(RefusedException.class);
+            assertThatThrownBy(() -> tabs.of(1).charge(-1)).isInstanceOf(RefusedException.class);
+            tabs.of(2).charge(1);
+            tabs.send(3, tab -> tab.charge(-1)); // it is parked, and its retry needs the instance
+            tabs.of(3).charge(1);
+
+            assertThat(system.actors(Diary.class).of(diary.get()).read()).containsExactly("Open", "Register", "Open",
+                    "Charge", "Open", "Charge");
+        }
+    }
+}

@@ -71,7 +71,15 @@ public final class FieldIndex {
         }
     }
 
-    /** The rows that have to be indexed or removed. */
+    /** Marks a row, and if its list has pages, one of their leaves or the {@link Tails#WHOLE}. */
+    void markLeaf(int row, int leaf) {
+        mark(row);
+        if (table instanceof RowsByElement lists) {
+            lists.markLeaf(row, leaf);
+        }
+    }
+
+    /** The rows and leaves that have to be indexed or removed. */
     private int backlog() {
         return marked.count() + table.unfinished() + Math.abs(rowCount.getAsInt() - table.size());
     }
@@ -131,7 +139,7 @@ public final class FieldIndex {
     }
 
     private void index(int count, int most) {
-        if (count < table.size() - count) { // to begin anew is less work
+        if (table.isFasterAnew(count)) {
             clear();
         }
         int work = 0;

@@ -2,6 +2,8 @@ package io.kay.store;
 
 import java.util.List;
 
+import io.kay.state.Tails;
+
 /** The indexes of one partition, and each way in which an indexed field of a row can change. Owner only. */
 public final class FieldIndexes {
 
@@ -25,14 +27,15 @@ public final class FieldIndexes {
         all[index].mark(row);
     }
 
-    /** A leaf of an indexed list changes. */
+    /** A leaf of an indexed list changes, or the {@link Tails#WHOLE} list. */
     void markLeaf(int index, int row, int leaf) {
-        all[index].mark(row);
+        all[index].markLeaf(row, leaf);
     }
 
-    /** The leaf of a list in which the last lookup has found its element, or 0 if that is not known. */
+    /** The leaf of a list in which the last lookup has found its element, or 0. It may have changed since. */
     int foundLeaf(int offset, int row) {
-        return 0;
+        int index = ofList(offset);
+        return index < 0 ? 0 : ((RowsByElement) all[index].hashed()).foundLeaf(row);
     }
 
     /** The number of the index that must learn of changes to the list at an offset of a row, or -1. */
@@ -44,9 +47,11 @@ public final class FieldIndexes {
         return index;
     }
 
-    /** A row returns to an earlier state. */
+    /** A row returns to an earlier state. Its lists tell which of their leaves that changes. */
     void markRolledBack(int row) {
-        markInAll(row);
+        for (FieldIndex index : all) {
+            index.mark(row);
+        }
     }
 
     /** An instance is born in a row, which an index may still know as that of a dead one. */
@@ -61,7 +66,7 @@ public final class FieldIndexes {
 
     private void markInAll(int row) {
         for (FieldIndex index : all) {
-            index.mark(row);
+            index.markLeaf(row, Tails.WHOLE);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,19 @@ record IndexedField(StateField field, Rows rows, Tails tails) {
         MemorySegment chunk = rows.chunk(row);
         long at = rows.offset(row);
         return FieldAccess.isAbsent(tails, chunk, at, field) ? null : FieldAccess.value(tails, chunk, at, field);
+    }
+
+    boolean hasPages(int row) {
+        return tails.hasPages(rows.chunk(row), rows.offset(row), field);
+    }
+
+    List<Integer> leaves(int row) {
+        return io.kay.state.Leaves.of(tails, rows.chunk(row), rows.offset(row), field);
+    }
+
+    /** The elements in a leaf of a list; none if the list no longer has that leaf. */
+    List<?> elements(int row, int leaf) {
+        return (List<?>) io.kay.state.Leaves.elements(tails, rows.chunk(row), rows.offset(row), field, leaf);
     }
 
     int hash(int row) {

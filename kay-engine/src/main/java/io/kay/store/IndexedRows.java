@@ -27,6 +27,11 @@ interface IndexedRows {
         throw new IllegalStateException("Each update is finished at once");
     }
 
+    /** Whether indexing the first rows anew is less work than removing all others. */
+    default boolean isFasterAnew(int rows) {
+        return rows < size() - rows;
+    }
+
     void removeLast();
 
     void clear();

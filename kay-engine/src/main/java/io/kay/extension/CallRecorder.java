@@ -18,6 +18,14 @@ public interface CallRecorder {
 
     void returned(Call call, World world);
 
+    /**
+     * The part of a value that contains all changes of a call: some entries of a map, a range of a list, or else all.
+     * A list reads its elements only when they are asked for, so it is valid as long as its {@link Call}.
+     *
+     * @param at the index at which the range of a list begins
+     */
+    record Part(Object before, Object after, int at) {}
+
     /** Valid only until the recorder returns. Fields are numbered as in the type's layout. */
     interface Call {
 
@@ -42,5 +50,8 @@ public interface CallRecorder {
         Object before(int field);
 
         Object after(int field);
+
+        /** Unlike {@link #before} and {@link #after}, this reads only the written pages of a large collection. */
+        Part written(int field);
     }
 }

@@ -122,5 +122,13 @@ public final class RecordedCalls extends SingleCalls {
         public Object after(int field) {
             return values.apply(type.layout().fields().get(field));
         }
+
+        @Override
+        public CallRecorder.Part written(int number) {
+            StateField field = type.layout().fields().get(number);
+            return tails.hasPages(chunk, offset, field) && !field.mayBeAbsent()
+                    ? new WrittenElements(tails, chunk, offset, field).part()
+                    : new CallRecorder.Part(before(number), after(number), 0);
+        }
     }
 }

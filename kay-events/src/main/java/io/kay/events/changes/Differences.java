@@ -28,6 +28,9 @@ final class Differences {
     static final int MAX_CHARS = 30_000;
 
     private static final String TOO_LARGE = "{}";
+
+    /** So many elements are written without being measured first. */
+    private static final int FEW_ELEMENTS = 32;
     /** PostgreSQL writes all digits of a number, and no exponent. */
     private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
@@ -54,13 +57,14 @@ final class Differences {
         } else if (areEqual(before, after)) {
             addWhole(field, after);
         } else {
-            add(field, before, after);
+            add(field, before, after, 0);
         }
         shorter.put(field, fields.get(field));
         put(field, before, after, "");
     }
 
-    void add(String field, @Nullable Object before, @Nullable Object after) {
+    /** Adds what differs between two values. Lists may be ranges of longer ones, which begin at an index. */
+    void add(String field, @Nullable Object before, @Nullable Object after, int at) {
         if (areEqual(before, after)) {
             return;
         }
@@ -68,12 +72,32 @@ final class Differences {
             int common = Math.min(was.size(), is.size());
             int head = equalElements(was, is, common);
             int tail = equalElements(was.reversed(), is.reversed(), common - head);
-            put(field, was.subList(head, was.size() - tail), is.subList(head, is.size() - tail), ",\"at\":" + head);
+            List<?> removed = was.subList(head, was.size() - tail);
+            List<?> added = is.subList(head, is.size() - tail);
+            if (mayFit(removed, added)) {
+                put(field, removed, added, ",\"at\":" + (at + head));
+            } else {
+                fields.put(field, TOO_LARGE);
+            }
         } else if (before instanceof Map<?, ?> was && after instanceof Map<?, ?> is) {
             put(field, without(was, is), without(is, was), "");
         } else {
             put(field, before, after, "");
         }
+    }
+
+    /** Reads no more elements than a row could hold. A change at both ends of a list has replaced all of them. */
+    private boolean mayFit(List<?> removed, List<?> added) {
+        if (removed.size() + added.size() <= FEW_ELEMENTS) {
+            return true;
+        }
+        long chars = 2L * (removed.size() + added.size()); // each has at least one, and a comma
+        for (List<?> elements : List.of(removed, added)) {
+            for (int i = 0; i < elements.size() && chars <= MAX_CHARS; i++) {
+                chars += values.json(elements.get(i)).length() - 1;
+            }
+        }
+        return chars <= MAX_CHARS;
     }
 
     /** Compares arrays of bytes by their content, at any depth. */

@@ -2,6 +2,7 @@ package io.kay.events.changes;
 
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,23 @@ public final class RecordedType implements CallRecorder {
         @Nullable
         Object shown(Object value) {
             return !isFlag || hidden.isWhole() ? hidden.mask(value) : Boolean.TRUE.equals(value) ? Map.of() : null;
+        }
+
+        /** Masks only those elements of a list that are read. */
+        @Nullable
+        Object shownLazily(Object value) {
+            if (!(value instanceof List<?> list) || hidden.isWhole() || hidden.isEmpty()) {
+                return shown(value);
+            }
+            return new AbstractList<Object>() {
+                @Override
+                public int size() { return list.size(); }
+
+                @Override
+                public Object get(int index) {
+                    return ((List<?>) hidden.mask(list.subList(index, index + 1))).getFirst();
+                }
+            };
         }
     }
 
@@ -154,10 +172,12 @@ public final class RecordedType implements CallRecorder {
                 differences.addLast(field.name,
                         field.isWritten(call) ? field.shown(call.before(field.number)) : last, last);
             } else if (!begins && field.isWritten(call)) {
-                Object before = call.before(field.number);
-                Object after = call.after(field.number);
-                getsRow |= !Differences.areEqual(before, after);
-                differences.add(field.name, field.shown(before), field.shown(after));
+                CallRecorder.Part part = call.written(field.number);
+                if (!Differences.areEqual(part.before(), part.after())) {
+                    getsRow = true;
+                    differences.add(field.name, field.shownLazily(part.before()), field.shownLazily(part.after()),
+                            part.at());
+                }
             }
         }
         if (getsRow) {

@@ -1,5 +1,13 @@
 package com.example;
 
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.*;
+import java.util.List;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.web.bind.annotation.*;
+
 import io.kay.*;
 import io.kay.annotation.*;
 import io.kay.bookings.*;
@@ -8,11 +16,6 @@ import io.kay.hidden.Hidden;
 import io.kay.imports.Imports;
 import io.kay.plain.Calls;
 import io.kay.reactive.ReactiveActorSystem;
-import java.io.InputStream;
-import java.time.Duration;
-import java.util.*;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.web.bind.annotation.*;
 
 /** Uses the classes of the guide with the other capabilities of kay, and declares no message. */
 @SpringBootApplication
@@ -60,6 +63,12 @@ public class Application {
         public String email(String member) { return world.of(Member.class, member).email(); }
         public String inquire(String member) { return world.of(Club.class, "other").email(member); }
         public void admit(String member) { world.of(Member.class, member).join("club@example.com"); }
+    }
+
+    @RestController
+    record Totals(Payments payments) {
+        @GetMapping("/total")
+        long total(@RequestParam List<String> numbers) { return payments.total(numbers); }
     }
 
     @RestController

@@ -19,6 +19,9 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
+ * <p>On a bean's method with {@code @Transactional("kay")}, it does the same for the whole transaction. Each such method has
+ * its own set of ids, and its other arguments are the content. The rest of this text is about handlers.
+ *
  * <p>Each instance has one set of ids for all its messages. A known id with other content or in another class fails a
  * question with a {@code RequestConflictException}, and makes a message a dead letter. Content is compared by value, so 10.50 is 10.5.
  * An empty {@code String} is no id: such a message is handled each time. In JSON and over HTTP it is refused.

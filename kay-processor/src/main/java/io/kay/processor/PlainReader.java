@@ -94,15 +94,22 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
     void checkPlacement(TypeElement type) {
         for (ExecutableElement method : ElementFilter.methodsIn(type.getEnclosedElements())) {
             boolean marked = Stream.<Element>concat(Stream.of(method), method.getParameters().stream())
-                    .anyMatch(each -> !PlainModel
-                            .annotations(each, "Caller", "Essential", "FromBrowser", "MayBeStale", "RequestId")
-                            .isEmpty());
+                    .anyMatch(each -> !PlainModel.annotations(each, "Caller", "Essential", "FromBrowser", "MayBeStale")
+                            .isEmpty()
+                            || (mirrors.has(each, RequestReader.REQUEST_ID) && !isTransactionOfBean(method, type)));
             if (marked && (!method.getModifiers().contains(Modifier.PUBLIC) || mirrors.has(method, Names.RECEIVE)
                     || (mirrors.has(type, Names.ACTOR_TYPE) && !mirrors.isPlain(type)))) {
                 report(method, type,
                         "only a public method of a plain class takes the annotations of a message; make it public, or move them to its record");
             }
         }
+    }
+
+    /** Such a method has a request id for its whole transaction, which the application's start checks. */
+    private boolean isTransactionOfBean(ExecutableElement method, TypeElement type) {
+        ClassName transactional = ClassName.get("org.springframework.transaction.annotation", "Transactional");
+        return !mirrors.has(type, Names.ACTOR_TYPE) && !method.getModifiers().contains(Modifier.PRIVATE)
+                && (mirrors.has(method, transactional) || mirrors.has(type, transactional));
     }
 
     private void report(Element member, TypeElement type, String mistake) {

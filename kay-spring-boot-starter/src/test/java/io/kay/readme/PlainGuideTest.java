@@ -16,13 +16,20 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.SpringApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextManager;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.client.RestClient;
 
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.test.ActorTestKit;
+import io.kay.transaction.Transactions;
 
 /** The guide's plain classes and properties in a web application, together with the other modules. */
 @FromTier(Tier.CI)
@@ -124,6 +131,26 @@ class PlainGuideTest {
                 .contains("Account b cannot book 30", "\"mayTakeEffect\":false");
         assertThat(get("/total?numbers=a")).isEqualTo("200 70");
         assertThat(get("/total?numbers=a,b")).isEqualTo("200 100");
+    }
+
+    @Test
+    void theGuidesTestPassesInItsSlice() throws Exception {
+        ClassLoader before = ClassUtils.overrideThreadContextClassLoader(classes);
+        Class<?> type = classes.loadClass("com.example.PaymentsTest");
+        TestContext test = new TestContextManager(type).getTestContext();
+        try {
+            ApplicationContext slice = test.getApplicationContext();
+            ReflectionTestUtils.invokeMethod(BeanUtils.instantiateClass(type), "annPaysOnce",
+                    slice.getBean(ActorTestKit.class), slice.getBean(classes.loadClass("com.example.Payments")));
+
+            List<String> runs = new ArrayList<>();
+            slice.getBean(Transactions.class).run(() -> runs.add("bean"));
+            slice.getBean(ActorTestKit.class).transactions().run(() -> runs.add("kit"));
+            assertThat(runs).containsExactly("bean", "bean", "kit", "kit");
+        } finally {
+            test.markApplicationContextDirty(null);
+            Thread.currentThread().setContextClassLoader(before);
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
@@ -80,6 +81,8 @@ public final class ActorTestKit implements AutoCloseable {
 
     private final int machine;
     private final TestRun run;
+    /** The switch of the first engine, which beans know, and which outlasts a crash. */
+    private final AtomicBoolean repeats;
 
     /**
      * Drives a system that was built with a simulation.
@@ -103,6 +106,7 @@ public final class ActorTestKit implements AutoCloseable {
     ActorTestKit(Engine engine, TestRun run) {
         this.machine = run.machineOf(engine); // a crash replaces the engine
         this.run = run;
+        this.repeats = engine.repeatsEach();
     }
 
     /**
@@ -434,7 +438,19 @@ public final class ActorTestKit implements AutoCloseable {
 
     /** {@return what makes a transaction of the calls in a lambda} It stays valid after a crash. */
     public Transactions transactions() {
-        return new SystemTransactions(() -> run.engine(machine));
+        return new SystemTransactions(() -> {
+            Engine current = run.engine(machine);
+            current.repeatsEach().set(repeats.get());
+            return current;
+        });
+    }
+
+    /**
+     * From now on, undoes the first run of each transaction on this machine and repeats it, as a conflict would. So a
+     * test shows what a lambda or a method with {@code @Transactional("kay")} would do twice under load.
+     */
+    public void repeatTransactions() {
+        repeats.set(true);
     }
 
     /** {@return the messages that found no instance so far} */

@@ -1,6 +1,7 @@
 package io.kay.events.listener;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -32,6 +33,7 @@ import org.springframework.util.StringUtils;
 
 import io.kay.events.runtime.BeanMethod;
 import io.kay.events.runtime.SetupException;
+import io.kay.spring.boot.transaction.BeanClasses;
 
 /**
  * What {@code @Transactional} on a listener stands for. kay begins this transaction itself, and the bean's proxy joins it.
@@ -154,6 +156,10 @@ record ListenerTransaction(PlatformTransactionManager manager, TransactionDefini
                 return ofClass;
             }
             var configurer = beans.getBeanProvider(TransactionManagementConfigurer.class).getIfAvailable();
+            if (configurer == null && List.of(beans.getBeanNamesForType(TransactionManager.class))
+                    .equals(List.of(BeanClasses.MANAGER)) && beans.getParentBeanFactory() == null) {
+                throw new NoSuchBeanDefinitionException(TransactionManager.class); // kay's is never the default
+            }
             return configurer != null ? configurer.annotationDrivenTransactionManager()
                     : beans.getBean(TransactionManager.class);
         } catch (NoSuchBeanDefinitionException e) {

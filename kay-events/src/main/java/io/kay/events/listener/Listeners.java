@@ -27,6 +27,7 @@ import io.kay.events.runtime.BeanMethod;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.JobLog;
 import io.kay.events.runtime.SetupException;
+import io.kay.spring.boot.transaction.BeanClasses;
 
 /** The application's listeners. Any thread. */
 public final class Listeners implements Destinations, Delivery, SmartInitializingSingleton {
@@ -81,8 +82,11 @@ public final class Listeners implements Destinations, Delivery, SmartInitializin
 
             connected.put(listener.name(), new PlainReceiver(listener));
         }
-        List<Listener> transactional =
-                byName.values().stream().filter(listener -> TRANSACTIONAL.stream().anyMatch(listener::has)).toList();
+        List<Listener> transactional = byName.values()
+                .stream()
+                .filter(listener -> TRANSACTIONAL.stream().anyMatch(listener::has))
+                .filter(listener -> !BeanClasses.isTransactionOfKay(listener.method().method()))
+                .toList();
         // @KayTest has no database for positions.
         if (!transactional.isEmpty() && !runtime.host().slice()) {
             if (!ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", Listeners.class.getClassLoader())) {

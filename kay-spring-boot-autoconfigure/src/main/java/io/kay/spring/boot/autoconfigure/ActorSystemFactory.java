@@ -24,6 +24,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.route.GuestType;
+import io.kay.spring.boot.transaction.BeanClasses;
 
 /**
  * Prepares the systems of the application: one, or in a cluster one for each domain that this machine runs. All have the
@@ -36,6 +37,7 @@ final class ActorSystemFactory {
     private final KayProperties properties;
     private final ConfigurableListableBeanFactory beanFactory;
     private final ObjectProvider<ActorSystemBuilderCustomizer> customizers;
+    private final boolean requestIds;
     private final Map<ActorTypeDefinition<?>, Dependencies> types = new LinkedHashMap<>();
     private final List<GuestType> inBrowser;
     private final boolean pages;
@@ -52,6 +54,8 @@ final class ActorSystemFactory {
         this.properties = properties;
         this.beanFactory = beanFactory;
         this.customizers = customizers;
+        Boolean wanted = beanFactory.getBean(Environment.class).getProperty("kay.transactions.request-ids", Boolean.class);
+        this.requestIds = wanted != null ? wanted : BeanClasses.useRequestIds(beanFactory);
         for (Class<?> type : types.list()) {
             refuseBeanDefinition(type, beanFactory);
             this.types.put(ActorTypeDefinitions.of(type),
@@ -68,6 +72,9 @@ final class ActorSystemFactory {
         ActorSystemBuilder builder = new ActorSystemBuilder().callChecks(ApplicationChecks.of(beanFactory));
         apply(builder, directory);
         types.forEach(builder::actorType);
+        if (requestIds) {
+            builder.transactionRequestIds();
+        }
         if (pages || !inBrowser.isEmpty()) { // handlers may send to pages even where none can join
             builder.guests(inBrowser);
         }

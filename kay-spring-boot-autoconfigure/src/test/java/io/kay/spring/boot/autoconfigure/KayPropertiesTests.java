@@ -203,7 +203,7 @@ class KayPropertiesTests {
                 "kay.store.import-from", "kay.store.jdbc.data-source", "kay.store.jdbc.initialize-schema",
                 "kay.store.jdbc.schema", "kay.store.jdbc.timeout", "kay.store.type", "kay.tables.password",
                 "kay.tables.schema", "kay.tables.url", "kay.tables.username", "kay.tracing.enabled",
-                "kay.turn-messages", "kay.workers", "management.endpoint.kay.access",
+                "kay.transactions.request-ids", "kay.turn-messages", "kay.workers", "management.endpoint.kay.access",
                 "management.endpoint.kay.cache.time-to-live", "management.endpoint.kay.roles",
                 "management.endpoint.kay.show-values", "management.endpoint.kay.timeout",
                 "management.endpoint.kay.write-roles",

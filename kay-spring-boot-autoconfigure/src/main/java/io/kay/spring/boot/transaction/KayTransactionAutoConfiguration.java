@@ -1,0 +1,132 @@
+package io.kay.spring.boot.transaction;
+
+import java.util.Optional;
+
+import org.aopalliance.intercept.MethodInvocation;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.config.AopConfigUtils;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.AbstractTransactionManagementConfiguration;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+
+import io.kay.ActorSystem;
+
+/**
+ * Auto-configuration for {@code @Transactional("kay")}. It comes last, so that no other one takes kay's manager for the
+ * application's.
+ */
+@AutoConfiguration(afterName = "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration")
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+@ConditionalOnClass(PlatformTransactionManager.class)
+public final class KayTransactionAutoConfiguration {
+
+    KayTransactionAutoConfiguration() {}
+
+    @Bean(name = BeanClasses.MANAGER, defaultCandidate = false)
+    @Qualifier(BeanClasses.QUALIFIER)
+    KayTransactionManager kayTransactionManager(ObjectProvider<ActorSystem> system) {
+        return new KayTransactionManager(system::getObject);
+    }
+
+    @Bean
+    AnnotationCheck kayTransactionalCheck(ConfigurableListableBeanFactory beans) {
+        return new AnnotationCheck(beans);
+    }
+
+    @Bean
+    ForeignTransactions kayForeignTransactions() {
+        return new ForeignTransactions();
+    }
+
+    @Bean
+    static AdvisorExtension kayTransactionAdvisorExtension(ApplicationContext context) {
+        return new AdvisorExtension(context);
+    }
+
+    /** Teaches Spring's advisor kay's methods, so that they keep its order among the interceptors, and its rules. */
+    record AdvisorExtension(ApplicationContext context) implements BeanPostProcessor, PriorityOrdered {
+
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            if (bean instanceof BeanFactoryTransactionAttributeSourceAdvisor advisor
+                    && advisor.getAdviceBeanName() == null && advisor.getAdvice() instanceof TransactionInterceptor own
+                    && !(own instanceof MethodTransactions) && own.getTransactionAttributeSource() != null) {
+                advisor.setAdvice(new MethodTransactions(own.getTransactionAttributeSource(), own, context));
+            }
+            return bean;
+        }
+
+        @Override
+        public int getOrder() {
+            return LOWEST_PRECEDENCE;
+        }
+    }
+
+    /** Without another manager, Spring Boot leaves all annotations without effect. Only kay's get one here. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnMissingBean(value = AbstractTransactionManagementConfiguration.class, search = SearchStrategy.CURRENT)
+    @Import(Proxies.class)
+    static class WithoutTransactionManagement {
+
+        WithoutTransactionManagement() {}
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static Advisor kayTransactionAdvisor(ApplicationContext context, Environment environment) {
+            var all = new AnnotationTransactionAttributeSource(false);
+            all.setEmbeddedValueResolver(environment::resolvePlaceholders);
+            TransactionAttributeSource kays = (method, type) -> Optional
+                    .ofNullable(all.getTransactionAttribute(method, type))
+                    .filter(MethodTransactions::isOfKay)
+                    .orElse(null);
+            var advisor = new BeanFactoryTransactionAttributeSourceAdvisor();
+            advisor.setTransactionAttributeSource(kays);
+            advisor.setAdvice(new MethodTransactions(kays, MethodInvocation::proceed, context));
+            return advisor;
+        }
+
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static EventListeners kayTransactionalEventListeners(ConfigurableListableBeanFactory beans) {
+            return new EventListeners(beans);
+        }
+    }
+
+    /** Does what Spring Boot's auto-configuration of AOP does, which a test slice lacks. */
+    record Proxies(Environment environment) implements ImportBeanDefinitionRegistrar {
+
+        @Override
+        public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
+            if (!registry.containsBeanDefinition(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME)) {
+                AopConfigUtils.registerAutoProxyCreatorIfNecessary(registry);
+                if (environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true)) {
+                    AopConfigUtils.forceAutoProxyCreatorToUseClassProxying(registry);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.kay.spring.boot.transaction;
+
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.MethodClassKey;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.MethodRollbackEvent;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.util.function.SingletonSupplier;
+
+import io.kay.turn.Suspended;
+
+/**
+ * Takes the place of Spring's interceptor for the methods with {@code @Transactional("kay")}, and leaves all others to
+ * it. Spring's own cannot repeat a method: the second run would skip the interceptors within, and end with the checked
+ * exception of the first. So each attempt passes a fresh copy of the invocation through Spring's usual code, which
+ * applies the rollback rules. Any thread.
+ */
+@SuppressWarnings("serial") // it is never serialized
+final class MethodTransactions extends TransactionInterceptor {
+
+    private static final ScopedValue<Scope> SCOPE = ScopedValue.newInstance();
+
+    /** Only notes what Spring's code decides. {@link KayTransactionManager} acts on it. */
+    private static final PlatformTransactionManager DECISIONS = new PlatformTransactionManager() {
+
+        @Override
+        public TransactionStatus getTransaction(@Nullable TransactionDefinition definition) {
+            return SCOPE.get();
+        }
+
+        @Override
+        public void commit(TransactionStatus status) {
+            ((Scope) status).commitsDespiteException = true;
+        }
+
+        @Override
+        public void rollback(TransactionStatus status) {
+            status.setRollbackOnly();
+        }
+    };
+
+    private final TransactionAttributeSource attributes;
+    private final MethodInterceptor others;
+    private final Supplier<KayTransactionManager> manager;
+    private final Map<MethodClassKey, Optional<TransactionalMethod>> methods = new ConcurrentHashMap<>();
+
+    MethodTransactions(TransactionAttributeSource attributes, MethodInterceptor others, ApplicationContext context) {
+        this.attributes = attributes;
+        this.others = others;
+        this.manager = SingletonSupplier.of(() -> context.getBean(BeanClasses.MANAGER, KayTransactionManager.class));
+        setTransactionAttributeSource(attributes);
+        setApplicationEventPublisher(event -> {
+            if (!(event instanceof MethodRollbackEvent rollback && rollback.getFailure() instanceof Suspended)) {
+                context.publishEvent(event);
+            }
+        });
+    }
+
+    static boolean isOfKay(TransactionAttribute attribute) {
+        return BeanClasses.namesKay(attribute.getQualifier());
+    }
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+        Method called = invocation.getMethod();
+        Object bean = invocation.getThis();
+        Class<?> type = bean == null ? called.getDeclaringClass() : AopUtils.getTargetClass(bean);
+        TransactionalMethod method = methods
+                .computeIfAbsent(new MethodClassKey(called, type), _ -> TransactionalMethod.of(called, type, attributes))
+                .orElse(null);
+        if (method == null) {
+            return others.invoke(invocation);
+        }
+        return manager.get()
+                .run(method.attribute(), method.name(), scope -> method.once(invocation.getArguments(),
+                        () -> proceed((ProxyMethodInvocation) invocation, scope)));
+    }
+
+    private @Nullable Object proceed(ProxyMethodInvocation invocation, Scope scope) {
+        try {
+            Object result = ScopedValue.where(SCOPE, scope).call(() -> super.invoke(invocation.invocableClone()));
+            scope.commitsDespiteException = false; // the rules do not cover a failure to keep the answer
+            return result;
+        } catch (Throwable thrown) { // any of them: the proxy's caller gets it as it is
+            throw KayTransactionManager.unchecked(thrown);
+        }
+    }
+
+    @Override
+    protected TransactionManager determineTransactionManager(@Nullable TransactionAttribute attribute,
+            @Nullable Class<?> targetClass) {
+        return DECISIONS;
+    }
+}

@@ -1,0 +1,104 @@
+package io.kay.spring.boot.transaction;
+
+import java.lang.reflect.Method;
+import java.security.Principal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.util.ClassUtils;
+
+import io.kay.annotation.RequestId;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
+import io.kay.plain.KeptValues;
+import io.kay.plain.LambdaRequest;
+import io.kay.plain.OpenTransaction;
+
+/**
+ * A method with {@code @Transactional("kay")} that can work.
+ *
+ * @param name its class and name, under which its requests are stored
+ * @param request null if no parameter has {@link RequestId}
+ */
+record TransactionalMethod(String name, TransactionAttribute attribute, @Nullable Request request) {
+
+    private static final Set<Class<?>> ID_TYPES = Set.of(String.class, UUID.class, long.class, Long.class);
+
+    record Request(int parameter, Duration keep, ValueType answer) {}
+
+    /** Is empty for a method of another manager or of none, and throws for one that cannot work. */
+    static Optional<TransactionalMethod> of(Method called, Class<?> type, TransactionAttributeSource attributes) {
+        TransactionAttribute attribute = attributes.getTransactionAttribute(called, type);
+        if (attribute == null || !MethodTransactions.isOfKay(attribute)) {
+            return Optional.empty();
+        }
+        Method method = AopUtils.getMostSpecificMethod(called, type);
+        String name = ClassUtils.getQualifiedMethodName(method, ClassUtils.getUserClass(type));
+        KayTransactionManager.requireIsolation(attribute, name);
+        Class<?> result = method.getReturnType();
+        if (KayTransactionManager.needsTransaction(attribute) && !CompletionStage.class.isAssignableFrom(result)
+                && ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null) {
+            throw refusal(name, "returns a " + result.getSimpleName() + ", which would run after the commit. Return the"
+                    + " value, and call the method in Mono.fromCallable on Schedulers.boundedElastic()");
+        }
+        List<MethodParameter> ids = BeanClasses.requestIds(method);
+        if (ids.isEmpty()) {
+            return Optional.of(new TransactionalMethod(name, attribute, null));
+        } else if (ids.size() > 1 || !ID_TYPES.contains(ids.getFirst().getParameterType())) {
+            throw refusal(name, "its @RequestId is not one UUID, String or long; mark one such parameter");
+        } else if (attribute.isReadOnly() || !KayTransactionManager.needsTransaction(attribute)) {
+            throw refusal(name, "cannot store its @RequestId; remove readOnly and the propagation, or the @RequestId");
+        }
+        return Optional.of(new TransactionalMethod(name, attribute, request(name, method, type, ids.getFirst())));
+    }
+
+    private static Request request(String name, Method method, Class<?> type, MethodParameter id) {
+        for (Class<?> parameter : method.getParameterTypes()) {
+            if (!Principal.class.isAssignableFrom(parameter)
+                    && parameter.getName().matches("(jakarta|org\\.springframework|java\\.(io|util\\.function))\\..*")) {
+                throw refusal(name, "its " + parameter.getSimpleName() + " cannot be compared with that of a repeated"
+                        + " request; pass only the values that the method needs");
+            }
+        }
+        ValueType answer = ValueTypes.ofResult(method, type);
+        KeptValues.requireKeepable(answer, "The answer of " + name);
+        String keep = Objects.requireNonNull(id.getParameterAnnotation(RequestId.class)).keep();
+        if (!keep.matches("[1-9]\\d*(ms|s|m|h|d)|P.+")) {
+            throw refusal(name, "its @RequestId has keep = \"" + keep + "\"; write a time such as \"30m\" or \"7d\"");
+        }
+        return new Request(id.getParameterIndex(), DurationStyle.detectAndParse(keep), answer);
+    }
+
+    static IllegalStateException refusal(String name, String problem) {
+        return new IllegalStateException(name + " is @Transactional(\"kay\"), but " + problem);
+    }
+
+    /** Runs the method within its transaction, unless its request is known. */
+    @Nullable
+    Object once(@Nullable Object[] arguments, Supplier<@Nullable Object> method) {
+        if (request == null) {
+            return method.get();
+        }
+        List<@Nullable Object> content = new ArrayList<>();
+        for (Object argument : arguments) {
+            content.add(argument instanceof Principal user ? user.getName() : argument);
+        }
+        Object id = content.remove(request.parameter);
+        return Objects.requireNonNull(OpenTransaction.current())
+                .once(new LambdaRequest(name, id == null ? "" : id, request.keep, content, request.answer), method);
+    }
+}

@@ -6,6 +6,8 @@ import java.util.*;
 import java.util.List;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.*;
 
 import io.kay.*;
@@ -63,6 +65,17 @@ public class Application {
         public String email(String member) { return world.of(Member.class, member).email(); }
         public String inquire(String member) { return world.of(Club.class, "other").email(member); }
         public void admit(String member) { world.of(Member.class, member).join("club@example.com"); }
+    }
+
+    @Service
+    static class Bonuses {
+        private final Actors<Account> accounts;
+
+        Bonuses(Actors<Account> accounts) { this.accounts = accounts; }
+
+        @KayListener("bonus")
+        @Transactional("kay")
+        void on(Hall.Sold sold) { accounts.of(sold.to()).book(2); }
     }
 
     @RestController

@@ -59,7 +59,7 @@ class PlainGuideTest {
         }
         Documentation.compile(sources, folder, "-parameters");
         Files.writeString(folder.resolve("application.properties"),
-                Documentation.blocks(guide, "properties").getFirst().replace("file:", "file:${folder}/"));
+                Documentation.blocks(guide, "properties").getFirst().replace("file:", "file:${folder:unused}/"));
         classes = new URLClassLoader(new URL[] {folder.toUri().toURL()}, PlainGuideTest.class.getClassLoader());
         ClassLoader before = ClassUtils.overrideThreadContextClassLoader(classes);
         try {
@@ -109,6 +109,7 @@ class PlainGuideTest {
         assertThat(post("/buy/lee")).isEqualTo("200 CONFIRMED");
         assertThat(post("/buy/max")).contains("taken");
         await().untilAsserted(() -> assertThat(get("/entries/lee")).contains("-30"));
+        await().until(() -> get("/total?numbers=lee"), "200 2"::equals);
         await().untilAsserted(() -> assertThat(get("/actuator/kay/types/Hall/keys/main"))
                 .contains("\"tickets\":[{\"text\":\"seat 4\",\"code\":\"******\"}]"));
         assertThat(get("/actuator/kay/types/Hall/find")).contains("lee").doesNotContain("secret");

@@ -22,6 +22,7 @@ enum SetUp {
     BOOKINGS("bookings.md", Web.NONE, "kay-bookings", "", "The seat is taken"),
     IMPORT("import.md", Web.NONE, "kay-import", "", "2 rows: 0 born, 2 existed"),
     REPOSITORIES("queries.md", Web.NONE, "spring-data-commons", "", "auctions at 500: 1"),
+    TRANSACTIONS("transactions.md", Web.NONE, "spring-tx", "", "the pair costs 7 and again 7"),
     ACTUATOR("watching.md", Web.NONE, "spring-boot-starter-actuator", "", ""),
     INSPECTOR("inspector.md", Web.MVC, "kay-spring-boot-inspector", SetUp.EXPOSED, ""),
     INSPECTOR_ON_WEBFLUX("inspector.md", Web.FLUX, "kay-spring-boot-inspector", SetUp.EXPOSED, ""),

@@ -80,6 +80,7 @@ class SetUpsIT {
         String dependencies = Stream.concat(setUp.starters().stream(), setUp.dependencies.stream())
                 .map(name -> "<dependency><artifactId>" + name + "</artifactId>"
                         + (name.startsWith("kay-") ? "<groupId>io.kay</groupId>" + version
+                                : name.equals("spring-tx") ? "<groupId>org.springframework</groupId>"
                                 : "<groupId>org.springframework." + name.split("-", -1)[1] + "</groupId>")
                         + "</dependency>")
                 .collect(Collectors.joining());

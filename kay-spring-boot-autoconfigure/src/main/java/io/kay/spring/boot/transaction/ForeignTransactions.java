@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
+import io.kay.engine.SystemTransactions;
 import io.kay.guard.PlaceWarnings;
 import io.kay.plain.OpenTransaction;
 import io.kay.plain.OutsideCalls;
@@ -46,7 +47,7 @@ final class ForeignTransactions implements SmartInitializingSingleton {
         OpenTransaction open = OpenTransaction.current();
         String foreign = open != null && open.listener() instanceof Synchronizations own ? own.foreign() : current();
         if (foreign == null || (open != null && open.isReadOnly()) || !Changes.isLikely(message.getClass())
-                || walks.size() >= NAMES) {
+                || walks.size() >= NAMES || SystemTransactions.isInUndoableHandler()) {
             return;
         }
         AtomicInteger count = walks.computeIfAbsent(List.of(foreign, message.getClass().getName()),

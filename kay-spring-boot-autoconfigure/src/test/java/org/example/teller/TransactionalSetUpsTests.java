@@ -1,0 +1,138 @@
+package org.example.teller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.TestContextManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
+import reactor.core.publisher.Mono;
+
+import io.kay.ActorSystem;
+import io.kay.annotation.RequestId;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;
+import io.kay.transaction.Transactions;
+
+/** What cannot work is refused, and an application without kay's annotation stays as it is. */
+@FromTier(Tier.CI)
+class TransactionalSetUpsTests {
+
+    private final ApplicationContextRunner runner =
+            new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayTransactionAutoConfiguration.class));
+
+    static class Reactive {
+
+        @Transactional("kay")
+        Mono<Long> pay() { return Mono.empty(); }
+    }
+
+    @Transactional(transactionManager = "kay", isolation = Isolation.SERIALIZABLE)
+    static class Isolated {
+
+        void pay() {}
+    }
+
+    static class Static {
+
+        @Transactional("kay")
+        static void pay() {}
+    }
+
+    static class Reading {
+
+        @Transactional(transactionManager = "kay", readOnly = true)
+        void pay(@RequestId String request) {}
+    }
+
+    static class Vague {
+
+        @Transactional("kay")
+        Object pay(@RequestId String request) { return request; }
+    }
+
+    @Test
+    void aMethodThatCannotWorkRefusesTheStart() {
+        Map.of(Reactive.class, "Mono.fromCallable", Isolated.class, "READ_COMMITTED", Static.class, "no proxy",
+                Reading.class, "remove readOnly", Vague.class, "cannot be kept")
+                .forEach((bean, text) -> runner.withBean(bean)
+                        .run(context -> assertThat(context).getFailure()
+                                .hasMessageContainingAll(bean.getName() + ".pay", text)));
+    }
+
+    @EnableTransactionManagement
+    static class Managed {
+
+        @Transactional
+        void pay() {}
+    }
+
+    @Test
+    void theSoleManagerDoesNotBecomeTheDefault() {
+        runner.withUserConfiguration(Managed.class)
+                .run(context -> assertThatThrownBy(context.getBean(Managed.class)::pay)
+                        .hasMessageContaining("never the default"));
+    }
+
+    @ContextConfiguration(classes = KayTransactionAutoConfiguration.class)
+    static class Qualified {
+
+        @Transactional("kay")
+        void pay() {}
+    }
+
+    @Test
+    void aTransactionalTestIsRefused() {
+        assertThatThrownBy(() -> new TestContextManager(Qualified.class).beforeTestMethod(new Qualified(),
+                Qualified.class.getDeclaredMethod("pay"))).hasMessageContaining("On a test, remove @Transactional");
+    }
+
+    static class Counter {
+
+        @TransactionalEventListener
+        void on(AtomicInteger event) { event.incrementAndGet(); }
+    }
+
+    @Test
+    void anEventOutsideATransactionIsDroppedOnlyWhereKaysAnnotationIsUsed() {
+        AtomicInteger heard = new AtomicInteger();
+
+        runner.withBean(Counter.class).withBean(Qualified.class).run(context -> context.publishEvent(heard));
+        assertThat(heard).hasValue(0);
+        runner.withBean(Counter.class).run(context -> context.publishEvent(heard));
+        assertThat(heard).hasValue(1);
+    }
+
+    record Orders(Transactions transactions) {
+
+        UUID place() { return transactions.request("order", "a").get(UUID.class, UUID::randomUUID); }
+    }
+
+    @Test
+    void requestsAreKeptIfABeanOrThePropertyAsksForThat() {
+        var kay = new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
+                .withPropertyValues("kay.ask.timeout=2m");
+
+        kay.run(context -> assertThat(context.getBean(ActorSystem.class).types()).isEmpty());
+        for (var asking : List.of(kay.withBean(Orders.class), kay.withPropertyValues("kay.transactions.request-ids=true"))) {
+            asking.run(context -> {
+                Orders orders = new Orders(context.getBean(Transactions.class));
+                UUID first = orders.place();
+                assertThat(orders.place()).isEqualTo(first);
+            });
+        }
+    }
+}

@@ -2,6 +2,7 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.lang.reflect.Array;
 import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.Instance;
 import io.kay.Panic;
+import io.kay.RefusedException;
 import io.kay.form.Form;
 import io.kay.form.ValueTexts;
 import io.kay.guard.StoredName;
@@ -194,16 +196,37 @@ final class StateSanitizer {
         String alarm = seen.message() instanceof String text && text.startsWith("alarm ") ? text : null;
         return new WatchDescriptor.Message(seen.number(), seen.at().toNanos() / 1e6,
                 alarm == null ? StoredName.of(seen.message().getClass()) : alarm,
-                alarm == null ? message(type, seen.message(), showValues) : null, seen.outcome().name(),
-                seen.thrown() == null ? null : seen.thrown().getClass().getName(),
+                alarm == null ? message(type, seen.message(), showValues) : null, outcome(seen),
+                seen.thrown() == null || seen.rolledBack() ? null : seen.thrown().getClass().getName(),
                 seen.changes()
                         .stream()
                         .map(change -> new WatchDescriptor.Message.Change(change.field(),
                                 part(type + "." + change.field(), change.before(), showValues),
                                 part(type + "." + change.field(), change.after(), showValues)))
                         .toList(),
-                seen.sender(), seen.sent().stream().map(sent -> describe(type, sent, showValues)).toList(),
-                seen.sentCount());
+                seen.sender(), sent(type, seen, showValues), seen.sentCount());
+    }
+
+    private static String outcome(WatchedMessage seen) {
+        if (seen.rolledBack()) {
+            return "ROLLED_BACK";
+        }
+        return seen.refusal() == null ? seen.outcome().name() : "REFUSED";
+    }
+
+    /** The text of a refusal may quote its components, so it is masked if one of them is. */
+    private List<WatchDescriptor.Message.Sent> sent(String type, WatchedMessage seen, boolean showValues) {
+        List<WatchDescriptor.Message.Sent> all = new ArrayList<>();
+        seen.sent().forEach(sent -> all.add(describe(type, sent, showValues)));
+        if (seen.refusal() != null && seen.thrown() instanceof RefusedException refused) {
+            Record reason = refused.reason();
+            Class<?> kind = reason == null ? refused.getClass() : reason.getClass();
+            Object text = reason != null && changes(type + "." + kind.getSimpleName(), reason)
+                    ? SanitizableData.SANITIZED_VALUE
+                    : sanitize(type + ".panic.exceptionMessage", seen.refusal(), showValues);
+            all.add(new WatchDescriptor.Message.Sent("REFUSAL", kind.getName(), seen.sender(), null, text));
+        }
+        return all;
     }
 
     /** Values have the keys that they have in the recipient's queue; without its type, no function could know them. */

@@ -28,11 +28,13 @@ public record WatchDescriptor(String type, String id, String end,
      * @param millis when it was handled, in milliseconds since the watch began
      * @param type class name of the message, or {@code alarm} and the name of one
      * @param message its components, sanitized
-     * @param outcome LIVES, DIED or PANICKED
+     * @param outcome LIVES, DIED, REFUSED, PANICKED if the handler threw anything else, or ROLLED_BACK if it returned
+     *     but its transaction was undone
      * @param exception class name of the exception that the handler threw, absent if none
      * @param changes fields that the handler changed
      * @param sender who sent the message
-     * @param sent up to 32 messages that the handler sent
+     * @param sent up to 32 messages that the handler sent, and its refusal: an entry of the kind {@code REFUSAL},
+     *     whose {@code message} is the text
      * @param sentCount how many it sent
      */
     public record Message(long number, double millis, String type, @WithNulls @Nullable Object message,

@@ -38,7 +38,7 @@ export interface Party { kind: string; type?: string; domain?: number }
 export interface Handled {
     number: number; millis: number; type: string; message?: unknown; outcome: string; exception?: string;
     changes: { field: string; before: unknown; after: unknown }[]; sender?: Party; sentCount?: number;
-    sent?: { type: string; to: Party; recipient?: string; message?: unknown }[];
+    sent?: { kind: string; type: string; to: Party; recipient?: string; message?: unknown }[];
 }
 export type Measure = "handled" | "dead" | "share" | "instances" | "inboxMessages" | "oldestMillis";
 export interface Rates { types: ({ type: string } & Record<Measure, number[]>)[] }

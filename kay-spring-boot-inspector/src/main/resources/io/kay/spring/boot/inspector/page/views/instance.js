@@ -68,14 +68,18 @@ function entry(handled, fields) {
         return html`<li class="note">${handled}</li>`;
     }
     const { type, millis, sender, message, changes, outcome, exception } = handled;
-    const sent = handled.sent ?? [];
+    const refusal = handled.sent?.find(each => each.kind === "REFUSAL");
+    const sent = handled.sent?.filter(each => each !== refusal) ?? [];
+    const tone = refusal || outcome === "ROLLED_BACK" ? "warn" : "bad";
     /** @param {string} name @param {unknown} shown */
     const valueOf = (name, shown) => value(shown, fields.find(field => field.name === name));
     const more = (handled.sentCount ?? 0) - sent.length;
     return html`<li>
         <p><time>+${(millis / 1000).toFixed(2)} s</time><b title=${type}>${format.simpleName(type)}</b>
             <span class="hint">${sender && `from ${format.party(sender)}`} ${components(message)}</span>
-            ${outcome === "LIVES" ? nothing : badge(outcome, "bad")} ${exception}</p>
+            ${outcome === "LIVES" ? nothing : badge(outcome, tone)} ${refusal ? nothing : exception}</p>
+        ${refusal ? html`<p class="effect" title=${refusal.type}>${typeof refusal.message === "string"
+        ? refusal.message : value(refusal.message)}</p>` : nothing}
         ${changes.map(({ field, before, after }) => html`
             <p class="effect">${field} ${valueOf(field, before)} → <ins>${valueOf(field, after)}</ins></p>`)}
         ${sent.map(each => html`<p class="effect">sent <b>${format.simpleName(each.type)}</b>

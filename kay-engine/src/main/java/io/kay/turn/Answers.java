@@ -1,6 +1,7 @@
 package io.kay.turn;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +37,14 @@ public final class Answers {
     private static final byte[] NO_DESCRIPTION = {};
 
     private final TurnState turn;
+    private final Supplier<Completions> completions;
     private final Routing routing;
     /** The replies that all partitions wait for, by lane. */
     private final List<PendingReplies> askers;
 
     public Answers(TurnState turn, Routing routing, List<PendingReplies> askers) {
         this.turn = turn;
+        this.completions = turn::completions;
         this.routing = routing;
         this.askers = askers;
     }
@@ -60,7 +63,7 @@ public final class Answers {
     /** A handler has answered. */
     public void answer(MessageType question, int asker, long number, Object answer) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().answer(turn, number, AnswerCopy.of(routing.blocks(), question, answer));
+            turn.completions().answer(completions, number, AnswerCopy.of(routing.blocks(), question, answer));
         } else {
             turn.runner().outbox().answer(asker, question, number, answer);
         }
@@ -69,7 +72,7 @@ public final class Answers {
     /** Who has a key, or was born: the answer to a question about an instance; 0 if nobody. */
     public void instance(MessageType question, int asker, long number, long id) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().answer(turn, number, new Id<>(id));
+            turn.completions().answer(completions, number, new Id<>(id));
         } else {
             tell(question, asker, number, Envelope.INSTANCE, new InstanceOutcome(new Id<>(id), ""));
         }
@@ -79,7 +82,7 @@ public final class Answers {
     public void taken(MessageType birth, int asker, long number, long owner) {
         String type = turn.type().name();
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().fail(turn, number, new KeyTakenException(type, new Id<>(owner)));
+            turn.completions().fail(completions, number, new KeyTakenException(type, new Id<>(owner)));
         } else {
             tell(birth, asker, number, Envelope.KEY_TAKEN, new InstanceOutcome(new Id<>(owner), type));
         }
@@ -88,7 +91,7 @@ public final class Answers {
     /** A handler refused the birth or the answer that it was asked for. */
     public void refused(MessageType asked, int asker, long number, RefusedException refusal) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().fail(turn, number, refusal);
+            turn.completions().fail(completions, number, refusal);
         } else {
             noAnswer(asked, asker, number, Envelope.REFUSED, InstanceOutcome.describe(refusal));
         }
@@ -97,7 +100,7 @@ public final class Answers {
     /** A request was handled, but this build cannot give its answer. */
     public void unreadable(MessageType asked, int asker, long number) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().fail(turn, number, KayException.inDoubt(new UnknownMessageException(unreadable(asked))));
+            turn.completions().fail(completions, number, KayException.inDoubt(new UnknownMessageException(unreadable(asked))));
         } else {
             noAnswer(asked, asker, number, Envelope.UNKNOWN, new byte[1]); // a payload says that it was handled
         }
@@ -125,7 +128,7 @@ public final class Answers {
     public void noInstance(MessageType question, int asker, long number, String reason) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions()
-                    .fail(turn, number, new NoSuchInstanceException(reason));
+                    .fail(completions, number, new NoSuchInstanceException(reason));
         } else {
             noAnswer(question, asker, number, Envelope.NO_INSTANCE, NO_DESCRIPTION);
         }
@@ -155,7 +158,7 @@ public final class Answers {
     /** A question or an awaited birth has {@linkplain #failure failed}, and nothing is paused. */
     public void failed(MessageType asked, int asker, long number, HandlerFailedException failure) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().fail(turn, number, FailureSummary.forAsker(failure));
+            turn.completions().fail(completions, number, FailureSummary.forAsker(failure));
         } else if (Envelope.isAway(asker) && OtherDomains.isGuest(Envelope.domain(asker))) {
             failed(asked, asker, number); // a page learns not even the class of the cause
         } else {
@@ -166,7 +169,7 @@ public final class Answers {
     /** A panic prevents the answer. */
     public void panicked(MessageType question, int asker, long number, boolean isEssential, PanickedException reason) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().fail(turn, number, reason);
+            turn.completions().fail(completions, number, reason);
         } else if (Envelope.isAway(asker)) {
             turn.runner()
                     .outbox()

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -67,18 +68,18 @@ public final class Completions {
     }
 
     /** Delivers an answer to an external asker after the turn. */
-    void answer(TurnState turn, long ask, Object answer) {
-        add(turn, ask, answer, null);
+    void answer(Supplier<Completions> current, long ask, Object answer) {
+        add(current, ask, answer, null);
     }
 
     /** Delivers a failure to an external asker after the turn. */
-    void fail(TurnState turn, long ask, Throwable failure) {
-        add(turn, ask, null, failure);
+    void fail(Supplier<Completions> current, long ask, Throwable failure) {
+        add(current, ask, null, failure);
     }
 
-    private void add(TurnState turn, long ask, @Nullable Object answer, @Nullable Throwable failure) {
+    private void add(Supplier<Completions> current, long ask, @Nullable Object answer, @Nullable Throwable failure) {
         if (call.isOpen()) { // taking the ask cannot be undone
-            call.whenKept(() -> turn.completions().take(ask, answer, failure)); // a held call changes its worker
+            call.whenKept(() -> current.get().take(ask, answer, failure)); // a held call changes its worker
         } else {
             take(ask, answer, failure);
         }

@@ -51,7 +51,7 @@ import io.kay.test.ActorTestKit;
 /** Each public method of queries and repositories takes part in the open transaction, or says that it does not. */
 @FromTier(Tier.CI)
 @ExtendWith(OutputCaptureExtension.class)
-class EntryPointsTests {
+class QueryMethodsTests {
 
     private enum Effect { JOINS, WARNS, NONE }
 
@@ -110,7 +110,7 @@ class EntryPointsTests {
     Stream<DynamicTest> eachMethodDoesWhatIsDecided(CapturedOutput log) {
         Map<String, Effect> decided = new HashMap<>();
         DECIDED.forEach((effect, names) -> List.of(names.split("\\s+")).forEach(name -> decided.put(name, effect)));
-        assertThat(methods().stream().map(EntryPointsTests::nameOf))
+        assertThat(methods().stream().map(QueryMethodsTests::nameOf))
                 .containsExactlyInAnyOrderElementsOf(decided.keySet());
         return methods().stream()
                 .map(method -> DynamicTest.dynamicTest(nameOf(method),

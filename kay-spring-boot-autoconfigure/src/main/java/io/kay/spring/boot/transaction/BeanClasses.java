@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodParameter;
@@ -39,15 +40,23 @@ public final class BeanClasses {
     static List<Class<?>> of(ConfigurableListableBeanFactory beans) {
         Set<Class<?>> types = new LinkedHashSet<>();
         for (String name : beans.getBeanDefinitionNames()) {
-            // The definition comes first, as the bean itself may by now be a proxy of its interfaces.
-            BeanDefinition definition = beans.getMergedBeanDefinition(name);
-            Class<?> type = definition.getResolvableType().resolve();
-            type = type != null || definition.isAbstract() ? type : beans.getType(name, false);
+            Class<?> type = typeOf(name, beans);
             if (type != null && !LIBRARY.matcher(type.getName()).lookingAt()) {
                 types.add(ClassUtils.getUserClass(type));
             }
         }
         return List.copyOf(types);
+    }
+
+    /** The definition comes first, as the bean itself may by now be a proxy of its interfaces. */
+    private static @Nullable Class<?> typeOf(String name, ConfigurableListableBeanFactory beans) {
+        try {
+            BeanDefinition definition = beans.getMergedBeanDefinition(name);
+            Class<?> type = definition.getResolvableType().resolve();
+            return type != null || definition.isAbstract() ? type : beans.getType(name, false);
+        } catch (BeansException _) { // Spring tolerates a lazy bean whose class is absent
+            return null;
+        }
     }
 
     static List<Method> methods(Class<?> type) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -50,14 +51,18 @@ final class Shelves {
     }
 
     static ClusteredSystem pod(JdbcStore store, Class<?> shelf, Duration detection) {
+        return pod(store, () -> builder(shelf), detection);
+    }
+
+    static ClusteredSystem pod(JdbcStore store, Supplier<ActorSystemBuilder> builder, Duration detection) {
         int port = FreePorts.two();
         String name = "pod-" + port;
         ClusterSettings settings =
                 ClusterSettings.of(name, List.of(name), "127.0.0.1", port, new Discovery.Dns("unused"), Path.of(""))
                         .times(LONG, detection, Duration.ofMillis(1));
-        ClusteredSystem pod = ClusteredSystem.join(settings, builder(shelf).actorTypes(), List.of(), LONG,
+        ClusteredSystem pod = ClusteredSystem.join(settings, builder.get().actorTypes(), List.of(), LONG,
                 new FixedDomains(DOMAINS, store, start -> new JdbcConsensus(store, settings, start),
-                        _ -> builder(shelf)));
+                        _ -> builder.get()));
         pod.start();
         return pod;
     }

@@ -414,7 +414,9 @@ public class Worker implements Runnable, Runner {
 
     /** The first part of a turn: handles messages. */
     public final void enter(Partition partition) {
-        WorkerMarks.mark(self);
+        if (partition.type().undoes()) {
+            WorkerMarks.mark(self);
+        }
         world.enter(partition);
         partition.handle(this);
         world.leave();

@@ -15,7 +15,7 @@ public final class WorkerMarks {
 
     private WorkerMarks() {}
 
-    /** The calling thread is about to run handlers. */
+    /** The calling thread is about to run handlers that may be undone. */
     static void mark(WeakReference<Worker> worker) {
         LAST.set(worker);
         if (!isMarked()) {
@@ -23,7 +23,7 @@ public final class WorkerMarks {
         }
     }
 
-    /** False only for a thread that runs no handlers. */
+    /** False only for a thread that runs no such handlers. */
     private static boolean isMarked() {
         return MARKS[index()];
     }

@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import io.kay.Id;
 import io.kay.InvalidIdException;
 import io.kay.KeyAddress;
 import io.kay.RefusedException;
@@ -26,6 +28,7 @@ import io.kay.engine.SystemTransactions;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.plain.KeptValues;
 import io.kay.plain.OpenTransaction;
 import io.kay.plain.OpenTransaction.End;
 import io.kay.test.ActorTestKit;
@@ -129,6 +132,18 @@ class LambdaRequestsTest {
         assertThat(numbers).containsExactly(-928423146438340841L, 1L, 25L, 3026418951660059235L, 7308907283381632309L,
                 3763441863594684730L, 3242591731706757120L);
         assertThat(kay.actors(Receipt.class).inspect(receipt).join()).get().asString().doesNotContain("" + numbers[0]);
+    }
+
+    @Test
+    void answersAndContentKeepTheirStoredTexts() {
+        Bill bill = new Bill(5, new BigDecimal("1.50"), List.of("a"),
+                Map.of(Tier.CI, Optional.of(LocalDateTime.of(2030, 1, 2, 3, 4))));
+        String stored = "{5:cents2:=53:tax5:=1.505:lines5:[2:=a3:due30:{3:=CI21:=2030-01-02T03:04:00Z";
+        assertThat(KeptValues.ofAnswer(KeptValues.typeOf(Bill.class), bill)).isEqualTo(stored);
+        assertThat(KeptValues.read(KeptValues.typeOf(Bill.class), stored)).isEqualTo(bill);
+        assertThat(KeptValues.ofContent(Arrays.asList(new ShorterBill(5, Optional.empty()), Set.of(2, 1), null, -0.0,
+                new BigDecimal("1.50"), new byte[] {1}, new Id<>(7), Duration.ofSeconds(1))))
+                .isEqualTo("[23:ShorterBill{5:cents2:=59:[2:=12:=21:-2:=04:=1.55:=AQ==2:=75:=PT1S");
     }
 
     @Test

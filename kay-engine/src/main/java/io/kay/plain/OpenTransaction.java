@@ -71,6 +71,9 @@ public abstract class OpenTransaction extends Caller {
     /** Sends to an id, the address of a key or a birth with the commit, or throws if that is impossible. */
     public abstract void send(Object to, Message<?> message);
 
+    /** Cancels a timer of the domain with a registry at the commit. Returns false if the caller must do it at once. */
+    public abstract boolean cancelTimer(Object registry, String name);
+
     public abstract boolean isReadOnly();
 
     /** Has the attempt undone at its end. If the outermost lambda returns all the same, its caller gets an exception. */

@@ -13,7 +13,6 @@ import io.kay.Timer;
 import io.kay.World;
 import io.kay.plain.OutsideCalls;
 import io.kay.route.EncodedMessage;
-import io.kay.route.Registry;
 
 /**
  * The timers of {@code ActorSystem}. Each change joins the handler or lambda of its thread, whenever its handle was
@@ -33,14 +32,6 @@ public final class JoiningTimers extends TimerSetter {
 
         /** The domain that carries out its commands, of which the next is for a recipient. */
         int domainOfTimers(long to);
-    }
-
-    /** What the open transaction of a lambda is too. */
-    public interface Source {
-
-        /** Null if the transaction does not run on the system of that domain. */
-        @Nullable
-        Work workOn(Registry domain);
     }
 
     public JoiningTimers(TimerSetter outside, Supplier<? extends @Nullable Work> open) {

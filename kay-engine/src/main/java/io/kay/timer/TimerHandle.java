@@ -19,14 +19,9 @@ record TimerHandle(PartitionTimers home, long number, int row) implements Timer 
 
     @Override
     public void cancel() {
-        JoiningTimers.Work lambda =
-                OpenTransaction.current() instanceof JoiningTimers.Source open ? open.workOn(home.system.registry)
-                        : null;
-        TimerSetter joined = lambda == null ? null : lambda.timers();
-        if (joined == null) {
+        OpenTransaction open = OpenTransaction.current();
+        if (open == null || !open.cancelTimer(home.system.registry, home.name(number))) {
             home.system.registry.calls().whenKept(this::cancelNow);
-        } else {
-            joined.cancel(home.name(number));
         }
     }
 

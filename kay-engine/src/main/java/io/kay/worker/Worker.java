@@ -54,7 +54,7 @@ public class Worker implements Runnable, Runner {
     private final int index;
     private final TurnPublisher publisher;
     private final TurnWorld world;
-    private final WeakReference<Worker> self;
+    private final WeakReference<Runner> self;
     private final Completions completions;
     private final MpmcVarHandleArrayQueue<Mailbox> ready;
     private final NextPartition next;

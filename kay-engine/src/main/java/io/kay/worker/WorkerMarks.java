@@ -2,6 +2,8 @@ package io.kay.worker;
 
 import java.lang.ref.WeakReference;
 
+import io.kay.turn.Runner;
+
 /**
  * Tells most threads that they are no workers, by one read of memory that hardly ever changes. Asking the workers would
  * take their cache lines from them at each send. A thread needs to see only its own mark, so nothing is ordered.
@@ -11,12 +13,12 @@ public final class WorkerMarks {
     private static final boolean[] MARKS = new boolean[1 << 14];
 
     /** The worker that a thread has run last. The thread may outlive its system. */
-    private static final ThreadLocal<WeakReference<Worker>> LAST = new ThreadLocal<>();
+    private static final ThreadLocal<WeakReference<Runner>> LAST = new ThreadLocal<>();
 
     private WorkerMarks() {}
 
     /** The calling thread is about to run handlers that may be undone. */
-    static void mark(WeakReference<Worker> worker) {
+    static void mark(WeakReference<Runner> worker) {
         LAST.set(worker);
         if (!isMarked()) {
             MARKS[index()] = true;
@@ -30,8 +32,8 @@ public final class WorkerMarks {
 
     /** Whether the calling thread runs a handler that may be undone, in any system of this process. */
     public static boolean isInUndoableHandler() {
-        WeakReference<Worker> last = isMarked() ? LAST.get() : null;
-        Worker worker = last == null ? null : last.get();
+        WeakReference<Runner> last = isMarked() ? LAST.get() : null;
+        Runner worker = last == null ? null : last.get();
         return worker != null && worker.isCurrentThread() && worker.call().isOpen();
     }
 

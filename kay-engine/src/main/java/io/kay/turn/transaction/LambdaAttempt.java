@@ -32,14 +32,13 @@ import io.kay.reply.Throttled;
 import io.kay.route.EncodedMessage;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
-import io.kay.timer.JoiningTimers;
+import io.kay.timer.TimerSetter;
 import io.kay.turn.Suspended;
 import io.kay.turn.transaction.LambdaProtocol.Request;
 import io.kay.turn.transaction.LambdaProtocol.Response;
 
 /** One attempt of a lambda, as its thread sees it. That thread only. */
-public final class LambdaAttempt extends OpenTransaction
-        implements GeneratedKeys.Creator, JoiningTimers.Source, TransactionReads.Source {
+public final class LambdaAttempt extends OpenTransaction implements GeneratedKeys.Creator, TransactionReads.Source {
 
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final Setback UNHEARD = Setback.busy("its coordinator");
@@ -160,8 +159,13 @@ public final class LambdaAttempt extends OpenTransaction
     }
 
     @Override
-    public @Nullable OpenWork workOn(Registry other) {
-        return other.equals(registry) || registry.fronts().contains(registry.domain()) ? sends() : null;
+    public boolean cancelTimer(Object ofTimer, String name) {
+        boolean own = registry.equals(ofTimer) || registry.fronts().contains(registry.domain());
+        TimerSetter timers = own ? sends().timers() : null;
+        if (timers != null) {
+            timers.timer(name).cancel();
+        }
+        return timers != null;
     }
 
     @Override

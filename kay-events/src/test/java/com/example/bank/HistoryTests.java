@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import brave.Tracing;
 import brave.handler.SpanHandler;
+import com.example.loans.Ledger;
 import com.example.loans.Loan;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
@@ -239,6 +241,28 @@ class HistoryTests {
         assertThat(brief(second)).isEqualTo(
                 "{paid=[{}, {2031=null}], parts=[[2030], [2031], at=1], scans=[[], [{pixels=AQ==}, null], at=2]}");
         assertThat(second.arguments()).containsEntry("on", "1970-01-01T00:00:00Z");
+    }
+
+    @Test
+    void ofLargeCollectionsOnlyTheChangedPartIsRecorded() {
+        Ledger ledger = context.getBean(ActorSystem.class).actors(Ledger.class).of("large");
+        ledger.book(0, 5000);
+        ledger.book(5000, 5001);
+        ledger.changeNothing();
+        ledger.cancel(List.of(2200, 2000));
+        ledger.cancel(List.of(4900, 0));
+
+        List<History.Call> calls = await().until(() -> history.calls(Long.MAX_VALUE, Ledger.class, "large", 3),
+                found -> found.size() == 3 && found.get(1).change().message().equals("Cancel")).reversed();
+
+        assertThat(brief(calls.get(0))).isEqualTo("{entries=[[], [{cents=5000, payer=******}], at=5000],"
+                + " open=[[], [5000], at=5000], sums=[{}, {day 5000=5000}]}");
+        assertThat(calls.get(1).change().fields()).containsEntry("open",
+                new Change.Difference(LongStream.rangeClosed(2000, 2200).boxed().toList(),
+                        LongStream.range(2001, 2200).boxed().toList(), 2000));
+        assertThat(brief(calls.get(1))).contains("{cents=2100, payer=******}").doesNotContain("Ann");
+        assertThat(brief(calls.get(2)))
+                .isEqualTo("{entries=[null, null], open=[null, null], sums=[{day 0=0, day 4902=4902}, {}]}");
     }
 
     @Test

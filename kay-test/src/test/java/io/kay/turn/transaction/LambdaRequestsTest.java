@@ -143,7 +143,7 @@ class LambdaRequestsTest {
         assertThat(KeptValues.read(KeptValues.typeOf(Bill.class), stored)).isEqualTo(bill);
         assertThat(KeptValues.ofContent(Arrays.asList(new ShorterBill(5, Optional.empty()), Set.of(2, 1), null, -0.0,
                 new BigDecimal("1.50"), new byte[] {1}, new Id<>(7), Duration.ofSeconds(1))))
-                .isEqualTo("[23:ShorterBill{5:cents2:=59:[2:=12:=21:-2:=04:=1.55:=AQ==2:=75:=PT1S");
+                .isEqualTo("[23:ShorterBill{5:cents2:=59:[2:=12:=21:-2:=04:=1.55:=AQ==4:Id=75:=PT1S");
     }
 
     @Test

@@ -53,6 +53,7 @@ final class IncomingReads {
         final Note.Call note;
         final Attempt attempt;
         final Branch branch;
+        long age;
         private @Nullable Lock awaited;
         private boolean exclusive;
         private boolean ended;
@@ -60,6 +61,7 @@ final class IncomingReads {
         Incoming(Note.Call note, Branch branch) {
             this.note = note;
             this.attempt = note.attempt();
+            this.age = attempt.age();
             this.branch = branch;
         }
 
@@ -136,7 +138,7 @@ final class IncomingReads {
 
         @Override
         public final long age() {
-            return attempt.age();
+            return age;
         }
 
         @Override
@@ -175,7 +177,11 @@ final class IncomingReads {
             }
         }
 
+        /** A transaction without locks holds nobody up, so it can queue behind the messages that wait or call. */
         private void lock() {
+            if (note.progress().sites().size() == 1 && branch.locks.isEmpty()) {
+                age = site.domain.router.nextAge();
+            }
             acquire(locks.open(call.isByKey() ? call.keyHash() : locks.nameOfId(call.to())), false);
         }
 

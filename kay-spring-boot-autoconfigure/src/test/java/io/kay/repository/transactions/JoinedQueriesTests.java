@@ -126,7 +126,7 @@ class JoinedQueriesTests {
     }
 
     @Test
-    void itFollowsEarlierMessages() {
+    void theFirstQueryFollowsEarlierMessages() {
         Library.kit().seeds(5, kay -> {
             Library library = new Library(kay);
             library.books.send("c", book -> book.set(4));

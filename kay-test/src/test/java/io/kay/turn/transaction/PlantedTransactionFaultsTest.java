@@ -51,7 +51,7 @@ class PlantedTransactionFaultsTest {
         CATCH_ENDS_WAIT(0, instead("RunningRoot#returned", "isSuspended", "never")),
         CYCLE_ALLOWED(0, instead("IncomingCalls$Incoming#begin", "open", "notCalling")),
         OLD_VALUE_NOT_FREED(0, without("UniqueValues#update", "free")),
-        KEPT_RUN_OUTLIVES_CHANGE(0, instead("Roots$Queued#validRun", "isOvertaken", "never")),
+        KEPT_RUN_OUTLIVES_CHANGE(37, instead("Roots$Queued#validRun", "isOvertaken", "never")),
         KEPT_RUN_LOSES_EFFECTS(0, without("KeptRuns#replays", "putBack")),
         KEPT_CALLEE_CLAIMS_NOTHING(0, without("Callees#claim", "claim")),
         DECISION_NOT_STORED(99, without("Coordinator#restore", "remember")),

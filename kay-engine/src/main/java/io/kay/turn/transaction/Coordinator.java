@@ -225,7 +225,7 @@ final class Coordinator {
     void giveUp(Transaction transaction, Setback setback) {
         abort(transaction);
         if (transaction.root.isMetered()) {
-            site.domain.counts.restarts.get(setback.kind().ordinal()).increment();
+            site.domain.counts.restarted(setback.kind());
         }
         transaction.root.aborted(setback);
     }

@@ -60,8 +60,8 @@ final class Divergence {
         if (!name(before).equals(name(now))) {
             return "which has called " + name(before) + " in one run and " + name(now) + " in the next";
         }
-        if (site.routing.registry().typeAnywhere(now.to()) instanceof RegisteredType<?> type
-                && type.type() == Claim.class) {
+        RegisteredType<?> type = site.routing.registry().typeAnywhere(now.to());
+        if (type != null && type.type() == Claim.class) {
             return "which has set another unique value in each run";
         }
         boolean sameRecipient = before.to() == now.to() && Arrays.equals(before.suffix(), now.suffix());

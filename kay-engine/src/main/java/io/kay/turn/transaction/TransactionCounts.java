@@ -33,4 +33,9 @@ public final class TransactionCounts {
     }
 
     TransactionCounts() {}
+
+    @SuppressWarnings("EnumOrdinal") // the list is made of the enum's values
+    void restarted(Setback.Kind cause) {
+        restarts.get(cause.ordinal()).increment();
+    }
 }

@@ -151,6 +151,12 @@
             </exclusions>
         </dependency>
         <dependency>
+            <!-- CheckoutTraceTests gives the shop a tracer. -->
+            <groupId>io.micrometer</groupId>
+            <artifactId>micrometer-tracing-bridge-brave</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <!-- OnCallTests uses the inspector in Chromium. -->
             <groupId>org.seleniumhq.selenium</groupId>
             <artifactId>selenium-chrome-driver</artifactId>

@@ -11,7 +11,7 @@ class PageMemory extends Elements {
     final Tails tails;
     private final MemorySegment chunk;
     private final long row;
-    private final int offset;
+    final int offset;
     private long word;
 
     PageMemory(Tails tails, MemorySegment chunk, long row, int offset, int width) {

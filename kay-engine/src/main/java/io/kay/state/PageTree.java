@@ -99,6 +99,9 @@ final class PageTree extends PageMemory {
         Objects.checkIndex(index, count + 1);
         int at = cell(Math.min(index, count - 1));
         change(index, index == count ? at + cellBytes(at) : at, 0, element);
+        if (index == count && number(TABLE) == 0) {
+            tails.openEnd(offset, new OpenEnd(this, leaf)); // any other write closes it
+        }
         tidy();
     }
 
@@ -157,6 +160,7 @@ final class PageTree extends PageMemory {
             int start = index > 0 ? BODY : LEAF;
             bounds(end, 0, start, start);
             splice(end, end + start, 0, cell, 1);
+            leaf = end;
         } else {
             PageHashes.drop(this);
             spread(index - first, removed > 0, cell);

@@ -5,6 +5,8 @@ import java.util.ConcurrentModificationException;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Iterates a growing list whose elements have one size. Each step asks the list, which refuses once its handler has
  * returned. Each kind of list has its own subclass, so that the JIT knows what it calls and creates no objects.
@@ -21,6 +23,7 @@ abstract class RowCursor<E> implements Iterator<E> {
     private final long changes;
     private final MemorySegment tail;
     private final long start;
+    private final @Nullable Elements pages;
 
     private int next;
     private int size;
@@ -30,7 +33,8 @@ abstract class RowCursor<E> implements Iterator<E> {
         long word = list.word();
         this.list = list;
         this.step = list.elementBytes();
-        this.changes = Tails.isPaged(word) ? -1 : list.tails.changes(); // pages are asked for each element
+        this.changes = list.tails.changes();
+        this.pages = Tails.isPaged(word) ? new Elements(list.tails, word, step) : null;
         this.size = list.size(word);
         this.tail = size == 0 ? list.chunk : list.tail(word); // of an empty list, nothing is read
         this.start = size == 0 ? 0 : list.tails.offset((int) word);
@@ -55,7 +59,8 @@ abstract class RowCursor<E> implements Iterator<E> {
         }
         removable = true;
         int index = next++;
-        return element(outdated ? list.tail(word) : tail, outdated ? list.at(word, index) : start + (long) index * step);
+        long at = outdated ? list.at(word, index) : pages != null ? pages.locate(index) : start + (long) index * step;
+        return element(outdated ? list.tail(word) : tail, at);
     }
 
     @Override

@@ -67,6 +67,10 @@ abstract class RowEntries extends RowValue {
     final void insertEntry(int index, SlottedPage.Entry entry) {
         int count = size();
         Objects.checkIndex(index, count + 1);
+        if (index == count && tails.openEnd(chunk, row, offset) != null
+                && OpenEnd.append(tails, chunk, row, offset, 1, entry.toBytes())) {
+            return;
+        }
         if (usesPages(index, entry.bytes())) {
             tree().insert(index, entry.toBytes());
             return;

@@ -33,6 +33,8 @@ final class TailUndo {
     private int logEnd;
     /** The earlier value if it was a packed decimal, which is turned into bytes only for an image. */
     private long packed;
+    /** Null unless the last change of the call was an append to pages. */
+    @Nullable OpenEnd openEnd;
 
     TailUndo(Tails tails) {
         this.tails = tails;
@@ -128,6 +130,7 @@ final class TailUndo {
     /** A handler call is about to change the value. */
     @SuppressWarnings({"ReferenceEquality", "MemorySegmentReferenceEquality"})
     void enter(long number, MemorySegment ofChunk, long ofRow) {
+        openEnd = null;
         if (!isOf(number, ofChunk, ofRow)) {
             call = number;
             if (chunk != ofChunk) { // storing a reference costs the barriers of the garbage collector

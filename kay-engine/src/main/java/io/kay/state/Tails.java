@@ -183,6 +183,19 @@ public abstract class Tails {
         return elements;
     }
 
+    /** Returns null unless the current call has last appended to these pages. */
+    final @Nullable OpenEnd openEnd(MemorySegment chunk, long row, int offset) {
+        TailUndo undo = undos[offset / Integer.BYTES];
+        return undo != null && undo.isOf(calls, chunk, row) ? undo.openEnd : null;
+    }
+
+    final void openEnd(int offset, @Nullable OpenEnd end) {
+        TailUndo undo = undos[offset / Integer.BYTES];
+        if (undo != null) {
+            undo.openEnd = end;
+        }
+    }
+
     /** Gives a tail the capacity for so many bytes, or throws and changes nothing. */
     final void reserve(MemorySegment chunk, long row, int offset, int elementBytes, int bytes) {
         long word = word(chunk, row, offset);
@@ -599,6 +612,9 @@ public abstract class Tails {
     }
 
     private StateBefore keep(StateBefore state) {
+        for (StateField field : growing) {
+            openEnd(field.offset(), null); // the new state has not been told of the counts
+        }
         kept.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
         state.companions().forEach(companion -> externals().abandoned().retain(state.id(), companion));
         return state;
@@ -639,6 +655,7 @@ public abstract class Tails {
                 return;
             }
         }
+        openEnd(offset, null);
         changed();
         int used = used(chunk, row, field);
         int ref = ref(chunk, row, offset);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.google.common.collect.testing.ListTestSuiteBuilder;
@@ -43,6 +44,9 @@ class ViewsTest {
 
     record Line(int pieces, @MaxLength(5) String sku) {}
 
+    /** Two of them are more than a flat collection holds. */
+    record Sheet(int number, @MaxLength(1100) String text) {}
+
     @ActorType(partitions = 1)
     static class Shelves {
 
@@ -59,6 +63,8 @@ class ViewsTest {
         private Map<Integer, String> names;
         private Map<Id<Shelves>, Integer> byId;
         @MaxLength(20) private List<Integer> bounded;
+        private List<Sheet> sheets;
+        private Map<Long, Sheet> sheetsByNumber;
 
         public List<String> failures() {
             TestResult result = new TestResult();
@@ -66,12 +72,28 @@ class ViewsTest {
                     list("doubles", doubles, i -> i / 2.0), list("texts", texts, i -> "t" + i),
                     list("ids", ids, Id::new),
                     list("lines", lines, i -> new Line(i, "s")), list("uuids", uuids, i -> new UUID(i, i)),
-                    list("bounded", bounded, i -> i), set(words),
+                    list("bounded", bounded, i -> i), set(words, 0),
                     map("counts", counts, i -> Map.entry("k" + i, (long) i)),
                     map("byNumber", byNumber, i -> Map.entry((long) i, new Line(i, "s"))),
                     map("names", names, i -> Map.entry(i, "n" + i)),
                     map("byId", byId, i -> Map.entry(new Id<>(i), i)))) {
                 suite.run(result);
+            }
+            // A few of these elements lie on either side of the sizes at which pages begin and end.
+            for (int length : new int[] {900, 1400, 2000, 4200}) {
+                String padding = "x".repeat(length);
+                list("long texts", texts, i -> i + padding).run(result);
+                set(words, length).run(result);
+                map("long keys", counts, i -> Map.entry(i + padding, (long) i)).run(result);
+                map("long names", names, i -> Map.entry(i, i + padding)).run(result);
+            }
+            list("sheets", sheets, i -> new Sheet(i, "s")).run(result);
+            map("sheetsByNumber", sheetsByNumber, i -> Map.entry((long) i, new Sheet(i, "s"))).run(result);
+            // Short elements are tested as a range in a long list, where a leaf ends.
+            for (int others : new int[] {511, 5000}) {
+                list("among longs", range(longs, others, -1L), i -> (long) i).run(result);
+                list("among ints", range(ints, 2 * others, -1), i -> i).run(result);
+                list("among texts", range(texts, others, "-"), i -> "t" + i).run(result);
             }
             assertThat(result.runCount()).isGreaterThan(5000);
             return Stream.of(result.errors(), result.failures())
@@ -90,6 +112,13 @@ class ViewsTest {
         }
     }
 
+    /** The sublists of {@code AbstractList} do not always fail fast, so that is not asked of them. */
+    private static <E> Supplier<List<E>> range(List<E> view, int others, E other) {
+        view.clear();
+        view.addAll(Collections.nCopies(others, other));
+        return () -> view.subList(499, 499 + view.size() - others);
+    }
+
     private static <E> SampleElements<E> five(IntFunction<E> sample) {
         return new SampleElements<>(sample.apply(2), sample.apply(1), sample.apply(3), sample.apply(5),
                 sample.apply(4));
@@ -101,6 +130,11 @@ class ViewsTest {
     }
 
     private static <E> TestSuite list(String name, List<E> view, IntFunction<E> sample) {
+        return list(name, () -> view, sample, CollectionFeature.FAILS_FAST_ON_CONCURRENT_MODIFICATION);
+    }
+
+    private static <E> TestSuite list(String name, Supplier<List<E>> views, IntFunction<E> sample,
+            CollectionFeature... features) {
         return ListTestSuiteBuilder.using(new TestListGenerator<E>() {
             @Override
             public SampleElements<E> samples() {
@@ -110,6 +144,7 @@ class ViewsTest {
             @Override
             @SuppressWarnings("unchecked")
             public List<E> create(Object... elements) {
+                List<E> view = views.get();
                 view.clear();
                 view.addAll((List<E>) Arrays.asList(elements));
                 return view;
@@ -127,12 +162,18 @@ class ViewsTest {
         })
                 .named(name)
                 .withFeatures(ListFeature.GENERAL_PURPOSE, CollectionSize.ANY, CollectionFeature.KNOWN_ORDER,
-                        CollectionFeature.ALLOWS_NULL_QUERIES, CollectionFeature.FAILS_FAST_ON_CONCURRENT_MODIFICATION)
+                        CollectionFeature.ALLOWS_NULL_QUERIES)
+                .withFeatures(features)
                 .createTestSuite();
     }
 
-    private static TestSuite set(Set<String> view) {
+    private static TestSuite set(Set<String> view, int padding) {
         return SetTestSuiteBuilder.using(new TestStringSetGenerator() {
+            @Override
+            public SampleElements<String> samples() {
+                return five(i -> i + "x".repeat(padding));
+            }
+
             @Override
             public Set<String> create(String[] elements) {
                 view.clear();

@@ -1,0 +1,61 @@
+package io.kay.state;
+
+import static io.kay.state.Pages.COUNT;
+import static io.kay.state.Pages.END;
+import static io.kay.state.Pages.HEIGHT;
+import static io.kay.state.Pages.INLINE;
+import static io.kay.state.Pages.LEAF;
+import static io.kay.state.Pages.LIVE;
+import static io.kay.state.Pages.PARENT;
+import static io.kay.state.Pages.ROOT;
+import static io.kay.state.Pages.SIZE;
+
+import java.lang.foreign.MemorySegment;
+
+/**
+ * The last leaf of {@link Pages} to which a call has just appended. The undo, the commit and the index already know that
+ * the leaf and its counts change. So further appends announce only their own bytes, and a long run of them saves little.
+ */
+final class OpenEnd {
+
+    private final int leaf;
+    /** The places of all numbers that count the elements of the leaf. */
+    private final int[] counts;
+    private int end;
+
+    OpenEnd(Elements pages, int leaf) {
+        this.leaf = leaf;
+        this.end = pages.number(leaf + END);
+        this.counts = new int[2 + pages.number(pages.number(ROOT) + HEIGHT)];
+        counts[0] = COUNT;
+        counts[1] = leaf + SIZE;
+        for (int i = 2, node = leaf; i < counts.length; i++) {
+            node = pages.number(node + PARENT);
+            counts[i] = Pages.below(node, pages.number(node + SIZE) - 1);
+        }
+    }
+
+    /** Returns false, and does nothing, unless the value has an open end with room for the element. */
+    static boolean append(Tails tails, MemorySegment chunk, long row, int offset, int step, byte[] element) {
+        OpenEnd open = tails.openEnd(chunk, row, offset);
+        if (open == null || element.length > Math.min(INLINE, LEAF - open.end)) {
+            return false;
+        }
+        long word = tails.word(chunk, row, offset);
+        tails.changed();
+        tails.beforeUnreportedWrite(chunk, row, offset, word, step, open.leaf + open.end, element.length);
+        open.write(tails.chunk((int) word), tails.offset((int) word), element);
+        tails.openEnd(offset, open);
+        return true;
+    }
+
+    private void write(MemorySegment tail, long base, byte[] element) {
+        MemorySegment.copy(element, 0, tail, RowAccess.BYTE, base + leaf + end, element.length);
+        end += element.length;
+        tail.set(RowAccess.INT, base + leaf + END, end);
+        tail.set(RowAccess.INT, base + LIVE, tail.get(RowAccess.INT, base + LIVE) + element.length);
+        for (int at : counts) {
+            tail.set(RowAccess.INT, base + at, tail.get(RowAccess.INT, base + at) + 1);
+        }
+    }
+}

@@ -53,7 +53,7 @@ final class ElementFilter extends Filter {
 
     /** Returns null if the elements lie side by side. */
     private @Nullable Elements pages(Batch batch, int row) {
-        return batch.tails.hasPages(batch.chunk, row, stored) ? Elements.of(batch.tails, batch.chunk, row, stored)
+        return batch.tails.hasPages(batch.chunk, row, stored) ? batch.tails.elements(batch.chunk, row, stored)
                 : null;
     }
 

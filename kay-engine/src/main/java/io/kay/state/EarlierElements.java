@@ -10,8 +10,11 @@ import java.util.Map;
 final class EarlierElements extends Elements {
 
     private static final int PART = 1024;
+    /** Each entry of the log ends with its offset and its length. */
+    static final int ENTRY_HEADER = 2 * Integer.BYTES;
 
-    private final TailUndo.Image undo;
+    private final int savedFrom;
+    private final byte[] saved;
     private final MemorySegment log;
     /** For each part, the ends of the entries of the log that overlap it, the latest first. */
     private final Map<Integer, List<Integer>> logged = new HashMap<>();
@@ -19,12 +22,17 @@ final class EarlierElements extends Elements {
     private int lastPart = -1;
     private MemorySegment last;
 
-    EarlierElements(Elements now, TailUndo.Image undo) {
-        super(now.memory, now.base, undo.used(), now.width);
-        this.undo = undo;
-        this.log = MemorySegment.ofArray(undo.log());
+    /** A leaf that was written, or a whole subtree that was not. */
+    record Part(int node, int elements, boolean written) {}
+
+    /** Takes the components of an undo's image. */
+    EarlierElements(Elements now, int used, int savedFrom, byte[] saved, byte[] entries, int logEnd) {
+        super(now.memory, now.base, used, now.width);
+        this.savedFrom = savedFrom;
+        this.saved = saved;
+        this.log = MemorySegment.ofArray(entries);
         this.last = log;
-        for (int end = undo.logEnd(); end > 0; end -= TailUndo.ENTRY_HEADER + length(end)) {
+        for (int end = logEnd; end > 0; end -= ENTRY_HEADER + length(end)) {
             for (int part = where(end) / PART; part * PART < where(end) + length(end); part++) {
                 logged.computeIfAbsent(part, _ -> new ArrayList<>()).add(end);
             }
@@ -32,7 +40,7 @@ final class EarlierElements extends Elements {
     }
 
     private int where(int end) {
-        return log.get(RowAccess.INT, end - TailUndo.ENTRY_HEADER);
+        return log.get(RowAccess.INT, end - ENTRY_HEADER);
     }
 
     private int length(int end) {
@@ -41,7 +49,7 @@ final class EarlierElements extends Elements {
 
     /** Whether any byte of a range was written between the two states, or belongs to only one of them. */
     boolean isWritten(int from, int to) {
-        if (to > undo.savedFrom()) {
+        if (to > savedFrom) {
             return true;
         }
         for (int part = from / PART; part * PART < to; part++) {
@@ -79,17 +87,40 @@ final class EarlierElements extends Elements {
     private byte[] restore(int part) {
         int start = part * PART;
         byte[] restored = new byte[Math.min(PART, bytes - start)];
-        int inPlace = Math.max(0, Math.min(restored.length, undo.savedFrom() - start));
+        int inPlace = Math.max(0, Math.min(restored.length, savedFrom - start));
         if (inPlace > 0) {
             super.copy(start, restored, 0, inPlace);
         }
-        undo.copySaved(MemorySegment.ofArray(restored), inPlace, start + inPlace, restored.length - inPlace);
+        if (inPlace < restored.length) {
+            System.arraycopy(saved, saved.length - bytes + start + inPlace, restored, inPlace,
+                    restored.length - inPlace);
+        }
         for (int end : logged.getOrDefault(part, List.of())) {
             int from = Math.max(start, where(end));
             int to = Math.min(start + restored.length, where(end) + length(end));
-            System.arraycopy(undo.log(), end - TailUndo.ENTRY_HEADER - length(end) + from - where(end), restored,
+            MemorySegment.copy(log, RowAccess.BYTE, end - ENTRY_HEADER - length(end) + from - where(end), restored,
                     from - start, to - from);
         }
         return restored;
+    }
+
+    /** All of the earlier or the later pages, in order. */
+    List<Part> parts(Elements pages) {
+        List<Part> found = new ArrayList<>();
+        addParts(pages, pages.number(Pages.ROOT), pages.number(pages.number(Pages.ROOT) + Pages.HEIGHT), pages.count(), found);
+        return found;
+    }
+
+    private void addParts(Elements pages, int node, int height, int elements,
+            List<Part> found) {
+        boolean written = isWritten(node, node + (height == 0 ? Pages.LEAF : Pages.BRANCH));
+        if (height == 0 || !written) {
+            found.add(new Part(node, elements, written));
+            return;
+        }
+        for (int i = 0, children = pages.number(node + Pages.SIZE); i < children; i++) {
+            addParts(pages, pages.number(Pages.child(node, i)), height - 1, pages.number(Pages.below(node, i)),
+                    found);
+        }
     }
 }

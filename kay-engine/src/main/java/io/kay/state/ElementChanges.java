@@ -25,14 +25,14 @@ public final class ElementChanges {
 
     private ElementChanges(StateField field, Elements now, TailUndo.Image undo) {
         this.field = field;
-        this.before = new EarlierElements(now, undo);
+        this.before = undo.before(now);
         this.after = now;
     }
 
     /** The changes of the current or last handler call to a field with a tail, in the order of their indexes. */
     public static List<Splice> ofCall(Tails tails, MemorySegment chunk, long row, StateField field) {
         TailUndo.Image undo = tails.lastUndo(chunk, row, field);
-        return undo == null ? List.of() : new ElementChanges(field, Elements.of(tails, chunk, row, field), undo).find();
+        return undo == null ? List.of() : new ElementChanges(field, tails.elements(chunk, row, field), undo).find();
     }
 
     private List<Splice> find() {
@@ -42,7 +42,7 @@ public final class ElementChanges {
         }
         Map<Integer, Integer> unchanged = new HashMap<>();
         int index = 0;
-        for (Leaves.Part part : Leaves.parts(after, before)) {
+        for (EarlierElements.Part part : before.parts(after)) {
             if (!part.written()) {
                 unchanged.put(part.node(), index);
             }
@@ -51,7 +51,7 @@ public final class ElementChanges {
         int doneBefore = 0;
         int doneAfter = 0;
         index = 0;
-        for (Leaves.Part part : Leaves.parts(before, before)) {
+        for (EarlierElements.Part part : before.parts(before)) {
             Integer later = part.written() ? null : unchanged.get(part.node());
             if (later != null) {
                 add(doneBefore, index, doneAfter, later);

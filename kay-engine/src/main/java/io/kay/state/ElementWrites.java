@@ -130,9 +130,9 @@ final class ElementWrites {
     }
 
     private static boolean addInPages(Tails tails, MemorySegment chunk, long row, int offset, byte[] element) {
-        return OpenEnd.append(tails, chunk, row, offset, element.length, element)
+        return tails.appendToOpenEnd(chunk, row, offset, element.length, element)
                 || insertInPages(tails, chunk, row, offset,
-                        new Elements(tails, tails.word(chunk, row, offset), element.length).count(), element);
+                        tails.newElements(tails.word(chunk, row, offset), element.length).count(), element);
     }
 
     private static boolean insertInPages(Tails tails, MemorySegment chunk, long row, int offset, int index,

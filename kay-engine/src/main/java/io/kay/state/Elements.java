@@ -40,16 +40,6 @@ public class Elements {
         this.width = width;
     }
 
-    Elements(Tails tails, long word, int width) {
-        this((int) word == 0 ? MemorySegment.ofArray(new byte[0]) : tails.chunk((int) word),
-                (int) word == 0 ? 0 : tails.offset((int) word), Tails.used(word, Math.max(1, width)), width);
-    }
-
-    /** The elements of a field that has a tail. */
-    public static Elements of(Tails tails, MemorySegment chunk, long row, StateField field) {
-        return new Elements(tails, tails.word(chunk, row, field.offset()), Pages.width(field));
-    }
-
     /** The elements in the stored bytes of a field. */
     public static Elements of(StateField field, MemorySegment value) {
         return new Elements(value, 0, (int) value.byteSize(), Pages.width(field));
@@ -279,7 +269,7 @@ public class Elements {
     }
 
     /** The first bytes that pages would have as a flat value, up to the last element that fits. */
-    final RowView.Beginning beginning(int mostBytes) {
+    final byte[] beginning(int mostBytes) {
         int shown = 0;
         int end = width > 0 ? 0 : SlottedPage.HEADER;
         while (shown < Math.min(count(), Excerpt.MAX_ELEMENTS) && end + elementBytes(place(shown)) <= mostBytes) {
@@ -289,6 +279,6 @@ public class Elements {
         if (width == 0) {
             MemorySegment.ofArray(beginning).set(RowAccess.INT, SlottedPage.COUNT, count());
         }
-        return new RowView.Beginning(beginning, flatBytes());
+        return beginning;
     }
 }

@@ -32,7 +32,7 @@ public final class FieldAccess {
     /** The number of elements of a list or map, or of bytes of a text. */
     public static int count(Tails tails, MemorySegment chunk, long row, StateField field) {
         int size = tails.count(chunk, row, field);
-        return size == 0 || !field.kind().isSlotted() ? size : Elements.of(tails, chunk, row, field).count();
+        return size == 0 || !field.kind().isSlotted() ? size : tails.elements(chunk, row, field).count();
     }
 
     public static long firstEntry(long page) {

@@ -35,21 +35,16 @@ final class OpenEnd {
         }
     }
 
-    /** Returns false, and does nothing, unless the value has an open end with room for the element. */
-    static boolean append(Tails tails, MemorySegment chunk, long row, int offset, int step, byte[] element) {
-        OpenEnd open = tails.openEnd(chunk, row, offset);
-        if (open == null || element.length > Math.min(INLINE, LEAF - open.end)) {
-            return false;
-        }
-        long word = tails.word(chunk, row, offset);
-        tails.changed();
-        tails.beforeUnreportedWrite(chunk, row, offset, word, step, open.leaf + open.end, element.length);
-        open.write(tails.chunk((int) word), tails.offset((int) word), element);
-        tails.openEnd(offset, open);
-        return true;
+    boolean hasRoom(int bytes) {
+        return bytes <= Math.min(INLINE, LEAF - end);
     }
 
-    private void write(MemorySegment tail, long base, byte[] element) {
+    /** Where the next element goes. */
+    int place() {
+        return leaf + end;
+    }
+
+    void write(MemorySegment tail, long base, byte[] element) {
         MemorySegment.copy(element, 0, tail, RowAccess.BYTE, base + leaf + end, element.length);
         end += element.length;
         tail.set(RowAccess.INT, base + leaf + END, end);

@@ -1,7 +1,6 @@
 package io.kay.state;
 
 import static io.kay.state.Pages.BUCKETS;
-import static io.kay.state.Pages.FREE;
 import static io.kay.state.Pages.SIZE;
 import static io.kay.state.Pages.STAMP;
 import static io.kay.state.Pages.TABLE;
@@ -30,7 +29,11 @@ public final class PageHashes {
     private static final double FIRST_LOAD = 9.3;
     private static final int MOST_LOAD = 13;
 
-    private final RowValue set;
+    private final Tails tails;
+    private final MemorySegment chunk;
+    private final long row;
+    private final int offset;
+    private final int width;
     private final long stamp;
 
     /** Compares the elements of a set with the one that is looked for. */
@@ -46,13 +49,21 @@ public final class PageHashes {
         long at(int index);
     }
 
-    PageHashes(RowValue set, long stamp) {
-        this.set = set;
+    PageHashes(Tails tails, MemorySegment chunk, long row, int offset, int width, long stamp) {
+        this.tails = tails;
+        this.chunk = chunk;
+        this.row = row;
+        this.offset = offset;
+        this.width = width;
         this.stamp = stamp;
     }
 
     private Elements pages() {
-        return set.tails.elements(set.word(), set.width());
+        return tails.elements(tails.word(chunk, row, offset), width);
+    }
+
+    private PageTree tree() {
+        return new PageTree(tails, chunk, row, offset, width);
     }
 
     /** Whether there is a table that knows all elements. */
@@ -68,11 +79,11 @@ public final class PageHashes {
 
     /** Builds a table if a large set has no valid one with room. Without memory for that, the set stays as it is. */
     public void ensure(Hashes hashes) {
-        int count = set.size();
+        int count = pages().count();
         if (isValid() && count <= pages().number(BUCKETS) * MOST_LOAD) {
             return;
         }
-        PageTree tree = set.tree();
+        PageTree tree = tree();
         if (!tree.prepare(0, 0) || hashes.at(0) == 0) {
             return;
         }
@@ -90,7 +101,7 @@ public final class PageHashes {
             var _ = exchange(built, hash, 0, slot(built, i, hash));
         }
         built.memory.set(RowAccess.LONG, STAMP, stamp);
-        set.tree().replaceByPages(bytes);
+        tree().replaceByPages(bytes);
     }
 
     /** The index of an element, or -1. The table must be valid. */
@@ -151,11 +162,11 @@ public final class PageHashes {
     }
 
     private void update(long hash, int was, int slot) {
-        PageTree tree = set.tree();
+        PageTree tree = tree();
         if (hash != 0 && exchange(tree, hash, was, slot)) {
             tree.set(UNHASHED, 0);
         } else {
-            drop(tree);
+            tree.dropTable();
         }
     }
 
@@ -191,13 +202,5 @@ public final class PageHashes {
     private static int next(Elements pages, int bucket) {
         int table = pages.number(TABLE);
         return bucket + UNIT == table + pages.number(BUCKETS) * UNIT ? table : bucket + UNIT;
-    }
-
-    static void drop(PageMemory pages) {
-        int table = pages.number(TABLE);
-        if (table != 0) {
-            pages.erase(table, table + pages.number(BUCKETS) * UNIT);
-            pages.write(TABLE, new byte[FREE - TABLE]);
-        }
     }
 }

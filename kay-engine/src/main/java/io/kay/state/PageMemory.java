@@ -15,12 +15,12 @@ class PageMemory extends Elements {
     private long word;
 
     PageMemory(Tails tails, MemorySegment chunk, long row, int offset, int width) {
-        super(tails, tails.word(chunk, row, offset), width);
+        super(chunk, 0, 0, width);
         this.tails = tails;
         this.chunk = chunk;
         this.row = row;
         this.offset = offset;
-        this.word = tails.word(chunk, row, offset);
+        follow();
     }
 
     /** The size of an element to {@link Tails}. */
@@ -125,5 +125,14 @@ class PageMemory extends Elements {
         erase(block, block + size);
         set(block, number(freeList(size)));
         set(freeList(size), block);
+    }
+
+    /** Gives up the hash table of a set, if it has one. */
+    final void dropTable() {
+        int table = number(Pages.TABLE);
+        if (table != 0) {
+            erase(table, table + number(Pages.BUCKETS) * Pages.UNIT);
+            write(Pages.TABLE, new byte[FREE - Pages.TABLE]);
+        }
     }
 }

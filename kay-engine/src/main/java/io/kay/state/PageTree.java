@@ -145,7 +145,7 @@ final class PageTree extends PageMemory {
         }
         tails.changed();
         if (number(UNHASHED) != 0) {
-            PageHashes.drop(this);
+            dropTable();
         }
         int gone = removed == 0 ? 0 : elementBytes(element(at));
         if (gone > INLINE) {
@@ -162,7 +162,7 @@ final class PageTree extends PageMemory {
             splice(end, end + start, 0, cell, 1);
             leaf = end;
         } else {
-            PageHashes.drop(this);
+            dropTable();
             spread(index - first, removed > 0, cell);
         }
         announce(COUNT, UNHASHED + Integer.BYTES - COUNT);

@@ -34,7 +34,7 @@ abstract class RowCursor<E> implements Iterator<E> {
         this.list = list;
         this.step = list.elementBytes();
         this.changes = list.tails.changes();
-        this.pages = Tails.isPaged(word) ? new Elements(list.tails, word, step) : null;
+        this.pages = Tails.isPaged(word) ? list.tails.newElements(word, step) : null;
         this.size = list.size(word);
         this.tail = size == 0 ? list.chunk : list.tail(word); // of an empty list, nothing is read
         this.start = size == 0 ? 0 : list.tails.offset((int) word);

@@ -68,7 +68,7 @@ abstract class RowEntries extends RowValue {
         int count = size();
         Objects.checkIndex(index, count + 1);
         if (index == count && tails.openEnd(chunk, row, offset) != null
-                && OpenEnd.append(tails, chunk, row, offset, 1, entry.toBytes())) {
+                && tails.appendToOpenEnd(chunk, row, offset, 1, entry.toBytes())) {
             return;
         }
         if (usesPages(index, entry.bytes())) {

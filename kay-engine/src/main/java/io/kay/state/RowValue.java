@@ -103,7 +103,8 @@ abstract class RowValue implements StoredCollection {
 
     @Override
     public final PageHashes hashes(long stamp) {
-        return new PageHashes(this, stamp);
+        check();
+        return new PageHashes(tails, chunk, row, offset, width(), stamp);
     }
 
     @Override

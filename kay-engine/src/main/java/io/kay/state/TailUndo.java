@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TailUndo {
 
-    static final int ENTRY_HEADER = 2 * Integer.BYTES;
+    static final int ENTRY_HEADER = EarlierElements.ENTRY_HEADER;
     private static final int FEW = 64;
     /** Memory up to this size is kept for the next handler call. */
     private static final int KEPT = 64 << 10;
@@ -50,6 +50,10 @@ final class TailUndo {
      */
     @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
     record Image(int used, int savedFrom, byte[] saved, byte[] log, int logEnd) {
+
+        EarlierElements before(Elements now) {
+            return new EarlierElements(now, used, savedFrom, saved, log, logEnd);
+        }
 
         int savedBytes() {
             return used - savedFrom;

@@ -171,11 +171,22 @@ public abstract class Tails {
                 bytes % elementBytes == 0 ? bytes / elementBytes : bytes | size(PAGED));
     }
 
+    /** A reader for a list or map that has a tail. */
+    public final Elements elements(MemorySegment chunk, long row, StateField field) {
+        return newElements(word(chunk, row, field.offset()), Pages.width(field));
+    }
+
+    final Elements newElements(long word, int width) {
+        int ref = (int) word;
+        return new Elements(ref == 0 ? MemorySegment.ofArray(new byte[0]) : chunk(ref), ref == 0 ? 0 : offset(ref),
+                used(word, Math.max(1, width)), width);
+    }
+
     /** A reader for a view of the current call. It stays the same while nothing changes, and so knows the last leaf. */
     final Elements elements(long word, int width) {
         Elements elements = lastRead;
         if (elements == null || lastWord != word || lastChanges != changes + calls) {
-            elements = new Elements(this, word, width);
+            elements = newElements(word, width);
             lastRead = elements;
             lastWord = word;
             lastChanges = changes + calls;
@@ -187,6 +198,20 @@ public abstract class Tails {
     final @Nullable OpenEnd openEnd(MemorySegment chunk, long row, int offset) {
         TailUndo undo = undos[offset / Integer.BYTES];
         return undo != null && undo.isOf(calls, chunk, row) ? undo.openEnd : null;
+    }
+
+    /** Returns false, and does nothing, unless the value has an open end with room for the element. */
+    final boolean appendToOpenEnd(MemorySegment chunk, long row, int offset, int elementBytes, byte[] element) {
+        OpenEnd open = openEnd(chunk, row, offset);
+        if (open == null || !open.hasRoom(element.length)) {
+            return false;
+        }
+        long word = word(chunk, row, offset);
+        changed();
+        beforeUnreportedWrite(chunk, row, offset, word, elementBytes, open.place(), element.length);
+        open.write(chunk((int) word), offset((int) word), element);
+        openEnd(offset, open);
+        return true;
     }
 
     final void openEnd(int offset, @Nullable OpenEnd end) {
@@ -507,7 +532,7 @@ public abstract class Tails {
             return ints ? ListWords.intIn(word, index) : word;
         }
         int ref = ref(chunk, row, field.offset());
-        long at = isPaged(word(chunk, row, field.offset())) ? Elements.of(this, chunk, row, field).locate(index)
+        long at = isPaged(word(chunk, row, field.offset())) ? elements(chunk, row, field).locate(index)
                 : offset(ref) + (long) index * field.elementBytes();
         return ints ? chunk(ref).get(RowAccess.INT, at) : chunk(ref).get(RowAccess.LONG, at);
     }
@@ -528,7 +553,7 @@ public abstract class Tails {
             return DecimalWords.content(word(chunk, row, field.offset()));
         }
         if (hasPages(chunk, row, field)) {
-            Elements elements = Elements.of(this, chunk, row, field);
+            Elements elements = elements(chunk, row, field);
             return elements.flat(0, elements.count());
         }
         int ref = ref(chunk, row, field.offset());
@@ -660,9 +685,7 @@ public abstract class Tails {
         int used = used(chunk, row, field);
         int ref = ref(chunk, row, offset);
         if (reportsWrites) {
-            for (int leaf : Leaves.restoredBy(undo, Elements.of(this, chunk, row, field))) {
-                report(chunk, row, offset, leaf);
-            }
+            reportRewind(chunk, row, field, undo);
         }
         if (inCall) {
             undo.tell(unreportedUndo(chunk, row, offset), ref, used);
@@ -687,7 +710,28 @@ public abstract class Tails {
         }
     }
 
+    /** Reports the leaves that an undo changes, brings back or removes. */
+    private void reportRewind(MemorySegment chunk, long row, StateField field, TailUndo.Image undo) {
+        Elements now = elements(chunk, row, field);
+        EarlierElements earlier = undo.savedFrom() > 0 && now.isPaged() ? undo.before(now) : null;
+        if (earlier == null || !earlier.isPaged()) {
+            report(chunk, row, field.offset(), WHOLE);
+            return;
+        }
+        for (Elements pages : List.of(now, earlier)) {
+            for (EarlierElements.Part part : earlier.parts(pages)) {
+                if (part.written()) {
+                    report(chunk, row, field.offset(), part.node());
+                }
+            }
+        }
+    }
+
     // Beginnings of values, for display
+
+    private static RowView.Beginning beginning(Elements pages, StateField field) {
+        return new RowView.Beginning(pages.beginning(StateReader.shownBytes(field)), pages.flatBytes());
+    }
 
     /** The first bytes of the current content of a growing value. */
     final RowView.Beginning beginning(MemorySegment chunk, long row, StateField field) {
@@ -695,7 +739,7 @@ public abstract class Tails {
             return StateReader.shown(field, content(chunk, row, field));
         }
         if (hasPages(chunk, row, field)) {
-            return Elements.of(this, chunk, row, field).beginning(StateReader.shownBytes(field));
+            return beginning(elements(chunk, row, field), field);
         }
         int ref = ref(chunk, row, field.offset());
         int size = size(chunk, row, field.offset()) * field.elementBytes();
@@ -710,9 +754,9 @@ public abstract class Tails {
     final RowView.Beginning beginningBefore(MemorySegment chunk, long row, StateField field) {
         TailUndo.Image undo = lastUndo(chunk, row, field);
         if (undo != null && Pages.width(field) != 1) {
-            Elements earlier = new EarlierElements(Elements.of(this, chunk, row, field), undo);
+            Elements earlier = undo.before(elements(chunk, row, field));
             if (earlier.isPaged()) {
-                return earlier.beginning(StateReader.shownBytes(field));
+                return beginning(earlier, field);
             }
         }
         return undo == null ? beginning(chunk, row, field)

@@ -173,6 +173,7 @@ class StoreChangesTest {
     @Test
     void aLargeListIsNotWrittenForAFewElementsNorForTheirRollback() {
         InstanceStore store = store(false, 1);
+        store.tails.pages().forbid(); // these bounds leave no room for the counts of pages
         RowLongList list = list(store, 0);
         new Random(1).longs(10_000).forEach(list::add);
         StoreReplica replica = new StoreReplica(store, null, copies);

@@ -135,7 +135,7 @@ final class ElementHash {
         if (lasts == Lasts.NEVER || (element != null && !type.isInstance(element))) {
             return NONE;
         }
-        return mix(isOwn() ? bits(element) : Objects.hashCode(element)) | 1L << (Integer.SIZE - 1); // never NONE
+        return mix(isOwn() ? bits(element) : Objects.hashCode(element)) | (1L << (Integer.SIZE - 1)); // never NONE
     }
 
     private long bits(@Nullable Object value) {

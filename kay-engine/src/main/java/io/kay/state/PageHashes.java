@@ -144,7 +144,7 @@ public final class PageHashes {
 
     private static int slot(Elements pages, int index, long hash) {
         var _ = pages.cell(index);
-        return (pages.leaf / UNIT) << TAG_BITS | (int) (hash & TAG);
+        return ((pages.leaf / UNIT) << TAG_BITS) | (int) (hash & TAG);
     }
 
     /** Tells a table that was valid before the last change of the element that this has added. */

@@ -71,7 +71,7 @@ final class Pages {
 
     /** Blocks have 256, 320, 384, 448, 512, 640 bytes and so on. */
     static int blockBytes(int sizeClass) {
-        return (4 + sizeClass % 4) * UNIT << (sizeClass / 4);
+        return ((4 + sizeClass % 4) * UNIT) << (sizeClass / 4);
     }
 
     static int sizeClass(int bytes) {

@@ -12,6 +12,7 @@ import io.kay.benchmarks.broadcast.BroadcastTable;
 import io.kay.benchmarks.browser.BrowserTable;
 import io.kay.benchmarks.calls.CallTable;
 import io.kay.benchmarks.cluster.MoveFigures;
+import io.kay.benchmarks.collections.CollectionTables;
 import io.kay.benchmarks.commits.CommitTables;
 import io.kay.benchmarks.commits.Endurance;
 import io.kay.benchmarks.compile.CompileTable;
@@ -63,6 +64,7 @@ import io.kay.benchmarks.transactions.TransactionTable;
 public final class Benchmarks {
 
     private static final String ALL = "all";
+    private static final String COLLECTIONS = "collections";
     private static final String ENDURANCE = "endurance";
     private static final String EVENTS = "events";
     private static final String HISTORY = "history";
@@ -114,7 +116,7 @@ public final class Benchmarks {
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
                                 + ", or " + LISTS + ", or " + LOOKUPS + ", or " + SEATS + ", or " + TRANSACTIONS
                                 + ", or " + ORDERS + ", or " + HISTORY + ", or " + TABLES
-                                + ", or " + IMPORTS + ", or "
+                                + ", or " + COLLECTIONS + ", or " + IMPORTS + ", or "
                                 + MODELS + ", or "
                                 + JMH + " and its own options"));
     }
@@ -133,6 +135,8 @@ public final class Benchmarks {
                 AgentModels.run(Arrays.asList(arguments).subList(1, arguments.length));
             } else if (arguments.length > 0 && arguments[0].equals(HISTORY)) {
                 System.out.println(HistoryCost.measure(Arrays.asList(arguments).subList(1, arguments.length)));
+            } else if (arguments.length > 0 && arguments[0].equals(COLLECTIONS)) {
+                System.out.println(CollectionTables.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(TABLES)) {
                 System.out.println(TableRate.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(LISTS)) {

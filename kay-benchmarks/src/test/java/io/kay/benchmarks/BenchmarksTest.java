@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.benchmarks.cluster.MoveFigures;
+import io.kay.benchmarks.collections.CollectionTables;
 import io.kay.benchmarks.commits.Endurance;
 import io.kay.benchmarks.events.EventTable;
 import io.kay.benchmarks.harness.Case;
@@ -190,5 +191,14 @@ class BenchmarksTest {
                 .contains("| kay | yes |", "| Hibernate | no |")
                 .doesNotContain("NaN", "Infinity");
         assertThat(TableRate.measure(List.of("--count=1000"))).contains("| 100 |", "| 1,000 |");
+    }
+
+    @Test
+    void collectionsAreMeasuredAndEachOperationHasItsEffect() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        assertThat(CollectionTables.measure(List.of("--count=2000", "--rounds=20", "--warmups=1", "--repeats=1")))
+                .contains("| `Set<String>` | `remove`, undone |", "an element, grown |", "| 16 | a table |")
+                .doesNotContain("NaN", "Infinity");
     }
 }

@@ -14,6 +14,8 @@ import io.kay.route.KeySuffix;
 import io.kay.state.StateBefore;
 import io.kay.storage.migration.InstanceConversion;
 import io.kay.store.InstanceStore;
+import io.kay.turn.HandlerRun;
+import io.kay.turn.TurnState;
 
 /** What {@link PlantedTransactionFaultsTest} has the product call instead of its own methods. */
 public final class Faults {
@@ -78,6 +80,11 @@ public final class Faults {
 
     static WriteSet.Change noChange(Branch branch, Lock lock, Invocation call, BitSet undone) {
         return null;
+    }
+
+    /** The same method also calls this namesake, which is left as it is. */
+    static HandlerRun sending(TurnState turn) {
+        return turn.run();
     }
 
     static Callees.Result sending(Callees callees, Invocation call, Callees.Target target, Frame frame,

@@ -413,7 +413,7 @@ public final class Partition implements Asker {
             alarmPass.cutShort(panic);
         }
         loop.cutShort(call, panic);
-        transactions.cutJobShort();
+        transactions.root().endJob();
         turn.watermark().endTurn(turn.runner());
     }
 

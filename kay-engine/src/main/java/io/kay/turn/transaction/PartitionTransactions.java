@@ -317,11 +317,6 @@ public final class PartitionTransactions {
         return callees.cutShort();
     }
 
-    /** Ends the job of a handler whose thread never returns. */
-    public void cutJobShort() {
-        root.endJob();
-    }
-
     // Storage
 
     /** As {@link StoredEntries#commit}. At a cut. */

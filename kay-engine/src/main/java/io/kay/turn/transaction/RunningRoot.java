@@ -94,7 +94,7 @@ public final class RunningRoot implements TransactionHooks {
     }
 
     /** Ends the running job, unless it is suspended; also one whose thread never returns. */
-    void endJob() {
+    public void endJob() {
         offer(null);
         Roots.Queued ended = running;
         running = null;

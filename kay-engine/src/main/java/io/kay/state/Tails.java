@@ -813,12 +813,6 @@ public abstract class Tails {
         return false;
     }
 
-    /** A {@code String} value as it was before the last handler call, if that was on this row. A text is always replaced whole. */
-    public final String stringBefore(MemorySegment chunk, long row, StateField field) {
-        return isChanged(chunk, row, field) ? TextBytes.decode(contentBefore(chunk, row, field))
-                : getString(chunk, row, field.offset());
-    }
-
     // Values with a setter
 
     /** The bytes of a {@code byte[]} value. */

@@ -129,7 +129,8 @@ class ArchitectureTest {
 
     @Test
     void onlyHandlerRunBeginsAndEndsACall() {
-        Map.of("UndoableCall", "begin end undoKeeping", "TransactionHooks", "returned threw", "CallProbe", "before after",
+        Map.of("UndoableCall", "begin end undoKeeping", "TransactionHooks", "returned threw", "CallProbe",
+                "before after",
                 "GuardedDeaths", "check", "FailureRedaction", "apply", "Watches", "describe")
                 .forEach((owner, steps) -> assertThat(steps.split(" ", -1)).allSatisfy(
                         step -> assertThat(callersOf("io.kay.turn." + owner, step)).as("callers of %s.%s", owner, step)

@@ -99,7 +99,8 @@ record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits, PlaceW
     }
 
     private void warn(String what, String wayOut) {
-        warnings.warn(what, () -> what + " is no part of the transaction of the running handler. It takes effect in each"
-                + " run of that, and is never undone. " + wayOut);
+        warnings.warn(what,
+                () -> what + " is no part of the transaction of the running handler. It takes effect in each"
+                        + " run of that, and is never undone. " + wayOut);
     }
 }

@@ -49,7 +49,9 @@ final class ElementHash {
     };
 
     /** For how long equal elements share their hash, from best to worst. */
-    private enum Lasts { ALWAYS, ONE_PROCESS, NEVER }
+    private enum Lasts {
+        ALWAYS, ONE_PROCESS, NEVER
+    }
 
     private record Component(Field field, ElementHash hash) {}
 
@@ -96,8 +98,9 @@ final class ElementHash {
                         .ifPresent(code -> stamp = mix(stamp + Arrays.hashCode(code.codeArray())));
             }
         }
-        model.constantPool().forEach(entry -> stamp =
-                entry instanceof Utf8Entry text ? mix(stamp + ofText(text.stringValue())) : stamp);
+        model.constantPool()
+                .forEach(entry -> stamp =
+                        entry instanceof Utf8Entry text ? mix(stamp + ofText(text.stringValue())) : stamp);
         Set<Class<?>> within = new HashSet<>(around);
         within.add(type);
         Lasts worst = Lasts.ALWAYS;
@@ -106,7 +109,8 @@ final class ElementHash {
                 ElementHash part = new ElementHash(field.getType(), within);
                 components.add(new Component(field, part));
                 stamp = mix(stamp + part.stamp + ofText(field.getName()));
-                worst = Collections.max(List.of(worst, part.lasts, field.trySetAccessible() ? worst : Lasts.ONE_PROCESS));
+                worst = Collections
+                        .max(List.of(worst, part.lasts, field.trySetAccessible() ? worst : Lasts.ONE_PROCESS));
             }
         }
         return worst;

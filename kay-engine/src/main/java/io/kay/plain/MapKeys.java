@@ -43,10 +43,10 @@ final class MapKeys<K> implements Iterator<K> {
         if (left > 0 && stored.keyAt(0) instanceof String text) {
             K first = map.key(text);
             beginning = switch (first) {
-                case String _, Character _, LocalTime _ -> EACH_ALONE;
+                case String _,Character _,LocalTime _ -> EACH_ALONE;
                 case UUID _ -> "01234567-0123-0123".length();
                 // A year with a sign is out of order, and its text would be the first.
-                case LocalDate _, LocalDateTime _ -> Character.isDigit(text.charAt(0)) ? EACH_ALONE : ONE_RUN;
+                case LocalDate _,LocalDateTime _ -> Character.isDigit(text.charAt(0)) ? EACH_ALONE : ONE_RUN;
                 case Instant _ -> Character.isDigit(text.charAt(0)) ? "1970-01-01T00:00:00".length() : ONE_RUN;
                 default -> first instanceof Comparable ? ONE_RUN : EACH_ALONE;
             };
@@ -90,7 +90,8 @@ final class MapKeys<K> implements Iterator<K> {
         }
         run.clear();
         run.add(map.key(first));
-        while (left > 0 && next < size && ((String) stored.keyAt(next)).regionMatches(0, (String) first, 0, beginning)) {
+        while (left > 0 && next < size
+                && ((String) stored.keyAt(next)).regionMatches(0, (String) first, 0, beginning)) {
             run.add(map.key(take(stored)));
         }
         run.sort(null);

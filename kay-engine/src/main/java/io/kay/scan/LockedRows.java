@@ -46,7 +46,12 @@ record LockedRows(Queries queries) implements DomainQueries.Rows {
         Batch batch = new Batch(1);
         int offset = show(instance, batch);
         return FieldAccess.value(batch.tails, batch.chunk, offset,
-                instance.store().layout().fields().stream().filter(each -> each.name().equals(field)).findFirst()
+                instance.store()
+                        .layout()
+                        .fields()
+                        .stream()
+                        .filter(each -> each.name().equals(field))
+                        .findFirst()
                         .orElseThrow());
     }
 

@@ -107,7 +107,8 @@ final class EarlierElements extends Elements {
     /** All of the earlier or the later pages, in order. */
     List<Part> parts(Elements pages) {
         List<Part> found = new ArrayList<>();
-        addParts(pages, pages.number(Pages.ROOT), pages.number(pages.number(Pages.ROOT) + Pages.HEIGHT), pages.count(), found);
+        addParts(pages, pages.number(Pages.ROOT), pages.number(pages.number(Pages.ROOT) + Pages.HEIGHT), pages.count(),
+                found);
         return found;
     }
 

@@ -100,7 +100,8 @@ public final class Answers {
     /** A request was handled, but this build cannot give its answer. */
     public void unreadable(MessageType asked, int asker, long number) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().fail(completions, number, KayException.inDoubt(new UnknownMessageException(unreadable(asked))));
+            turn.completions()
+                    .fail(completions, number, KayException.inDoubt(new UnknownMessageException(unreadable(asked))));
         } else {
             noAnswer(asked, asker, number, Envelope.UNKNOWN, new byte[1]); // a payload says that it was handled
         }

@@ -96,7 +96,8 @@ public final class Watches {
             RowView before = turn.viewBefore(row);
             // What a failure has changed helps to find it. A refusal is none, unless it panics.
             boolean refused = thrown instanceof RefusedException && (turn.undoes() || message instanceof Question);
-            return new CallReport(turn.store().id(row), message, died, thrown, before, refused ? before : turn.view(row),
+            return new CallReport(turn.store().id(row), message, died, thrown, before,
+                    refused ? before : turn.view(row),
                     probe.sender(), probe.callerType(), thrown != null && turn.undoes() ? new SentMessages() : sent);
         } catch (Throwable failure) { // any of them: an inspection must not panic the system
             LOG.error("A watch failed", failure);

@@ -169,7 +169,10 @@ class PagesTest {
             byte[] stored = InstanceBytes.value(chunk, 0, field, tails).toArray(RowAccess.BYTE);
             assertThat(stored.length).isLessThanOrEqualTo(2 * tails.content(chunk, 0, field).length + 4096);
             if (field.holdsTexts()) {
-                assertThat(Pattern.compile("<\\d+>").matcher(new String(stored, StandardCharsets.ISO_8859_1)).results().count())
+                assertThat(Pattern.compile("<\\d+>")
+                        .matcher(new String(stored, StandardCharsets.ISO_8859_1))
+                        .results()
+                        .count())
                         .isEqualTo(model.size());
             }
         }

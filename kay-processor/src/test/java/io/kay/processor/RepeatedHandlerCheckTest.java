@@ -54,24 +54,25 @@ class RepeatedHandlerCheckTest {
 
     @Test
     void clocksAndRandomValuesAreNamedIfTheyCanReachACall() {
-        assertWarnings("""
-                public void argument() { other().take(Instant.now().toEpochMilli()); } // Instant.now(); use World.now()
-                public void recipient() { world.existing(Shop.class, DICE.nextLong()).take(1); } // Random.nextLong()
-                public void field() { last += clock.millis(); pass(this.last); } // Clock.millis()
-                public void date() { var day = LocalDate.now(clock); pass(day.getYear()); } // instead of the Clock
-                public void condition() { if (Math.random() < 0.5) { pass(1); } } // Math.random()
-                public void filled() { var bytes = new byte[1]; DICE.nextBytes(bytes); pass(bytes[0]); } // nextBytes
-                public void stream() { List.of(System.nanoTime()).forEach(other()::take); } // System.nanoTime()
-                public void returned() { for (long each : draw()) { pass(each); } }
-                private List<Integer> draw() { return List.of(UUID.randomUUID().hashCode()); } // Shop.returned calls
+        assertWarnings(
+                """
+                        public void argument() { other().take(Instant.now().toEpochMilli()); } // Instant.now(); use World.now()
+                        public void recipient() { world.existing(Shop.class, DICE.nextLong()).take(1); } // Random.nextLong()
+                        public void field() { last += clock.millis(); pass(this.last); } // Clock.millis()
+                        public void date() { var day = LocalDate.now(clock); pass(day.getYear()); } // instead of the Clock
+                        public void condition() { if (Math.random() < 0.5) { pass(1); } } // Math.random()
+                        public void filled() { var bytes = new byte[1]; DICE.nextBytes(bytes); pass(bytes[0]); } // nextBytes
+                        public void stream() { List.of(System.nanoTime()).forEach(other()::take); } // System.nanoTime()
+                        public void returned() { for (long each : draw()) { pass(each); } }
+                        private List<Integer> draw() { return List.of(UUID.randomUUID().hashCode()); } // Shop.returned calls
 
-                public void afterwards() { pass(last); last = clock.millis(); }
-                public void measured() { long start = System.nanoTime(); pass(1); last = System.nanoTime() - start; }
-                public void sent() { pass(1); world.send(Shop.class, 2L, shop -> shop.relay(clock.millis())); }
-                public void relay(long value) { pass(value); }
-                public void seeded() { pass(new Random(key).nextLong() + world.now().atZone(clock.getZone()).getYear()); }
-                @SuppressWarnings("kay") public void silenced() { pass(clock.millis()); }
-                """);
+                        public void afterwards() { pass(last); last = clock.millis(); }
+                        public void measured() { long start = System.nanoTime(); pass(1); last = System.nanoTime() - start; }
+                        public void sent() { pass(1); world.send(Shop.class, 2L, shop -> shop.relay(clock.millis())); }
+                        public void relay(long value) { pass(value); }
+                        public void seeded() { pass(new Random(key).nextLong() + world.now().atZone(clock.getZone()).getYear()); }
+                        @SuppressWarnings("kay") public void silenced() { pass(clock.millis()); }
+                        """);
     }
 
     @Test

@@ -32,7 +32,8 @@ import io.kay.transaction.Transactions;
 class TransactionalSetUpsTests {
 
     private final ApplicationContextRunner runner =
-            new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayTransactionAutoConfiguration.class));
+            new ApplicationContextRunner()
+                    .withConfiguration(AutoConfigurations.of(KayTransactionAutoConfiguration.class));
 
     static class Reactive {
 
@@ -127,7 +128,8 @@ class TransactionalSetUpsTests {
                 .withPropertyValues("kay.ask.timeout=2m");
 
         kay.run(context -> assertThat(context.getBean(ActorSystem.class).types()).isEmpty());
-        for (var asking : List.of(kay.withBean(Orders.class), kay.withPropertyValues("kay.transactions.request-ids=true"))) {
+        for (var asking : List.of(kay.withBean(Orders.class),
+                kay.withPropertyValues("kay.transactions.request-ids=true"))) {
             asking.run(context -> {
                 Orders orders = new Orders(context.getBean(Transactions.class));
                 UUID first = orders.place();

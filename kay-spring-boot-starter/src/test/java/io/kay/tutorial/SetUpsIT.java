@@ -81,7 +81,7 @@ class SetUpsIT {
                 .map(name -> "<dependency><artifactId>" + name + "</artifactId>"
                         + (name.startsWith("kay-") ? "<groupId>io.kay</groupId>" + version
                                 : name.equals("spring-tx") ? "<groupId>org.springframework</groupId>"
-                                : "<groupId>org.springframework." + name.split("-", -1)[1] + "</groupId>")
+                                        : "<groupId>org.springframework." + name.split("-", -1)[1] + "</groupId>")
                         + "</dependency>")
                 .collect(Collectors.joining());
         String plugin = "spring-boot-maven-plugin</artifactId>";

@@ -120,7 +120,8 @@ class ChangeCostTest {
         public Optional<CallRecorder> recorderOf(Class<?> type) {
             int fields = ActorTypeDefinitions.of(Channel.class).layout().fields().size();
             return type != Channel.class ? Optional.empty()
-                    : Optional.of((call, _) -> IntStream.range(0, fields).filter(call::isWritten).forEach(call::written));
+                    : Optional
+                            .of((call, _) -> IntStream.range(0, fields).filter(call::isWritten).forEach(call::written));
         }
     }
 

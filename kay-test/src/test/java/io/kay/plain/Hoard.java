@@ -67,8 +67,9 @@ public abstract class Hoard {
 
     /** Most texts are short. A few are empty, are not Latin-1, or have many kilobytes. */
     static String text(int number) {
-        return number == 0 ? "" : "<text " + number + ">" + (number % 50 == 0 ? "€" : "")
-                + ".".repeat(Math.floorMod(number, number % 499 == 0 ? 20_000 : 30));
+        return number == 0 ? ""
+                : "<text " + number + ">" + (number % 50 == 0 ? "€" : "")
+                        + ".".repeat(Math.floorMod(number, number % 499 == 0 ? 20_000 : 30));
     }
 
     public long edit(Edit edit) {

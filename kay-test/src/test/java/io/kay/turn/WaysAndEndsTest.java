@@ -157,7 +157,8 @@ class WaysAndEndsTest {
         @Override
         public Optional<CallRecorder> recorderOf(Class<?> type) {
             return type != Lamp.class ? Optional.empty()
-                    : Optional.of((_, world) -> world.send(Room.class, "hall", room -> room.record(spans.isInHandler())));
+                    : Optional
+                            .of((_, world) -> world.send(Room.class, "hall", room -> room.record(spans.isInHandler())));
         }
     }
 

@@ -297,8 +297,9 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         if (!(to instanceof Receipt.Open)) {
             OutsideCalls.note(question == null ? to : question);
         }
-        Invocation call = Invocation.of(registry, system.blocks, to instanceof Spawning ? birthplace() : registry.domain(),
-                to, question);
+        Invocation call =
+                Invocation.of(registry, system.blocks, to instanceof Spawning ? birthplace() : registry.domain(),
+                        to, question);
         Outcome outcome = exchange(call);
         if (sends != null && outcome.kind() == Outcome.Kind.ILLEGAL && outcome.text().equals(Progress.TOO_MANY)) {
             sends.callsAreUsedUp();

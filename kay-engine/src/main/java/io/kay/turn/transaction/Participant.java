@@ -68,7 +68,8 @@ final class Participant {
         }
         if (call.invocation().read() instanceof Read.OfBranches && hasRestored()) { // guards are not stored
             turnAway(call,
-                    Setback.busy("the decision of a transaction that " + site.describe(site.address) + " has restored"));
+                    Setback.busy(
+                            "the decision of a transaction that " + site.describe(site.address) + " has restored"));
             return;
         }
         Branch branch = branches.get(attempt);

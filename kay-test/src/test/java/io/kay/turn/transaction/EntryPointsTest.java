@@ -122,7 +122,9 @@ class EntryPointsTest {
 
     private static String nameOf(Method method) {
         return method.getDeclaringClass().getSimpleName() + "." + method.getName() + Stream
-                .of(method.getParameterTypes()).map(Class::getSimpleName).collect(Collectors.joining(",", "(", ")"));
+                .of(method.getParameterTypes())
+                .map(Class::getSimpleName)
+                .collect(Collectors.joining(",", "(", ")"));
     }
 
     @Test
@@ -153,7 +155,8 @@ class EntryPointsTest {
             long committed = use.settle();
             if (use.thrown != null) {
                 assertThat(use.thrown).isInstanceOf(IllegalStateException.class)
-                        .message().containsAnyOf("handler", "transaction");
+                        .message()
+                        .containsAnyOf("handler", "transaction");
                 assertThat(committed).isEqualTo(before);
                 return Verdict.REFUSES;
             }

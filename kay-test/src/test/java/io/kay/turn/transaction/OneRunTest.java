@@ -84,7 +84,9 @@ class OneRunTest {
             world.send(Diary.class, world.create(Diary.class, Diary::open), each -> each.note("child"));
             var _ = world.sendAfter(Duration.ofSeconds(1), diary, note("timer"));
             world.sendAfter(Duration.ofSeconds(1), diary, note("cancelled")).cancel();
-            world.ask(Diary.class, diary, Diary::read).thenSend(diary, _ -> note("ask")).orElseSend(diary, note("no answer"));
+            world.ask(Diary.class, diary, Diary::read)
+                    .thenSend(diary, _ -> note("ask"))
+                    .orElseSend(diary, note("no answer"));
             world.offload(() -> "offload").thenSend(diary, OneRunTest::note).orElseSend(diary, note("no work"));
         }
     }

@@ -54,7 +54,8 @@ final class ActorSystemFactory {
         this.properties = properties;
         this.beanFactory = beanFactory;
         this.customizers = customizers;
-        Boolean wanted = beanFactory.getBean(Environment.class).getProperty("kay.transactions.request-ids", Boolean.class);
+        Boolean wanted =
+                beanFactory.getBean(Environment.class).getProperty("kay.transactions.request-ids", Boolean.class);
         this.requestIds = wanted != null ? wanted : BeanClasses.useRequestIds(beanFactory);
         for (Class<?> type : types.list()) {
             refuseBeanDefinition(type, beanFactory);

@@ -49,7 +49,8 @@ record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartIn
 
     private static void warn(String name, Method method, boolean seemsToCoverActors) {
         if (!BeanClasses.requestIds(method).isEmpty()) {
-            logger.warn("The @RequestId of " + name + " has no effect; annotate the method with @Transactional(\"kay\")");
+            logger.warn(
+                    "The @RequestId of " + name + " has no effect; annotate the method with @Transactional(\"kay\")");
         } else if (seemsToCoverActors && !MergedAnnotations.from(method).isPresent("io.kay.events.KayListener")) {
             logger.warn("The @Transactional of " + name + " does not cover actors, with or without a DataSource. To"
                     + " make one transaction of its calls, write @Transactional(\"kay\")");

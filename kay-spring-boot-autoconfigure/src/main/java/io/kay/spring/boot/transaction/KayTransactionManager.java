@@ -113,7 +113,8 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
         if (scope.isLocalRollbackOnly()) {
             throw new Undo(outcome.result);
         } else if (outermost && open.isRollbackOnly()) {
-            throw new UnexpectedRollbackException(name + " is rolled back, as a transactional method or lambda within it"
+            throw new UnexpectedRollbackException(name
+                    + " is rolled back, as a transactional method or lambda within it"
                     + " has thrown or asked for that. Let the exception pass, or name it in noRollbackFor there");
         }
         return outcome;

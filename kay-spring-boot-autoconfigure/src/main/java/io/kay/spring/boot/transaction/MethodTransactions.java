@@ -82,7 +82,8 @@ final class MethodTransactions extends TransactionInterceptor {
         Object bean = invocation.getThis();
         Class<?> type = bean == null ? called.getDeclaringClass() : AopUtils.getTargetClass(bean);
         TransactionalMethod method = methods
-                .computeIfAbsent(new MethodClassKey(called, type), _ -> TransactionalMethod.of(called, type, attributes))
+                .computeIfAbsent(new MethodClassKey(called, type),
+                        _ -> TransactionalMethod.of(called, type, attributes))
                 .orElse(null);
         if (method == null) {
             return others.invoke(invocation);

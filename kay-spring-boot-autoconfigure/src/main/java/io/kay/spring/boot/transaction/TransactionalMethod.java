@@ -69,7 +69,8 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
     private static Request request(String name, Method method, Class<?> type, MethodParameter id) {
         for (Class<?> parameter : method.getParameterTypes()) {
             if (!Principal.class.isAssignableFrom(parameter)
-                    && parameter.getName().matches("(jakarta|org\\.springframework|java\\.(io|util\\.function))\\..*")) {
+                    && parameter.getName()
+                            .matches("(jakarta|org\\.springframework|java\\.(io|util\\.function))\\..*")) {
                 throw refusal(name, "its " + parameter.getSimpleName() + " cannot be compared with that of a repeated"
                         + " request; pass only the values that the method needs");
             }

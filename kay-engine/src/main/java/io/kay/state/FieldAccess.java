@@ -32,7 +32,13 @@ public final class FieldAccess {
     /** The number of elements of a list or map, or of bytes of a text. */
     public static int count(Tails tails, MemorySegment chunk, long row, StateField field) {
         int size = tails.count(chunk, row, field);
-        return size == 0 || !field.kind().isSlotted() ? size : tails.elements(chunk, row, field).count();
+        if (size == 0 || !field.kind().isSlotted()) {
+            return size;
+        }
+        MemorySegment tail = tail(tails, chunk, row, field);
+        long start = start(tails, chunk, row, field);
+        int count = tail.get(RowAccess.INT, start + SlottedPage.COUNT);
+        return count == Pages.MARK ? tail.get(RowAccess.INT, start + Pages.COUNT) : count;
     }
 
     public static long firstEntry(long page) {

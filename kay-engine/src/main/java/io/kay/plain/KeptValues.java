@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.extension.KeyText;
 import io.kay.form.Form;
+import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
 
@@ -154,7 +154,8 @@ public final class KeptValues {
             case Id<?> id -> Long.toString(id.bits());
             case BigDecimal number when byValue -> number.stripTrailingZeros().toString();
             case Number number when byValue && number.doubleValue() == 0 -> "0";
-            default -> KeyText.of(value);
+            case Enum<?> constant -> constant.name();
+            default -> value.toString();
         };
     }
 
@@ -186,7 +187,7 @@ public final class KeptValues {
                 Map<String, String> fields = pairs(text);
                 yield composite.create(composite.components().stream().map(each -> read(each, fields)).toList());
             }
-            default -> type.type().isEnum() ? KeyText.parse(type.type(), after("=", text))
+            default -> type.type().isEnum() ? ValueTexts.parse(type.type(), after("=", text))
                     : Objects.requireNonNull(PARSERS.get(boxed(type))).apply(after("=", text));
         };
     }

@@ -25,12 +25,10 @@ import io.kay.api.Internal;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Durations;
 import io.kay.index.Explanation;
-import io.kay.plain.OpenTransaction;
 import io.kay.query.QuerySource.Scope;
 import io.kay.stale.StaleReads;
 import io.kay.state.KeyFormat;
 import io.kay.state.StateField;
-import io.kay.worker.WorkerMarks;
 
 /**
  * A query over the instances of one actor type, on all machines. Immutable; any thread may run it, any number of times.
@@ -132,12 +130,6 @@ public final class Query<A> {
     @Internal
     public Instant now() {
         return source.now();
-    }
-
-    /** {@return whether this thread is running a handler that can be undone, or the lambda of a transaction} */
-    @Internal
-    public boolean isInTransaction() {
-        return OpenTransaction.current() != null || WorkerMarks.isInUndoableHandler();
     }
 
     /** {@return the names of the fields in its rows} */

@@ -30,6 +30,8 @@ import org.springframework.util.ClassUtils;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.engine.SystemTransactions;
+import io.kay.plain.OpenTransaction;
 import io.kay.query.Condition;
 import io.kay.query.FieldPath;
 import io.kay.query.InvalidQueryException;
@@ -203,7 +205,8 @@ final class DerivedQuery<A> {
                 .and(argument(arguments, Pageable.class).map(Pageable::getSort).orElse(Sort.unsorted())));
         Iterator<Object> values =
                 IntStream.range(0, arguments.length).filter(this::isValue).mapToObj(i -> arguments[i]).iterator();
-        if ((byKey || byKeys) && query.isInTransaction()) { // the query itself must lock an absent key
+        boolean inTransaction = OpenTransaction.current() != null || SystemTransactions.isInUndoableHandler();
+        if ((byKey || byKeys) && inTransaction) { // the query itself must lock an absent key
             return CompletableFuture
                     .completedFuture(query.withKeys(byKey ? List.of(values.next()) : present(values.next())));
         }

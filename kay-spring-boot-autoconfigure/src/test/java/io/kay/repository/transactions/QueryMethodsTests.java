@@ -71,7 +71,7 @@ class QueryMethodsTests {
             KayRepository.count() KayRepository.findAll(Sort,Class) KayRepository.findAll(Pageable,Class)
             ReactiveKayRepository.count() ReactiveKayRepository.findAll(Sort,Class)
             ReactiveKayRepository.findAll(Pageable,Class) Books.findByTitle(String)""", Effect.NONE, """
-            Query.from(Actors) Query.schema() Query.now() Query.isInTransaction() Query.selected() Query.compared()
+            Query.from(Actors) Query.schema() Query.now() Query.selected() Query.compared()
             Query.condition() Query.where(Condition) Query.withKeys(Collection) Query.orderBy(Ordering[])
             Query.select(List) Query.skip(long) Query.limit(long) Query.in(int) Query.inspecting()
             Query.within(Duration) Query.mayBeStale(Duration) Query.calledBy(String) Query.order()

@@ -250,7 +250,8 @@ class RankingsTest {
 
         assertThat(ranking.top()).extracting(Entry::id, Entry::field)
                 .containsExactly(tuple(id(10), "sales"), tuple(id(20), "description"), tuple(id(30), "reviews"));
-        assertThat(ranking.top().getFirst().value()).isEqualTo(row + 1000 * Long.BYTES + 1 + "a10".length());
+        int pages = 384 + 8 * 1024 + 320 + 1; // the header, the leaves, their branch, and the byte that marks pages
+        assertThat(ranking.top().getFirst().value()).isEqualTo(row + pages + 1 + "a10".length());
         assertThat(ranking.total()).isGreaterThan(500L * row + 14_000);
     }
 }

@@ -53,11 +53,11 @@ class CheckoutTraceTests {
         EVENTUALLY.until(() -> named("Product Sell").size() >= PRODUCTS && named("Order Place").size() == 1
                 && named("http post /carts/{customer}/checkout").size() == 2);
         List<Span> checkouts = named("http post /carts/{customer}/checkout");
-        assertThat(tree(checkouts.getFirst())).endsWith("checkout[Cart Checkout[Wallet Pay[]]]");
+        assertThat(tree(checkouts.getFirst())).endsWith("checkout[ask Checkout[Cart Checkout[Wallet Pay[]]]]");
         assertThat(named("Wallet Pay").getFirst().json().at("/tags/error").asString()).contains("30 of 120 cents");
         assertThat(tree(checkouts.getLast()))
-                .endsWith("checkout[Cart Checkout[Wallet Pay[Order Place[]" + ", Product Sell[]".repeat(PRODUCTS)
-                        + "]]]");
+                .endsWith("checkout[ask Checkout[Cart Checkout[Wallet Pay[Order Place[]"
+                        + ", Product Sell[]".repeat(PRODUCTS) + "]]]]");
         assertThat(named("Product Sell").stream().map(Span::pod).distinct()).hasSize(2);
 
         assertThat(named("Cart Add")).hasSize(PRODUCTS);
@@ -92,15 +92,15 @@ class CheckoutTraceTests {
 
         assertThat(shop.post("/carts/ann/checkout", "first", "").status()).isEqualTo(402);
         page.shows(MESSAGES, "Pay from Cart", "refused", "The wallet has 30 of 120 cents");
+        page.assertAccessible("watched-refusal");
 
         shop.post("/wallets/ann/deposits", "enough", "{\"cents\": 100}");
         assertThat(shop.post("/carts/ann/checkout", "second", "").status()).isEqualTo(200);
         page.shows(MESSAGES, "balance 130 → 10", "sent Sell to Product");
         assertThat(page.text(MESSAGES).split("Pay from Cart", -1)).as("the text around two payments").hasSize(3);
-        page.assertAccessible("watched-checkout");
     }
 
-    /** A span with the spans of the handlers below it. Those of events are left out. */
+    /** A span with the spans of the asks and handlers below it. Those of events are left out. */
     private String tree(Span parent) throws IOException {
         List<String> children = new ArrayList<>();
         for (Span span : spans()) {

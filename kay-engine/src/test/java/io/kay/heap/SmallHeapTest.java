@@ -136,6 +136,7 @@ class SmallHeapTest {
     void aLargeListAboveItsNewBoundIsRefusedWithItsWholeSize() {
         try (Engine system = builder(directory, Way.SNAPSHOTS).actorType(Book.class).start()) {
             system.send(new Book.Open(0), new Book.Fill(100_000));
+            system.find(new KeyAddress<>(Book.class, 0)).join(); // closing would store the message unread
         }
 
         assertThatThrownBy(builder(directory, Way.SNAPSHOTS).actorType(Archives.ThinBook.class)::build)

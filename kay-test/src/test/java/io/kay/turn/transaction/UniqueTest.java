@@ -209,6 +209,7 @@ class UniqueTest {
             system.together(() -> IntStream.range(0, 1000)
                     .forEach(number -> system.actors(Free.class)
                             .send(number, member -> member.change("m" + Math.max(1, number)))));
+            Query.from(system.actors(Free.class)).count().join(); // closing would store some messages unread
         }
         assertThat(String.join("\n", version(folder, Exact.class).dryRun()))
                 .contains("Member.mail becomes unique: 1000 values", "of which 1 repeat", "have the same value");

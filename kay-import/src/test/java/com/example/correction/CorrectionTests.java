@@ -26,6 +26,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.MediaType;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -143,7 +144,9 @@ class CorrectionTests {
     }
 
     private String post(String route, String file) {
-        return RestClient.create()
+        return RestClient.builder()
+                .requestFactory(new JdkClientHttpRequestFactory()) // the default client gives up after ten seconds
+                .build()
                 .post()
                 .uri(URI.create("http://127.0.0.1:" + port + "/actuator/kay/types/" + route))
                 .headers(headers -> headers.setBasicAuth("olga", "pw"))

@@ -18,6 +18,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.web.client.RestClient;
@@ -110,7 +111,9 @@ class SlowCorrectionTests {
 
     private static String send(ConfigurableApplicationContext context, HttpMethod method, String route) {
         String port = context.getEnvironment().getProperty("local.server.port");
-        return RestClient.create()
+        return RestClient.builder()
+                .requestFactory(new JdkClientHttpRequestFactory()) // the default client gives up after ten seconds
+                .build()
                 .method(method)
                 .uri(URI.create("http://127.0.0.1:" + port + "/actuator/kay/" + route))
                 .header("Content-Type", "text/csv")

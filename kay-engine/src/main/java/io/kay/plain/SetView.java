@@ -69,12 +69,10 @@ public final class SetView<E> extends AbstractSet<E> {
         if (table != null && hash != ElementHash.NONE) {
             return table.find(hash, index -> Objects.equals(element, elements.get(index)));
         }
-        int index = 0;
-        for (E other : elements) {
-            if (Objects.equals(element, other)) {
+        for (int index = 0, size = size(); index < size; index++) {
+            if (Objects.equals(element, elements.get(index))) {
                 return index;
             }
-            index++;
         }
         return -1;
     }

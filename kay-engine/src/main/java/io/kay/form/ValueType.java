@@ -100,12 +100,14 @@ public sealed interface ValueType {
         private final Class<?> type;
         private final List<Component> components;
         // Looking up the members of a record would take longer than all else that is done with an event.
+        private final boolean isRecord;
         private final Map<String, Method> accessors = new ConcurrentHashMap<>();
         /** Volatile: any thread may find it first. */
         private volatile @Nullable Constructor<?> canonical;
 
         Composite(Class<?> type, List<Component> filledLater) {
             this.type = type;
+            this.isRecord = type.isRecord();
             this.components = Collections.unmodifiableList(filledLater);
         }
 
@@ -119,7 +121,7 @@ public sealed interface ValueType {
         }
 
         public @Nullable Object get(Object value, Component component) {
-            return type.isRecord()
+            return isRecord
                     ? Reflection.<@Nullable Object>call(() -> accessor(component.name()).invoke(value))
                     : ValueClass.<Object>get(value, type, component.name());
         }
@@ -143,7 +145,7 @@ public sealed interface ValueType {
 
         /** Makes an object of a value for each component. Throws what the constructor of a record throws. */
         public Object create(List<? extends @Nullable Object> values) {
-            if (type.isRecord()) {
+            if (isRecord) {
                 return Reflection.call(() -> canonical().newInstance(values.toArray()));
             }
             List<@Nullable Object> namesAndValues = new ArrayList<>();

@@ -136,6 +136,14 @@ final class JsonValues {
             return json.getLongValue();
         } else if (type == int.class && json.hasToken(JsonToken.VALUE_NUMBER_INT)) {
             return json.getIntValue();
+        } else if (type == BigDecimal.class && json.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+            return json.getDecimalValue();
+        } else if (type.isEnum() && json.hasToken(JsonToken.VALUE_STRING)) {
+            for (Object constant : type.getEnumConstants()) {
+                if (((Enum<?>) constant).name().equals(json.getString())) {
+                    return constant;
+                }
+            }
         }
         return type == Id.class ? Id.parse(json.getString()) : json.readValueAs(type);
     }

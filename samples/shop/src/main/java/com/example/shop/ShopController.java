@@ -53,7 +53,7 @@ record ShopController(Actors<Product> products, Actors<Wallet> wallets, Actors<C
 
     @PostMapping("/carts/{customer}/checkout")
     Wallet.Receipt checkout(@PathVariable String customer, @IdempotencyKey String request) {
-        return carts.existing(customer).checkout(request);
+        return carts.of(customer).checkout(request);
     }
 
     @GetMapping("/revenue")

@@ -21,6 +21,7 @@ module io.kay.engine {
     exports io.kay.hidden;
     exports io.kay.index;
     exports io.kay.inspect;
+    exports io.kay.migration;
     exports io.kay.parking;
     exports io.kay.placement;
     exports io.kay.query;

@@ -1,0 +1,47 @@
+package io.kay.migration;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a method of a plain actor class that takes effect once on each instance that is older than the method. It is
+ * neither public nor private, so nobody can call it through a reference.
+ *
+ * {@snippet :
+ * @Migration(1)
+ * void splitName(String name) {
+ *     first = name.substring(0, name.indexOf(' '));
+ *     last = name.substring(name.indexOf(' ') + 1);
+ * }
+ * }
+ *
+ * <p>Unless it is {@link #online}, it runs on the thread that opens the stored state, before any handler or query sees
+ * the instance. If it throws, the start is refused and nothing has changed. It may use beans, but no other instance.
+ * It should have no effect outside its instance, as dry runs and failed starts call it too.
+ *
+ * <p>Each parameter receives the stored field of its name, which the class need no longer have. If the method returns a
+ * record, later migrations receive its components as if they were stored fields.
+ */
+@Documented
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface Migration {
+
+    /**
+     * The place among the migrations of the class, which count from 1 without gaps. It is stored with the method's name.
+     *
+     * @return the number
+     */
+    int value();
+
+    /**
+     * Whether it runs beside the traffic once all pods have it, as one transaction for each instance. Then it may call
+     * and create other instances, and return a {@code Fate}. It has no parameters.
+     *
+     * @return false if it runs during the start
+     */
+    boolean online() default false;
+}

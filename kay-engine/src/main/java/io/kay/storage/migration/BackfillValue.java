@@ -91,6 +91,8 @@ final class BackfillValue {
                 write(mapping.key(), ValueTrees.elements(entry).getFirst(), out);
                 write(mapping.value(), ValueTrees.elements(entry).getLast(), out);
             });
+            case Schema.Fixed fixed when tree instanceof Scalars.Bits(long first, long second) -> out.write(
+                    MemorySegment.ofArray(new long[] {first, second}).toArray(RowAccess.BYTE), 0, fixed.bytes());
             case Schema.Fixed fixed -> out.writeBytes(new byte[fixed.bytes()]);
             case Schema.Enumeration _ -> out.writeBytes(new byte[Short.BYTES]);
             case Schema.Text _ -> write(schema, "", out);

@@ -2,6 +2,7 @@ package io.kay.storage.migration;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -23,12 +25,15 @@ import io.kay.RecordList;
 import io.kay.SnapshotException;
 import io.kay.TextMap;
 import io.kay.form.Form;
+import io.kay.form.FormerConstants;
+import io.kay.form.KeyedBy;
 import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
 import io.kay.guard.ActorClasses;
 import io.kay.guard.UserCode;
 import io.kay.message.schema.Schema;
+import io.kay.migration.Migration;
 import io.kay.plain.ClassScan;
 import io.kay.state.StateField;
 import io.kay.upgrade.Backfill;
@@ -42,10 +47,13 @@ public final class Backfills {
 
     /** In a path, leads from a list, array or map to what it holds. */
     static final String ELEMENT = "[]";
+    /** In a path, leads from a map to its keys. */
+    static final String KEY = "key";
 
     private static final Set<Class<?>> VIEWS = Set.of(RecordList.class, LongMap.class, IdMap.class, TextMap.class);
     private static final Place UNKNOWN = new Place(new ValueType.Unsupported(Object.class, Object.class), null);
 
+    private final Class<?> declared;
     private final Class<?> owner;
     /** Null unless the owner stands for a plain class, whose initializers count as backfills. */
     private final @Nullable ClassScan plain;
@@ -65,6 +73,7 @@ public final class Backfills {
     }
 
     private Backfills(Class<?> owner, boolean ofAnswer) {
+        this.declared = owner;
         this.owner = ActorClasses.withAccessors(owner);
         this.plain = this.owner == owner ? null : ClassScan.of(owner);
         this.ofAnswer = ofAnswer;
@@ -150,6 +159,39 @@ public final class Backfills {
                 + (type instanceof ValueType.Composite ? ", give each of its components a @Backfill"
                         : named && type instanceof ValueType.Simple ? ", give it a @Backfill" : "")
                 + ", or replace the absent values before the upgrade");
+    }
+
+    /** By former name, the constants of the enum at a path. The keys of a map {@code x} have the path {@code x.key}. */
+    Map<String, String> formerConstants(String path) {
+        return FormerConstants.of(at(path).stored().type());
+    }
+
+    /** The declared type at a path. */
+    ValueType type(String path) {
+        return at(path).type;
+    }
+
+    /** The fields that a plain class declares as {@code Set}. A layout does not tell them from lists. */
+    Set<String> sets() {
+        return plain == null ? Set.of()
+                : lineage().flatMap(type -> Stream.of(type.getDeclaredFields()))
+                        .filter(field -> field.getType() == Set.class && !Modifier.isStatic(field.getModifiers()))
+                        .map(Field::getName)
+                        .collect(Collectors.toSet());
+    }
+
+    /** The number that a new {@link Migration} would have; 0 unless the owner is a plain class. */
+    int nextMigration() {
+        return plain == null ? 0
+                : 1 + lineage().flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                        .flatMap(method -> Stream.ofNullable(method.getAnnotation(Migration.class)))
+                        .mapToInt(Migration::value)
+                        .max()
+                        .orElse(0);
+    }
+
+    private Stream<Class<?>> lineage() {
+        return Stream.<Class<?>>iterate(declared, Objects::nonNull, Class::getSuperclass);
     }
 
     /** The converter at a path, if it is to read values that it has not written. */
@@ -269,6 +311,7 @@ public final class Backfills {
         return switch (at(parent(path)).stored()) {
             case ValueType.Sequence sequence when path.endsWith(ELEMENT) -> new Place(sequence.element(), null);
             case ValueType.Mapping mapping when path.endsWith(ELEMENT) -> new Place(mapping.value(), null);
+            case ValueType.Mapping mapping when name(path).equals(KEY) -> new Place(mapping.key(), null);
             case ValueType.Composite whole -> whole.components()
                     .stream()
                     .filter(part -> part.name().equals(name(path)))
@@ -283,6 +326,11 @@ public final class Backfills {
         List<Method> getters = getters(owner).filter(getter -> getter.getName().equals(name)).toList();
         if (getters.isEmpty()) {
             return UNKNOWN;
+        }
+        KeyedBy keys = getters.getFirst().getAnnotation(KeyedBy.class);
+        if (keys != null) {
+            return new Place(new ValueType.Mapping(Map.class, ValueTypes.of(keys.value()),
+                    ValueTypes.ofElements(getters.getFirst(), owner)), null);
         }
         ValueType type = ValueTypes.ofResult(getters.getFirst(), owner);
         return new Place(VIEWS.contains(type.type())

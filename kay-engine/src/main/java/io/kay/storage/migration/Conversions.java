@@ -33,6 +33,11 @@ public final class Conversions {
         };
     }
 
+    /** Whether a kind is a whole number, all of which may become decimals. */
+    public static boolean isWhole(FieldKind kind) {
+        return kind == FieldKind.BYTE || kind == FieldKind.SHORT || kind == FieldKind.INT || kind == FieldKind.LONG;
+    }
+
     /** Whether another kind of number holds all values of one exactly. */
     public static boolean widens(FieldKind from, FieldKind to) {
         return switch (from) {

@@ -64,8 +64,12 @@ public final class InstanceConversion {
 
     /** Converts the instance in a row of one store into the same row of another, which is blank. */
     public void convert(InstanceStore from, InstanceStore to, int row) {
-        long id = from.id(row);
-        InstanceBytes stored = instance(from, row);
+        convert(instance(from, row), to, row);
+    }
+
+    /** Converts an instance into a row that has its id already. */
+    public void convert(InstanceBytes stored, InstanceStore to, int row) {
+        long id = to.id(row);
         MemorySegment chunk = to.chunk(row);
         long offset = to.offset(row);
         convertBeginning(id, stored).restore(chunk, offset, to.tails());

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.kay.Id;
@@ -42,6 +43,20 @@ public final class LayoutMigration {
      * @param backfills those of the class
      */
     public LayoutMigration(String type, StateLayout old, StateLayout now, Backfills backfills) {
+        this(type, old, now, backfills, _ -> false);
+    }
+
+    /**
+     * Compares two layouts, and leaves the sets alone that are known to have no duplicates.
+     *
+     * @param type name of the actor type
+     * @param old the layout in the snapshot
+     * @param now the layout of the class
+     * @param backfills those of the class
+     * @param wasSet see {@link StoredSets#read}
+     */
+    public LayoutMigration(String type, StateLayout old, StateLayout now, Backfills backfills,
+            Predicate<String> wasSet) {
         this.type = type;
         this.old = old;
         this.now = now;

@@ -41,7 +41,11 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                         .map(name -> "%spublic record %s(%s) implements %s {}\n".formatted(formerly(name, List.of()),
                                 name, String.join("", key()), birthType()))
                         .orElse("")
-                + reference() + definition();
+                + join(migrations(), "", migration -> migration.declaration(actor.name())) + reference() + definition();
+    }
+
+    private List<OnlineMigrationCode> migrations() {
+        return OnlineMigrationCode.all(mirrors, actor.type());
     }
 
     /** The name of the birth of a type without a {@code @Spawn} method. Types with records mostly call it {@code Open}. */
@@ -211,7 +215,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
     private String definition() {
         return """
 
-                interface Definition$ extends io.kay.plain.PlainDefinition {
+                interface Definition$ extends io.kay.plain.PlainDefinition%s {
                     java.util.List<java.lang.String> FIELDS$ = java.util.List.of(%s);
 
                     @java.lang.Override default java.lang.Class<Reference$> referenceClass() { return Reference$.class; }
@@ -219,9 +223,11 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                     @java.lang.Override default java.lang.Object firstUse(java.lang.Object key) { return %s; }
                 %s}
                 """
-                .formatted(join(actor.fields(), ", ", field -> '"' + field.name() + '"'), firstUse().map(
-                        name -> "new " + name + "(" + keyType().map(key -> "(" + key.box() + ") key").orElse("") + ")")
-                        .orElse("null"), withKey().indent(4));
+                .formatted(migrations().isEmpty() ? "" : ", io.kay.plain.OnlineMigration.Declared",
+                        join(actor.fields(), ", ", field -> '"' + field.name() + '"'),
+                        firstUse().map(name -> "new " + name + "("
+                                + keyType().map(key -> "(" + key.box() + ") key").orElse("") + ")").orElse("null"),
+                        (withKey() + OnlineMigrationCode.definition(migrations())).indent(4));
     }
 
     /** The lambda of a creation runs once, before the key is known. So its birth is copied with the key. */

@@ -116,6 +116,12 @@ public final class Ingress {
         return others == null || workers.isCurrent() ? null : others.refusal(domain, to, type);
     }
 
+    /** Whether no machine is known whose build lacks a message, also none that runs only a front. */
+    public boolean isReadEverywhere(MessageType type) {
+        OtherBuilds others = otherBuilds;
+        return others == null || others.allRead(type);
+    }
+
     /** Waits or throws as the sending of a message would, for one that leaves by another way. */
     public void awaitRoom(long to, MessageType type) {
         requireTaken(Policy.USER, to, type);

@@ -48,6 +48,10 @@ final class OtherBuilds {
         return null;
     }
 
+    boolean allRead(MessageType type) {
+        return byDomain.values().stream().allMatch(theirs -> theirs.reads(type.tag()));
+    }
+
     private @Nullable UnknownMessageException refusalBy(int domain, long to, MessageType type) {
         PeerMessages theirs = byDomain.get(domain);
         if (theirs == null || registry.fronts().contains(domain) || reads(theirs, to, type)) {

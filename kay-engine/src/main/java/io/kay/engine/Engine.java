@@ -71,6 +71,7 @@ import io.kay.timer.TimerSetter;
 import io.kay.transaction.Transactions;
 import io.kay.turn.transaction.DomainTransactions;
 import io.kay.turn.transaction.LambdaAttempt;
+import io.kay.turn.transaction.MigrationProgress;
 import io.kay.turn.transaction.OpenWork;
 import io.kay.worker.Worker;
 import io.kay.worker.WorkerMarks;
@@ -744,6 +745,12 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Sy
                             + " must not; run it on Schedulers.boundedElastic(), or make the calls in a handler");
         }
         return parts.lambdas.run(calls, options, forcesRepetition, limits::checked);
+    }
+
+    /** {@return how far the online migrations have come in all domains} */
+    @Internal
+    public CompletableFuture<List<MigrationProgress>> migrations() {
+        return parts.transactions.migrations.everywhere();
     }
 
     /** {@return the transactions of the domains that this system shows} */

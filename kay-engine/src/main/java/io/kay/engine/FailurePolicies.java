@@ -21,6 +21,7 @@ import io.kay.door.Capability;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.plain.Creation;
+import io.kay.plain.OnlineMigration;
 import io.kay.route.Registry;
 import io.kay.route.TypeNames;
 import io.kay.storage.start.Persistence;
@@ -81,7 +82,8 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
                 OnFailure declared = type.type().getAnnotation(OnFailure.class);
                 String name = type.name();
                 boolean unique = !UniqueRule.of(type).isEmpty();
-                boolean needsUndo = unique || Creation.declaredBy(type).isPresent();
+                boolean migrates = !OnlineMigration.of(type).isEmpty();
+                boolean needsUndo = unique || migrates || Creation.declaredBy(type).isPresent();
                 if (policyOf.getOrDefault(name,
                         declared != null ? declared.value() : needsUndo ? FailurePolicy.UNDO : ofAll)
                         == FailurePolicy.UNDO) {
@@ -91,8 +93,9 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
                     }
                 } else if (needsUndo) {
                     throw new IllegalArgumentException(name
-                            + " has a " + (unique ? "@Unique" : "@GeneratedKey")
-                            + " field, which needs the failure policy undo; remove its policy panic");
+                            + " has " + (unique ? "a @Unique field"
+                                    : migrates ? "an online @Migration" : "a @GeneratedKey field")
+                            + ", which needs the failure policy undo; remove its policy panic");
                 }
             }
             return found;

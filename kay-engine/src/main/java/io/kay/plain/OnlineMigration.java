@@ -40,6 +40,11 @@ public record OnlineMigration(int number, String method, Call call) {
         return layout.fields().stream().filter(field -> field.name().equals(MARK + number)).findFirst();
     }
 
+    /** The bytes from the start of a row to the mark. */
+    public long distanceOfMark(StateLayout layout) {
+        return layout.distance(mark(layout, number).orElseThrow().offset());
+    }
+
     /** For generated code: refuses a message that somebody has sent. */
     @SuppressWarnings("ReferenceEquality") // all copies are equal
     public void requireOwn(Call message) {

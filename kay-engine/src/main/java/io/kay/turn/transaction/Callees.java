@@ -15,9 +15,11 @@ import io.kay.failure.HandlerFailedException;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
 import io.kay.plain.CallingWorld;
+import io.kay.plain.OnlineMigration;
 import io.kay.reply.Throttled;
 import io.kay.route.EncodedMessage;
 import io.kay.state.KeyFormat;
+import io.kay.state.RowAccess;
 import io.kay.state.StateBefore;
 import io.kay.store.InstanceStore;
 import io.kay.store.NoRoom;
@@ -206,7 +208,7 @@ final class Callees {
         /** Whether nothing but one handler changes the row. A request id may have its table compacted first. */
         private boolean isOneStep() {
             EncodedMessage question = call.question();
-            return !target.born && target.state == null && question != null
+            return !target.born && target.state == null && question != null && !call.migrates()
                     && question.type().codec().requestIdName() == null;
         }
 
@@ -216,6 +218,9 @@ final class Callees {
 
         private Outcome handle() {
             Invocation.Audit audit = call.audit();
+            if (call.migrates()) {
+                return migrate(Objects.requireNonNull(call.question()).type());
+            }
             if (audit != null) {
                 return Outcome.id(Outcome.Kind.ID, unique.audit(row, audit, frame) ? target.id : Id.none().bits());
             }
@@ -234,6 +239,25 @@ final class Callees {
             Object answer = asked.codec().requestIdName() == null ? answer(asked, decoded)
                     : parts.requests().call(row, asked, decoded, () -> answer(asked, decoded));
             changed = dies || turn.hasChanged(row);
+            return Outcome.answer(site.blocks(), asked, answer);
+        }
+
+        /** The cleared mark is a part of the write set, so it counts exactly if the migration does. */
+        private Outcome migrate(MessageType asked) {
+            OnlineMigration migration = OnlineMigration.of(turn.type().definition())
+                    .stream()
+                    .filter(each -> asked.codec().type().isInstance(each.call()))
+                    .findFirst()
+                    .orElseThrow();
+            long mark = store.offset(row) + migration.distanceOfMark(store.layout());
+            if (store.chunk(row).get(RowAccess.BYTE, mark) == 0) {
+                turn.run().returned(row, false);
+                return Outcome.id(Outcome.Kind.ID, target.id);
+            }
+            moveToRow();
+            Object answer = answer(asked, migration.call());
+            store.chunk(row).set(RowAccess.BYTE, mark, (byte) 0);
+            changed = true;
             return Outcome.answer(site.blocks(), asked, answer);
         }
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.guard.ActorClasses;
+import io.kay.plain.OnlineMigration;
 import io.kay.route.RegisteredType;
 
 /** Tells from their class files which actor types call. One that calls only through another class is found at its first call. */
@@ -26,7 +27,7 @@ public final class CallingTypes {
     private CallingTypes() {}
 
     public static boolean calls(ActorTypeDefinition<?> type) {
-        return CALLS.get(type.type()) || !UniqueRule.of(type).isEmpty();
+        return CALLS.get(type.type()) || !UniqueRule.of(type).isEmpty() || !OnlineMigration.of(type).isEmpty();
     }
 
     private static boolean namesCall(ClassModel file) {

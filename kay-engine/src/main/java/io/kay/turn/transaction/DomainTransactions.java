@@ -26,6 +26,7 @@ public final class DomainTransactions {
     final DomainCalls calls;
     final NoteRouter router;
     final UniqueRules rules;
+    public final DomainMigrations migrations;
     final GeneratedKeys keys;
     final LifeCycle lifeCycle;
     final Options options;
@@ -55,6 +56,7 @@ public final class DomainTransactions {
         this.supported = !options.inCluster || options.commits || time.isVirtual();
         this.router = new NoteRouter(routing.registry(), time, calls);
         this.rules = new UniqueRules(routing.registry(), calls, options.inCluster);
+        this.migrations = new DomainMigrations(routing.registry(), calls, options.inCluster);
     }
 
     /** Refuses a set-up in which a crash could leave half of a transaction. Simulated machines without commits never crash. */

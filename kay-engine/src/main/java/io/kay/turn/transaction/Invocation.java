@@ -25,10 +25,16 @@ import io.kay.turn.Bytes;
  *
  * @param to the recipient as in an envelope; for a birth without a key, all instances of its type until it has an id
  * @param suffix the {@link KeySuffix}; empty if an id names the recipient
+ * @param migrates whether the question is that of an online migration; such a call never leaves its partition
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by isSameAs
 record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
-        @Nullable Audit audit, @Nullable Read read) {
+        @Nullable Audit audit, @Nullable Read read, boolean migrates) {
+
+    Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
+            @Nullable Audit audit, @Nullable Read read) {
+        this(to, suffix, birth, question, audit, read, false);
+    }
 
     Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
             @Nullable Audit audit) {
@@ -83,7 +89,7 @@ record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nulla
     }
 
     Invocation at(long recipient) {
-        return new Invocation(recipient, suffix, birth, question, audit, read);
+        return new Invocation(recipient, suffix, birth, question, audit, read, migrates);
     }
 
     boolean isByKey() {

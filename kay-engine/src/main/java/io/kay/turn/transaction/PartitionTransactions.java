@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -60,6 +61,7 @@ public final class PartitionTransactions {
     private final Participant participant;
     private final ClaimPass claims;
     private final ClaimPurge purge;
+    private final MigrationPass[] migrations;
     private final Barriers barriers;
     private int lockedBefore;
     private boolean sweepPlanned;
@@ -86,6 +88,10 @@ public final class PartitionTransactions {
         this.participant = new Participant(site, locks, calls, new Installer(site, waitlist, parts.timers()));
         this.claims = new ClaimPass(site, coordinator);
         this.purge = new ClaimPurge(site, coordinator);
+        this.migrations = domain.migrations.of(turn.type().name())
+                .stream()
+                .map(step -> new MigrationPass(site, coordinator, waitlist, step))
+                .toArray(MigrationPass[]::new);
         this.barriers = new Barriers(site);
     }
 
@@ -95,6 +101,7 @@ public final class PartitionTransactions {
         if (site.store.count() == 0 && !participant.hasRestored()) {
             claims.skip();
             purge.skip();
+            Stream.of(migrations).forEach(MigrationPass::skip);
         }
         if (root.calling || purge.isDue()) {
             turn.enlist(root);
@@ -105,7 +112,16 @@ public final class PartitionTransactions {
 
     /** Whether the partition needs a turn for something that has arrived. Any thread. */
     public boolean hasNotes() {
-        return sweepDue || !notes.isEmpty();
+        return sweepDue || !notes.isEmpty() || anyMigration(MigrationPass::isWoken);
+    }
+
+    private boolean anyMigration(Predicate<MigrationPass> test) {
+        for (MigrationPass pass : migrations) {
+            if (test.test(pass)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Reads the notes. That installs what is committed, but runs no handler. */
@@ -160,12 +176,18 @@ public final class PartitionTransactions {
         if (purge.isDue() && !participant.hasRestored()) {
             purge.advance();
         }
+        boolean migrates = false;
+        if (migrations.length > 0 && claims.unclaimed().isEmpty() && !participant.hasRestored()) {
+            for (MigrationPass pass : migrations) {
+                migrates |= pass.advance();
+            }
+        }
         if (roots.isImpatient()) {
             roots.sweep();
         }
         barriers.releaseQueries();
         planSweep();
-        return !site.ready.isEmpty();
+        return migrates || !site.ready.isEmpty();
     }
 
     private void planSweep() {
@@ -181,7 +203,7 @@ public final class PartitionTransactions {
     /** Whether nothing is locked, undecided or unclaimed. */
     public boolean isIdle() {
         return locks.isEmpty() && coordinator.isIdle() && participant.isIdle() && barriers.isIdle()
-                && claims.unclaimed().isEmpty() && !purge.isDue();
+                && claims.unclaimed().isEmpty() && !purge.isDue() && !anyMigration(MigrationPass::isBusy);
     }
 
     /** The watermark of the turn is known. */
@@ -404,6 +426,7 @@ public final class PartitionTransactions {
         coordinator.decided().clear();
         claims.unclaimed().clear();
         purge.cancel();
+        Stream.of(migrations).forEach(MigrationPass::cancel);
         locks.all().clear();
         roots.forgetJobs();
         site.ready.clear();

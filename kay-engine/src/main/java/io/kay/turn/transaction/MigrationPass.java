@@ -1,0 +1,317 @@
+package io.kay.turn.transaction;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.kay.Id;
+import io.kay.failure.HandlerFailedException;
+import io.kay.guard.Durations;
+import io.kay.guard.Text;
+import io.kay.guard.UserCode;
+import io.kay.lifecycle.LogLimit;
+import io.kay.lifecycle.Pauses;
+import io.kay.message.MessageType;
+import io.kay.plain.OnlineMigration;
+import io.kay.route.EncodedMessage;
+import io.kay.state.RowAccess;
+import io.kay.store.InstanceStore;
+import io.kay.turn.BirthWaitlist;
+import io.kay.turn.Bytes;
+import io.kay.turn.transaction.MigrationProgress.Failure;
+import io.kay.turn.transaction.MigrationProgress.State;
+
+/**
+ * Runs one online migration on the marked instances of one partition, each in a transaction of its own. That
+ * transaction also clears the mark, so the migration takes effect once, and this class stores nothing. It goes over the
+ * slots in rounds until it finds no mark, and so keeps no list of failed instances either. Owner only.
+ */
+final class MigrationPass {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OnlineMigration.class);
+    private static final LogLimit.Rule FAILED = new LogLimit.Rule(1, Duration.ofMinutes(1), LOG::warn);
+    private static final Pauses RETRIES = Pauses.doubling(Duration.ofSeconds(1), Duration.ofMinutes(5));
+    private static final Duration POLL = Duration.ofNanos(Site.REPEAT_NANOS);
+    private static final int SLOTS_OF_TURN = 16_384;
+    private static final int MAX_AT_ONCE = 128;
+    private static final long SLOW_NANOS = 200_000_000;
+    private static final long PATIENCE_NANOS = 10_000_000_000L;
+    private static final int MAX_TEXT = 500;
+
+    private enum Phase {
+        COUNTING,
+        /** For other pods or an earlier migration, or until the next round. */
+        WAITING,
+        /** Calls overtake the inbox, whose stored messages should reach their instances before those may die. */
+        READING_INBOX, MIGRATING, ENDED
+    }
+
+    /** What has gone wrong in one round. */
+    private static final class Round {
+        final List<Failure> failures = new ArrayList<>();
+        long failed;
+    }
+
+    private final Site site;
+    private final InstanceStore store;
+    private final Coordinator coordinator;
+    private final BirthWaitlist waitlist;
+    private final DomainMigrations.Step step;
+    private final MessageType message;
+    private final long markDistance;
+
+    private Phase phase = Phase.COUNTING;
+    private int nextSlot;
+    private long counted;
+    private long remaining;
+    private long migrated;
+    private int open;
+    private int atOnce = 1;
+    private Round round = new Round();
+    private Round lastRound = round;
+    private int fruitlessRounds;
+    private long notBefore;
+    private String obstacle = "";
+    /** Volatile: set by any thread before it schedules the partition, and read after the partition is released. */
+    private volatile boolean woken;
+    /** Volatile: set by the owner, and cleared by the clock. */
+    private volatile boolean wakePlanned;
+
+    MigrationPass(Site site, Coordinator coordinator, BirthWaitlist waitlist, DomainMigrations.Step step) {
+        this.site = site;
+        this.store = site.store;
+        this.coordinator = coordinator;
+        this.waitlist = waitlist;
+        this.step = step;
+        this.message = site.routing.registry().messages().of(step.migration.call());
+        this.markDistance = step.migration.distanceOfMark(store.layout());
+        this.notBefore = site.services.time().nanoTime();
+    }
+
+    /** The partition is empty before its first turn. */
+    void skip() {
+        phase = Phase.ENDED;
+        report(progress(State.FINISHED));
+    }
+
+    /** The state is a copy, on which nothing runs. */
+    void cancel() {
+        phase = Phase.ENDED;
+    }
+
+    /** Whether it needs turns for which nothing will wake it. */
+    boolean isBusy() {
+        return phase == Phase.COUNTING || phase == Phase.MIGRATING;
+    }
+
+    /** Any thread. */
+    boolean isWoken() {
+        return woken;
+    }
+
+    /** Does a bounded part of the work, and returns whether more can be done at once. */
+    boolean advance() {
+        boolean wasWoken = woken;
+        if (wasWoken) {
+            woken = false;
+        }
+        if (!site.domain.lifeCycle.accepting()) {
+            return false;
+        }
+        return switch (phase) {
+            case COUNTING -> count();
+            case WAITING -> wasWoken && beginRound();
+            case MIGRATING -> migrate();
+            case READING_INBOX, ENDED -> false;
+        };
+    }
+
+    /** The row of the next slot if it is marked. Unlike its row, the slot of an instance never changes. */
+    private int nextMarked() {
+        int row = store.rowOfSlot(nextSlot++);
+        return row != InstanceStore.NONE && store.chunk(row).get(RowAccess.BYTE, store.offset(row) + markDistance) != 0
+                ? row
+                : InstanceStore.NONE;
+    }
+
+    private boolean count() {
+        for (int left = SLOTS_OF_TURN; left > 0 && nextSlot < store.slotLimit(); left--) {
+            counted += nextMarked() == InstanceStore.NONE ? 0 : 1;
+        }
+        if (nextSlot < store.slotLimit()) {
+            return true;
+        }
+        remaining = counted;
+        if (remaining == 0) {
+            phase = Phase.ENDED;
+            obstacle = "";
+            lastRound = round = new Round();
+            MigrationProgress finished = progress(State.FINISHED);
+            site.afterCommit(() -> report(finished));
+            return false;
+        }
+        if (fruitlessRounds == 0) { // Only the first count follows no round.
+            step.join(this::wake);
+        }
+        phase = Phase.WAITING;
+        return beginRound();
+    }
+
+    private boolean beginRound() {
+        long pause = notBefore - site.now();
+        if (pause > 0) {
+            wakeAfter(Duration.ofNanos(pause));
+        } else {
+            obstacle = site.services.sender().isReadEverywhere(message) ? step.obstacle() : "the update of all pods";
+            if (obstacle.isEmpty()) {
+                phase = Phase.READING_INBOX;
+                round = new Round();
+                nextSlot = 0;
+                waitlist.afterInbox(() -> {
+                    phase = Phase.MIGRATING;
+                    wake();
+                });
+            } else if (site.domain.options.inCluster()) {
+                wakeAfter(POLL);
+            }
+        }
+        report(progress(phase == Phase.WAITING ? State.WAITING : State.RUNNING));
+        return phase != Phase.WAITING;
+    }
+
+    private boolean migrate() {
+        for (int left = SLOTS_OF_TURN; left > 0 && open < atOnce && nextSlot < store.slotLimit(); left--) {
+            int row = nextMarked();
+            if (row != InstanceStore.NONE) {
+                open++;
+                new Migrating(store.id(row)).begin();
+            }
+        }
+        if (open == 0 && nextSlot >= store.slotLimit()) {
+            phase = Phase.COUNTING;
+            nextSlot = 0;
+            counted = 0;
+            lastRound = round;
+            notBefore = site.now() + RETRIES.after(++fruitlessRounds).toNanos();
+        }
+        report(progress(State.RUNNING));
+        return phase == Phase.COUNTING || (open < atOnce && nextSlot < store.slotLimit());
+    }
+
+    private void wakeAfter(Duration delay) {
+        if (!wakePlanned) {
+            wakePlanned = true;
+            site.services.timers().after(delay, () -> {
+                wakePlanned = false;
+                wake();
+            });
+        }
+    }
+
+    private void wake() {
+        woken = true;
+        site.turn.mailbox().schedule(site.services.time().nanoTime());
+    }
+
+    private MigrationProgress progress(State state) {
+        Round shown = round.failed > lastRound.failed ? round : lastRound;
+        return new MigrationProgress(step.type, step.migration.number(), step.migration.method(),
+                shown.failed > 0 ? State.FAILING : state, remaining, migrated, Math.min(shown.failed, remaining),
+                List.copyOf(shown.failures), obstacle);
+    }
+
+    private void report(MigrationProgress progress) {
+        step.report(site.turn.mailbox().index(), progress);
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "…";
+    }
+
+    /** The transaction of one instance. */
+    private final class Migrating implements Coordinator.Root {
+
+        private final Invocation call;
+        private final long age = site.domain.router.nextAge();
+        private final long since = site.now();
+        private Coordinator.@Nullable Transaction transaction;
+
+        Migrating(long id) {
+            call = new Invocation(id, Bytes.NONE, null,
+                    EncodedMessage.keyed(site.blocks(), message, step.migration.call(), Bytes.NONE), null, null, true);
+        }
+
+        void begin() {
+            transaction = coordinator.begin(this, age, false,
+                    Math.max(PATIENCE_NANOS, Durations.nanos(site.domain.options.timeout())), PATIENCE_NANOS);
+            coordinator.call(transaction, call);
+        }
+
+        @Override
+        public void returned(Outcome outcome, Progress progress) {
+            Coordinator.Transaction own = Objects.requireNonNull(transaction);
+            if (outcome.kind() == Outcome.Kind.ANSWER) {
+                if (!coordinator.askForVotes(own, true)) {
+                    voted();
+                }
+                return;
+            }
+            coordinator.abort(own);
+            switch (outcome.kind()) {
+                case NO_INSTANCE, ID -> remaining--; // It has died, or lost its mark, while the call has waited.
+                case UNAVAILABLE, THROTTLED -> obstacle = "another try. " + shortened(outcome.text());
+                default -> fail(Objects.requireNonNull(
+                        UserCode.call(() -> outcome.get(site.routing.registry(), site.blocks(), call)).failure()));
+            }
+            end();
+        }
+
+        @Override
+        public void voted() {
+            coordinator.commit(Objects.requireNonNull(transaction));
+            remaining--;
+            migrated++;
+            fruitlessRounds = 0;
+            end();
+        }
+
+        @Override
+        public void aborted(Setback setback) {
+            if (setback.kind() == Setback.Kind.CONFLICT) {
+                begin();
+                return;
+            }
+            if (setback.kind() == Setback.Kind.DIVERGED) {
+                fail(new IllegalStateException(setback.reason() + " cannot be repeated. " + Divergence.WAY_OUT));
+            } else {
+                obstacle = shortened(setback.reason());
+            }
+            end();
+        }
+
+        private void fail(Throwable thrown) {
+            Throwable cause = thrown instanceof HandlerFailedException failed ? failed.panic().cause() : thrown;
+            Failure failure = new Failure(call.to(), cause.getClass().getName(),
+                    shortened(Objects.toString(Text.message(cause), "")));
+            if (round.failed++ < MigrationProgress.MAX_FAILURES) {
+                round.failures.add(failure);
+            }
+            site.routing.logLimit()
+                    .write(FAILED, "The migration " + step.name() + " has failed {} more times",
+                            () -> LOG.warn("The migration {} has failed for {}, which is unchanged and will be tried"
+                                    + " again. Correct its state or the method. {}: {}", step.name(),
+                                    new Id<>(call.to()), failure.exception(), failure.message()));
+        }
+
+        /** Slow transactions queue for locks, where the traffic would wait behind them. So fewer run then. */
+        private void end() {
+            open--;
+            atOnce = Math.clamp(site.now() - since > SLOW_NANOS ? atOnce - 1L : atOnce + 1L, 1, MAX_AT_ONCE);
+        }
+    }
+}

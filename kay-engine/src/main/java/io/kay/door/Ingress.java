@@ -111,9 +111,15 @@ public final class Ingress {
      * Why the caller must not send a message that a domain is to take; null if it may. A worker always may, as an
      * exception would fail its handler.
      */
-    public @Nullable UnknownMessageException unreadable(int domain, long to, MessageType type) {
+    public @Nullable UnknownMessageException unreadable(int domain, long to, MessageType type, Object message) {
         OtherBuilds others = otherBuilds;
-        return others == null || workers.isCurrent() ? null : others.refusal(domain, to, type);
+        return others == null || workers.isCurrent() ? null : others.refusal(domain, to, type, message, false);
+    }
+
+    /** Why another version could not take a question, or could give no readable answer; null if that is not known. */
+    public @Nullable UnknownMessageException inconvertible(long to, MessageType type, Object question) {
+        OtherBuilds others = otherBuilds;
+        return others == null ? null : others.refusal(Id.domain(to), to, type, question, true);
     }
 
     /** Whether no machine is known whose build lacks a message, also none that runs only a front. */
@@ -123,13 +129,13 @@ public final class Ingress {
     }
 
     /** Waits or throws as the sending of a message would, for one that leaves by another way. */
-    public void awaitRoom(long to, MessageType type) {
-        requireTaken(Policy.USER, to, type);
-        backpressure.awaitRoom(to, type);
+    public void awaitRoom(long to, EncodedMessage message) {
+        requireTaken(Policy.USER, to, message.type(), message);
+        backpressure.awaitRoom(to, message.type());
     }
 
-    private void requireTaken(Policy policy, long to, MessageType type) {
-        UnknownMessageException refusal = policy.waits() ? unreadable(Id.domain(to), to, type) : null;
+    private void requireTaken(Policy policy, long to, MessageType type, Object message) {
+        UnknownMessageException refusal = policy.waits() ? unreadable(Id.domain(to), to, type, message) : null;
         if (refusal != null) {
             throw refusal;
         }
@@ -254,7 +260,7 @@ public final class Ingress {
 
     /** All steps after encoding, for an input whose answer nobody awaits. Returns what {@link Entry#append} does. */
     public long submit(Policy policy, Input input) {
-        requireTaken(policy, input.to(), input.type());
+        requireTaken(policy, input.to(), input.type(), input.message());
         try (Entry entry = admit(policy, input.to(), input.type())) {
             return entry.append(input, Outbox.UNUSED, Envelope.ASKED_FROM_OUTSIDE);
         }
@@ -262,8 +268,8 @@ public final class Ingress {
 
     /** The same for a {@link BirthPair}. */
     public void submit(Policy policy, Input birth, Input follower) {
-        requireTaken(policy, birth.to(), birth.type());
-        requireTaken(policy, birth.to(), follower.type());
+        requireTaken(policy, birth.to(), birth.type(), birth.message());
+        requireTaken(policy, birth.to(), follower.type(), follower.message());
         try (Entry entry = admit(policy, follower.to(), follower.typeAfter(birth))) {
             entry.append(birth, follower, Outbox.UNUSED);
         }

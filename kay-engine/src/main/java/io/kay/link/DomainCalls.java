@@ -1,6 +1,7 @@
 package io.kay.link;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,11 @@ public final class DomainCalls {
         /** Null unless the domain runs on this machine. */
         @Nullable
         DomainCalls callsHere(int domain);
+
+        /** As {@link DomainCalls#translations}. */
+        default List<Translation> translations() {
+            return List.of();
+        }
     }
 
     /** Brings a call to the machine that runs its domain. */
@@ -93,6 +99,12 @@ public final class DomainCalls {
     public String machineOf(int domain) {
         Locator domains = domains();
         return domains == null ? "" : domains.machineOf(domain);
+    }
+
+    /** Those for all other builds in the cluster. */
+    public List<Translation> translations() {
+        Locator domains = domains();
+        return domains == null ? List.of() : domains.translations();
     }
 
     /** The service of a domain of this machine, which a caller may use without bytes. Null for any other domain. */

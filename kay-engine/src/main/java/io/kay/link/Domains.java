@@ -24,6 +24,9 @@ public final class Domains implements DomainCalls.Locator {
     /** Those of the topology, for each frame. Written before it, so that who has seen a topology finds them. */
     private volatile Map<Integer, Location> locations = Map.of();
 
+    /** Volatile: written under the lock of this object before a link carries calls, read by their threads. */
+    private volatile List<Translation> translations = List.of();
+
     public Domains(String machine) {
         this.machine = machine;
     }
@@ -60,6 +63,7 @@ public final class Domains implements DomainCalls.Locator {
 
     private void tellBuilds() {
         otherBuilds.keySet().retainAll(topology.machines());
+        translations = otherBuilds.values().stream().flatMap(theirs -> theirs.translations().stream()).toList();
         Map<Integer, PeerMessages> byDomain = new HashMap<>();
         otherBuilds.forEach((other, theirs) -> topology.domains().forEach((domain, location) -> {
             if (location.machine().equals(other.name())) {
@@ -67,6 +71,11 @@ public final class Domains implements DomainCalls.Locator {
             }
         }));
         here.values().forEach(streams -> streams.endpoint().otherBuilds(byDomain));
+    }
+
+    @Override
+    public List<Translation> translations() {
+        return translations;
     }
 
     public Location location(int domain) {

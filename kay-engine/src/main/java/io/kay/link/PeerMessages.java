@@ -1,15 +1,21 @@
 package io.kay.link;
 
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.message.MessageTypes;
 
 /**
  * The message classes of another machine's build, as this one understands them. Both may be of different versions, so a
- * class is known only if its name, its kind and its components are the same. Immutable; any thread.
+ * class is known only if its name, its kind and its components are the same. Any other may have a
+ * {@link Translation}. Immutable; any thread.
  */
 public final class PeerMessages {
 
@@ -23,7 +29,14 @@ public final class PeerMessages {
     /** The tags of this build that the other one has too. */
     private final boolean[] shared;
 
-    private PeerMessages(short[] tags, List<String> names, Map<String, String> otherKeys) {
+    /** For the classes that differ, by tag of the other build. */
+    private final Map<Short, Translation> byTheirTag;
+    private final Map<Short, Translation> byOurTag = new HashMap<>();
+
+    private PeerMessages(short[] tags, List<String> names, Map<String, String> otherKeys,
+            Map<Short, Translation> byTheirTag) {
+        this.byTheirTag = byTheirTag;
+        byTheirTag.values().forEach(translation -> byOurTag.put(translation.tag(), translation));
         this.tags = tags;
         this.names = names;
         this.otherKeys = otherKeys;
@@ -41,7 +54,7 @@ public final class PeerMessages {
         for (short tag = 0; tag < tags.length; tag++) {
             tags[tag] = tag;
         }
-        return new PeerMessages(tags, messages.all().stream().map(type -> type.codec().name()).toList(),
+        return new PeerMessages(tags, messages.all().stream().map(type -> type.codec().name()).toList(), Map.of(),
                 Map.of());
     }
 
@@ -52,12 +65,31 @@ public final class PeerMessages {
      * @param names for each of its tags the name of the class
      */
     public static PeerMessages of(short[] tags, List<String> names) {
-        return new PeerMessages(Arrays.copyOf(tags, tags.length), List.copyOf(names), Map.of());
+        return new PeerMessages(Arrays.copyOf(tags, tags.length), List.copyOf(names), Map.of(), Map.of());
     }
 
     /** The same messages, of a build with these {@link #otherKeys}. */
     public PeerMessages withKeys(Map<String, String> keys) {
-        return new PeerMessages(tags, names, Map.copyOf(keys));
+        return new PeerMessages(tags, names, Map.copyOf(keys), byTheirTag);
+    }
+
+    /** The same messages with translations, by tag of the other build. */
+    public PeerMessages with(Map<Short, Translation> translations) {
+        return new PeerMessages(tags, names, otherKeys, new TreeMap<>(translations));
+    }
+
+    public Collection<Translation> translations() {
+        return byTheirTag.values();
+    }
+
+    /** Null unless the class with a tag of the other build has another name or form in this one. */
+    public @Nullable Translation translationOfTheirs(short tag) {
+        return byTheirTag.get(tag);
+    }
+
+    /** Null unless the class with a tag of this build has another name or form in the other. */
+    public @Nullable Translation translationOfOurs(short tag) {
+        return byOurTag.get(tag);
     }
 
     /** Those {@linkplain MessageTypes#keys keys} of the other build that this one does not have with the same text. */

@@ -3,12 +3,15 @@ package io.kay.reply;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
+import io.kay.route.PayloadConverter;
 
 /**
  * What another domain is told about an instance that it spawned by its key, or looked for. A refusal begins like one, with
@@ -33,10 +36,15 @@ public record InstanceOutcome(Id<?> id, String text) {
 
     /** The counterpart of {@link #describe}, for the class of a question or birth. */
     public static RefusedException refusal(byte[] description, Class<?> asked) {
+        return refusal(description, asked, null);
+    }
+
+    /** The same for a refusal that another running version may have made. */
+    public static RefusedException refusal(byte[] description, Class<?> asked, @Nullable PayloadConverter converter) {
         byte[] reason = Arrays.copyOfRange(description, Long.BYTES, description.length);
         return EncodedMessage.open(description).getLong(0) == CONFLICT
                 ? new RequestConflictException(EncodedRefusal.text(reason))
-                : EncodedRefusal.read(reason, asked, null);
+                : EncodedRefusal.read(reason, asked, converter == null ? null : converter::convertSent);
     }
 
     /** The bytes after the first one of an answer. */

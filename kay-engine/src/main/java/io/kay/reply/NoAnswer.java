@@ -1,5 +1,7 @@
 package io.kay.reply;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.DomainLostException;
 import io.kay.Id;
 import io.kay.KayException;
@@ -11,6 +13,7 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.panic.PanicSummary;
 import io.kay.route.OtherDomains;
+import io.kay.route.PayloadConverter;
 
 /** Reads why a question has no answer. */
 public final class NoAnswer {
@@ -22,14 +25,17 @@ public final class NoAnswer {
      *
      * @param asked class of the question or birth
      * @param askedOf bits of the id of the instance that was asked
+     * @param refusals converts the record of a refusal; null to take only one with the same schema
      */
-    public static KayException reason(Class<?> asked, long askedOf, Block block, int offset) {
-        KayException reason = read(asked, askedOf, block, offset);
+    public static KayException reason(Class<?> asked, long askedOf, Block block, int offset,
+            @Nullable PayloadConverter refusals) {
+        KayException reason = read(asked, askedOf, block, offset, refusals);
         // A guest may leave, or its actor may fail, after the handler has run.
         return OtherDomains.isGuest(Id.domain(askedOf)) ? KayException.inDoubt(reason) : reason;
     }
 
-    private static KayException read(Class<?> asked, long askedOf, Block block, int offset) {
+    private static KayException read(Class<?> asked, long askedOf, Block block, int offset,
+            @Nullable PayloadConverter refusals) {
         String question = asked.getSimpleName();
         int outcome = offset + Envelope.size(Envelope.ANSWER);
         byte[] description = new byte[offset + Envelope.length(block, offset) - outcome - 1];
@@ -44,10 +50,10 @@ public final class NoAnswer {
                 InstanceOutcome outcomeOfBirth = InstanceOutcome.read(block, offset);
                 yield new KeyTakenException(outcomeOfBirth.text(), outcomeOfBirth.id());
             }
-            case Envelope.REFUSED -> InstanceOutcome.refusal(description, asked);
+            case Envelope.REFUSED -> InstanceOutcome.refusal(description, asked, refusals);
             case Envelope.UNKNOWN -> {
-                UnknownMessageException unknown = unknown(question, Id.domain(askedOf));
                 boolean handled = description.length > 0; // an unreadable answer follows
+                UnknownMessageException unknown = unknown(question, Id.domain(askedOf), handled);
                 yield handled ? KayException.inDoubt(unknown) : unknown;
             }
             case Envelope.INTERRUPTED -> new DomainLostException("Domain " + Id.domain(askedOf)
@@ -56,7 +62,12 @@ public final class NoAnswer {
         };
     }
 
-    private static UnknownMessageException unknown(String question, int domain) {
+    private static UnknownMessageException unknown(String question, int domain, boolean handled) {
+        if (handled && !OtherDomains.isGuest(domain)) {
+            return new UnknownMessageException("The machine of domain " + domain + " may have handled " + question
+                    + ", but has another version of it, whose answer this one cannot read. It may contain a new"
+                    + " constant. Repeat the call only if it changes nothing, or has a request id");
+        }
         return new UnknownMessageException(OtherDomains.isGuest(domain)
                 ? "The page of a browser with domain " + domain + " did not answer " + question
                         + ": it does not know the question, or its actor failed"

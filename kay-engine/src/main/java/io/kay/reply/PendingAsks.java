@@ -16,6 +16,7 @@ import io.kay.lifecycle.Callbacks;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
+import io.kay.route.PayloadConverter;
 
 /** The pending asks of external threads. Any thread. */
 public final class PendingAsks {
@@ -72,7 +73,7 @@ public final class PendingAsks {
     }
 
     /** Completes an ask by the answer of another domain, whose envelope starts at an offset. */
-    public void answered(long number, MessageType question, Block block, int offset) {
+    public void answered(long number, MessageType question, Block block, int offset, PayloadConverter refusals) {
         AskFuture ask = take(number);
         if (ask == null) {
             return; // too late
@@ -81,7 +82,7 @@ public final class PendingAsks {
         UserCode.Outcome<Object> outcome = switch (block.getByte(payload)) {
             case Envelope.ANSWERED -> UserCode.call(() -> question.question().readAnswer(block, payload + 1));
             case Envelope.INSTANCE -> new UserCode.Outcome<>(InstanceOutcome.read(block, offset).id(), null);
-            default -> new UserCode.Outcome<>(null, NoAnswer.reason(ask.type(), ask.to(), block, offset));
+            default -> new UserCode.Outcome<>(null, NoAnswer.reason(ask.type(), ask.to(), block, offset, refusals));
         };
         if (!ask.handOver(outcome)) {
             callbacks.run(() -> ask.passOn(outcome));

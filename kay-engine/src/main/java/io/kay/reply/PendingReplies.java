@@ -21,6 +21,7 @@ import io.kay.message.MessageType;
 import io.kay.route.ContextPropagator.Scope;
 import io.kay.route.Mailbox;
 import io.kay.route.Operation;
+import io.kay.route.PayloadConverter;
 import io.kay.route.Routing;
 import io.kay.route.TurnTrace;
 
@@ -38,6 +39,7 @@ public final class PendingReplies {
 
     private final Asker partition;
     private final Mailbox mailbox;
+    private final PayloadConverter refusals;
     private final Diagnosis.Source diagnoses;
     private final @Nullable TurnTrace trace;
     private final ArrayList<@Nullable PendingReply<Object>> asked = new ArrayList<>(FEW);
@@ -67,7 +69,8 @@ public final class PendingReplies {
      * @param trace null unless contexts travel with messages
      */
     public PendingReplies(Asker partition, Mailbox mailbox, Diagnosis.Source diagnoses, long start,
-            @Nullable TurnTrace trace) {
+            @Nullable TurnTrace trace, PayloadConverter refusals) {
+        this.refusals = refusals;
         this.trace = trace;
         this.sequence = start;
         this.partition = partition;
@@ -206,7 +209,7 @@ public final class PendingReplies {
                 fail(reply, answer.failure());
             }
         } else {
-            fail(reply, NoAnswer.reason(reply.question(), reply.askedOf(), block, offset));
+            fail(reply, NoAnswer.reason(reply.question(), reply.askedOf(), block, offset, refusals));
         }
     }
 

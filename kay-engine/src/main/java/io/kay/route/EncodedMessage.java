@@ -7,10 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.BlockShelf;
+import io.kay.link.Translation;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
+import io.kay.message.MessageTypes;
 import io.kay.message.PageRequest;
 import io.kay.state.RowAccess;
 
@@ -18,7 +20,7 @@ import io.kay.state.RowAccess;
  * A single message as the bytes of its payload, to be sent or shown later. By then the sender may have changed the
  * object, or its class may reject the contents. Immutable; any thread.
  */
-public final class EncodedMessage {
+public sealed class EncodedMessage {
 
     private final MessageType type;
     private final byte[] payload;
@@ -29,6 +31,20 @@ public final class EncodedMessage {
         this.type = type;
         this.payload = payload;
         this.original = original;
+    }
+
+    /** A call of another version of the application, which remembers what its caller has sent. */
+    public static final class Converted extends EncodedMessage {
+
+        public final Translation translation;
+        public final byte[] sent;
+
+        /** Throws an {@link io.kay.link.InconvertibleException} if this build cannot take the call. */
+        public Converted(MessageTypes ours, Translation translation, byte[] sent) {
+            super(ours.of(translation.tag()), translation.receive(ours, sent, true), null);
+            this.translation = translation;
+            this.sent = sent;
+        }
     }
 
     /**

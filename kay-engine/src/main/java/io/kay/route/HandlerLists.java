@@ -33,6 +33,15 @@ public final class HandlerLists {
         return entries;
     }
 
+    /** The entries of another build, in which a renamed message class also has its name of this build. */
+    public static Map<String, String> withAlias(Map<String, String> theirs, String name, String alias) {
+        Map<String, String> entries = new TreeMap<>(theirs);
+        entries.replaceAll((entry, list) -> entry.startsWith(PREFIX) && list.contains(" " + name + " ")
+                ? list + alias + " "
+                : list);
+        return entries;
+    }
+
     /**
      * Whether another build has a handler in an actor type whose list differs from the one here.
      *

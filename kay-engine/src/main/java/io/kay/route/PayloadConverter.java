@@ -12,4 +12,9 @@ public interface PayloadConverter {
      * @throws RuntimeException if it cannot be converted
      */
     byte[] convert(String schema, byte[] payload, MessageCodec<?> codec);
+
+    /** As {@link #convert}, for what a running version has sent. That may be the newer one. */
+    default byte[] convertSent(String schema, byte[] payload, MessageCodec<?> codec) {
+        return convert(schema, payload, codec);
+    }
 }

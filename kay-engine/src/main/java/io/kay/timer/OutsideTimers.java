@@ -55,8 +55,9 @@ public final class OutsideTimers extends TimerSetter {
     @Override
     Timer set(TimerSpec spec) {
         if (spec.name() != null) {
-            KayException refusal = system.ingress.unreadable(names.home(spec.name()), spec.to(),
-                    system.registry.messages().of(spec.tag()));
+            MessageType type = system.registry.messages().of(spec.tag());
+            KayException refusal = system.ingress.unreadable(names.home(spec.name()), spec.to(), type,
+                    EncodedMessage.checked(type, spec.payload()));
             if (refusal != null) {
                 throw refusal;
             }

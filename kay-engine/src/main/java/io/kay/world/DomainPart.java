@@ -111,7 +111,7 @@ final class DomainPart<R, C> implements DomainAnswers.Receiver {
                 }
             }
             default -> fail(KayException.inDoubt( // other instances may have answered
-                    NoAnswer.reason(question.type(), Id.bits(domain, 0, 0, 0), block, offset)));
+                    NoAnswer.reason(question.type(), Id.bits(domain, 0, 0, 0), block, offset, null)));
         }
     }
 

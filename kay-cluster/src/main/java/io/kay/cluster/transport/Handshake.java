@@ -3,6 +3,7 @@ package io.kay.cluster.transport;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -34,11 +35,10 @@ final class Handshake {
     /**
      * @param timer closes sockets whose time is over
      */
-    Handshake(LinkSettings settings, ScheduledExecutorService timer) {
+    Handshake(LinkSettings settings, List<MessageClass> classes, ScheduledExecutorService timer) {
         this.settings = settings;
         this.sockets = new Sockets(settings.tls());
-        this.ours = new Hello(settings.cluster(), settings.machine(), settings.incarnation(),
-                MessageClass.of(settings.messages()));
+        this.ours = new Hello(settings.cluster(), settings.machine(), settings.incarnation(), classes);
         this.timer = timer;
     }
 

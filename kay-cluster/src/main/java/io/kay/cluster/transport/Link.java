@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,6 +26,7 @@ import io.kay.link.LinkView;
 import io.kay.link.Machine;
 import io.kay.link.Outgoing;
 import io.kay.link.PeerMessages;
+import io.kay.link.Translation;
 
 /** Keeps this machine connected with another one. Its thread connects, writes, and connects again. */
 final class Link implements AutoCloseable {
@@ -156,8 +158,8 @@ final class Link implements AutoCloseable {
     }
 
     private void use(Greeted greeted) {
-        compare(greeted.hello());
         PeerMessages theirs = MessageClass.translate(greeted.hello().classes(), classes);
+        compare(greeted.hello(), theirs);
         if (!greeted.hello().classes().equals(classes)) {
             domains.hasOtherBuild(peer, theirs);
             greeted.connection().writer().replace(OneWayTags.between(greeted.hello().classes(), classes));
@@ -187,8 +189,17 @@ final class Link implements AutoCloseable {
         }
     }
 
-    private void compare(Hello hello) {
-        List<String> differences = MessageClass.differences(hello.classes(), classes);
+    private void compare(Hello hello, PeerMessages theirs) {
+        List<String> differences = new ArrayList<>(MessageClass.differences(hello.classes(), classes));
+        for (Translation translation : theirs.translations()) {
+            String name = classes.get(translation.tag()).name();
+            if (translation.inward().isPossible() && translation.outward().isPossible()) {
+                differences.removeIf(line -> line.startsWith(name + " ") || line.startsWith(translation.name() + " "));
+                if (!compared) {
+                    LOG.info("{} has another version of {}, which is converted", peer.name(), name);
+                }
+            }
+        }
         if (!compared && !differences.isEmpty()) {
             LOG.warn("{} has another build. Messages of these classes cannot pass between it and this machine: {}",
                     peer.name(), String.join(", ", differences));

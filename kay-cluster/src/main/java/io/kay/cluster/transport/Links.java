@@ -75,8 +75,8 @@ public final class Links implements AutoCloseable {
         this.threads = threads;
         machine = settings.machine();
         domains = new Domains(machine);
-        classes = MessageClass.of(settings.messages());
-        handshake = new Handshake(settings, timer);
+        classes = MessageClass.described(settings.messages());
+        handshake = new Handshake(settings, classes, timer);
         local = new LocalLink(domains, PeerMessages.same(settings.messages()), settings.memory(), threads, timer);
         try {
             acceptor = new Acceptor(settings.address(), this::greet);

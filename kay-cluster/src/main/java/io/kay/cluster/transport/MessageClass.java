@@ -13,6 +13,7 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.message.QuestionCodec;
+import io.kay.storage.migration.Versions;
 
 /**
  * A message class of one build, as other machines see it.
@@ -33,6 +34,22 @@ record MessageClass(String name, String form) {
                 .filter(OneWayTags::concerns)
                 .forEach(codec -> all.add(of(codec, MessageCodec.Kind.MESSAGE, "")));
         return List.copyOf(all);
+    }
+
+    /** As {@link #of(MessageTypes)}, followed by what another version needs to convert them. */
+    static List<MessageClass> described(MessageTypes types) {
+        List<MessageClass> all = new ArrayList<>(of(types));
+        all.add(new MessageClass(Versions.ENTRY, Versions.describe(types)));
+        return List.copyOf(all);
+    }
+
+    /** Empty for the release Elm, which converts nothing, and so could not read the answer to a converted call. */
+    private static String description(List<MessageClass> entries) {
+        return entries.stream()
+                .filter(entry -> entry.name.equals(Versions.ENTRY))
+                .map(MessageClass::form)
+                .findFirst()
+                .orElse("");
     }
 
     private boolean isKey() {
@@ -69,11 +86,13 @@ record MessageClass(String name, String form) {
         for (int tag = 0; tag < translated.length; tag++) {
             MessageClass entry = theirs.get(tag);
             translated[tag] = entry.isKey() ? PeerMessages.UNKNOWN : tags.getOrDefault(entry, PeerMessages.UNKNOWN);
-            if (entry.isKey() && !tags.containsKey(entry)) {
+            if (entry.isKey() && !tags.containsKey(entry) && !entry.name.equals(Versions.ENTRY)) {
                 otherKeys.put(entry.name, entry.form);
             }
         }
-        return PeerMessages.of(translated, theirs.stream().map(MessageClass::name).toList()).withKeys(otherKeys);
+        PeerMessages equal =
+                PeerMessages.of(translated, theirs.stream().map(MessageClass::name).toList()).withKeys(otherKeys);
+        return Versions.translating(equal, description(ours), description(theirs));
     }
 
     /** Names each class that only one of two builds has, or that differs between them. */

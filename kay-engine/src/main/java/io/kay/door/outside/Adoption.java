@@ -1,6 +1,7 @@
 package io.kay.door.outside;
 
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Queue;
 
 import io.kay.Id;
@@ -28,6 +29,8 @@ final class Adoption {
     /** Names of the classes that this build does not know, of the last block, message by message. */
     private final Queue<String> unknown = new ArrayDeque<>();
     private boolean byKey;
+    /** As {@link FrameTranslation#tags}, of the last block. */
+    private Map<Integer, Short> converted = Map.of();
 
     Adoption(MessageTypes messages, KeyArrivals keys, ForeignMessages foreign) {
         this.messages = messages;
@@ -41,7 +44,8 @@ final class Adoption {
      * @throws MalformedFrameException if a byte is wrong
      * @throws UnreadableMessageException if one of them must wait for another build
      */
-    void adoptAll(Block block, PeerMessages theirs) {
+    void adoptAll(Block block, PeerMessages theirs, Map<Integer, Short> convertedTags) {
+        converted = convertedTags;
         unknown.clear();
         byKey = false;
         try {
@@ -49,8 +53,8 @@ final class Adoption {
             while (offset < block.end()) {
                 long sent = head(block, offset);
                 adopt(block, offset, theirs);
-                // Where handlers differ, each recipient counts.
-                offset = theirs.otherKeys().isEmpty() ? adoptFollowers(block, offset, sent)
+                // Where handlers differ, each recipient counts. Where classes differ, each payload does.
+                offset = theirs.otherKeys().isEmpty() && converted.isEmpty() ? adoptFollowers(block, offset, sent)
                         : offset + Envelope.length(block, offset);
             }
         } catch (MalformedMessageException e) {
@@ -84,6 +88,11 @@ final class Adoption {
         };
     }
 
+    /** The bytes before those that a codec reads. */
+    static int payloadOffset(byte kind) {
+        return Envelope.size(kind) + (kind == Envelope.ANSWER ? 1 : kind == Envelope.PAGE ? PageRequest.BYTES : 0);
+    }
+
     private void adopt(Block block, int offset, PeerMessages theirs) {
         byte kind = Envelope.kind(block, offset);
         if (!travels(kind)) {
@@ -91,8 +100,7 @@ final class Adoption {
         }
         int left = block.end() - offset;
         int length = Envelope.length(block, offset);
-        int payload = Envelope.size(kind)
-                + (kind == Envelope.ANSWER ? 1 : kind == Envelope.PAGE ? PageRequest.BYTES : 0);
+        int payload = payloadOffset(kind);
         if (length < payload || length > left) {
             throw new MalformedFrameException("A message of " + length + " bytes in " + left);
         }
@@ -104,7 +112,7 @@ final class Adoption {
             return;
         }
         short sent = Envelope.tag(block, offset);
-        short known = theirs.tag(sent);
+        short known = converted.isEmpty() ? theirs.tag(sent) : converted.getOrDefault(offset, theirs.tag(sent));
         boolean foreignKey = keys.isForeign(block, offset, offset + payload, theirs);
         short tag = foreignKey || (known != PeerMessages.UNKNOWN && !isHandled(block, offset, known, theirs))
                 ? PeerMessages.UNKNOWN
@@ -120,7 +128,7 @@ final class Adoption {
             }
             unknown.add(name);
         } else if (kind == Envelope.ANSWER && block.getByte(offset + payload - 1) == Envelope.ANSWERED) {
-            // The domain was upgraded after it was asked. UNKNOWN without a payload would mean that nothing was done.
+            // The call has taken effect. UNKNOWN without a payload would mean that nothing was done.
             block.putByte(offset + payload - 1, length > payload ? Envelope.UNKNOWN : Envelope.INTERRUPTED);
         }
     }

@@ -2,6 +2,7 @@ package io.kay.door.outside;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -127,9 +128,23 @@ final class Arrivals {
      * @throws io.kay.link.UnreadableMessageException if one must wait for another build; nor then
      */
     int deliver(Arrival arrival, PeerMessages theirs) {
+        if (theirs.translations().isEmpty()) {
+            return deliver(arrival, theirs, Map.of());
+        }
+        FrameTranslation translation = new FrameTranslation(messages, theirs);
+        Block converted = translation.convert(arrival.messages(), routing.blocks());
+        try {
+            return deliver(new Arrival(arrival.stream(), arrival.run(), arrival.number(), converted), theirs,
+                    translation.tags());
+        } finally {
+            routing.blocks().release(converted);
+        }
+    }
+
+    private int deliver(Arrival arrival, PeerMessages theirs, Map<Integer, Short> convertedTags) {
         answers = 0;
         Block block = arrival.messages();
-        adoption.adoptAll(block, theirs);
+        adoption.adoptAll(block, theirs, convertedTags);
         if (routing.tracing() != null) {
             outbox.trace(block.trace());
         }
@@ -356,7 +371,7 @@ final class Arrivals {
         } else if (home == Envelope.ASKED_FROM_OUTSIDE) {
             run.end(block);
             publisher.flush(); // what the asker sends next must not overtake the messages before the answer
-            asks.answered(number, question, block, offset);
+            asks.answered(number, question, block, offset, routing.refusals());
         } else if (home < registry.mailboxes().size()) { // else a former start of this domain asked
             Envelope.adopt(block, offset, question.tag(), number);
             run.add(block, offset, registry.laneOf(home, question.essential()));

@@ -80,7 +80,7 @@ public final class Asks {
         Throwable paused = expiry.refusal(birth.to(), birth.type());
         Throwable refused = paused == null ? refusal(asked.to(), asked.type(), question) : paused;
         if (refused == null) { // the receiver answers a question that it cannot read, but such a birth would wait
-            refused = ingress.unreadable(Id.domain(birth.to()), birth.to(), birth.type());
+            refused = ingress.unreadable(Id.domain(birth.to()), birth.to(), birth.type(), birth.message());
         }
         return refused != null ? questions.refused(refused) : submit(birth, asked, timeout);
     }
@@ -111,6 +111,10 @@ public final class Asks {
 
     /** Callers refuse first what a panic holds up, as the inbox of a paused partition may stay full. */
     private <R> CompletableFuture<R> submit(@Nullable Input birth, Input question, Duration timeout) {
+        Throwable inconvertible = ingress.inconvertible(question.to(), question.type(), question.message());
+        if (inconvertible != null) {
+            return questions.refused(inconvertible);
+        }
         Duration staleness =
                 question.kind() == Envelope.QUESTION ? staleness(question.type().codec().type()) : Duration.ZERO;
         if (!staleness.isZero() && rechecks.canCall(Id.domain(question.to()))) {
@@ -191,6 +195,10 @@ public final class Asks {
             return questions.refused(refused);
         }
         EncodedMessage encoded = to.isAll() || type.runsUserCode() ? ingress.encoded(type, question) : null;
+        Throwable inconvertible = ingress.inconvertible(to.bits(), type, encoded == null ? question : encoded);
+        if (inconvertible != null) { // before the domains of this version have handled it
+            return questions.refused(inconvertible);
+        }
         try (Entry entry = ingress.admit(Policy.QUERY, to.bits(), type)) {
             CompletableFuture<X> result =
                     questions.collect(entry.outbox(), null, to.bits(), type, question, encoded, collector);

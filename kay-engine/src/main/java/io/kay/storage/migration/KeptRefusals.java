@@ -1,6 +1,9 @@
 package io.kay.storage.migration;
 
 import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
@@ -9,9 +12,20 @@ import io.kay.state.RowAccess;
 
 /**
  * Converts the record of a remembered refusal when its request is repeated. It has its schema with it, so unlike for
- * {@link KeptAnswers} a start has nothing to do.
+ * {@link KeptAnswers} a start has nothing to do. It also converts the refusals of other pods.
  */
 public final class KeptRefusals implements PayloadConverter {
+
+    /** By class and sent schema. Only the versions that this process has met add entries. */
+    private final Map<List<Object>, VersionRules> rules = new ConcurrentHashMap<>();
+
+    @Override
+    public byte[] convertSent(String schema, byte[] payload, MessageCodec<?> codec) {
+        return rules
+                .computeIfAbsent(List.of(codec.type(), schema),
+                        _ -> VersionRules.ofValue(schema, Signature.of(codec).call()))
+                .convert(payload);
+    }
 
     @Override
     public byte[] convert(String schema, byte[] payload, MessageCodec<?> codec) {

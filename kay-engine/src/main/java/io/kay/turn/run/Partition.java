@@ -129,7 +129,7 @@ public final class Partition implements Asker {
         this.turn = new TurnState(mailbox, store, routing, time, new PartitionTime(timers.ticks()),
                 services.sender().gate());
         this.replies = new PendingReplies(this, mailbox, services.diagnoses(), services.firstAsk(),
-                turn.probe().trace());
+                turn.probe().trace(), routing.refusals());
         this.gate = new OutboxFetcher(mailbox, services.sender());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
         this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,

@@ -239,7 +239,7 @@ final class Callees {
             Object answer = asked.codec().requestIdName() == null ? answer(asked, decoded)
                     : parts.requests().call(row, asked, decoded, () -> answer(asked, decoded));
             changed = dies || turn.hasChanged(row);
-            return Outcome.answer(site.blocks(), asked, answer);
+            return Outcome.answer(site.blocks(), question, answer);
         }
 
         /** The cleared mark is a part of the write set, so it counts exactly if the migration does. */

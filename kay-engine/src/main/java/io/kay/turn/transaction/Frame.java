@@ -130,7 +130,7 @@ final class Frame implements GeneratedKeys.Creator {
             return step.answer;
         }
         Object answer =
-                Objects.requireNonNull(step.outcome).get(site.routing.registry(), site.blocks(), step.invocation);
+                Objects.requireNonNull(step.outcome).get(site.routing, site.blocks(), step.invocation);
         EncodedMessage asked = step.invocation.question();
         step.answer = asked != null && asked.type().question().isAnswerMutable() ? null : answer;
         return answer;

@@ -310,7 +310,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         if (outcome.kind() == Outcome.Kind.THROTTLED) {
             throw new Throttled(outcome.text()).forAsker();
         }
-        return outcome.get(registry, system.blocks, call);
+        return outcome.get(system.domain.routing, system.blocks, call);
     }
 
     private Outcome exchange(Invocation call) {

@@ -121,7 +121,7 @@ final class LambdaSends implements OpenWork {
 
     private Input admit(byte kind, long to, @Nullable KeyedRecipient key, Object message) {
         EncodedMessage encoded = encode(message, Bytes.NONE);
-        system.ingress.awaitRoom(to, encoded.type());
+        system.ingress.awaitRoom(to, encoded);
         return new Input(kind, key == null ? to : key.to(), encoded.type(), encoded, key, false);
     }
 

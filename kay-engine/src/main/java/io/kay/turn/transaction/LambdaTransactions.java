@@ -76,7 +76,7 @@ public final class LambdaTransactions {
     private LetterCodec letterCodec() {
         LetterCodec known = letterCodec;
         if (known == null) {
-            known = new LetterCodec(registry);
+            known = new LetterCodec(registry, domain.calls);
             letterCodec = known;
         }
         return known;

@@ -5,12 +5,16 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.link.DomainCalls;
+import io.kay.link.InconvertibleException;
+import io.kay.link.Translation;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -28,11 +32,13 @@ import io.kay.turn.Bytes;
 final class LetterCodec {
 
     private final Registry registry;
+    private final DomainCalls calls;
     private final Map<Long, MessageType> messages = new HashMap<>();
     private final long[] byTag;
     private final Map<RegisteredType<?>, Long> keys = new HashMap<>();
 
-    LetterCodec(Registry registry) {
+    LetterCodec(Registry registry, DomainCalls calls) {
+        this.calls = calls;
         this.registry = registry;
         this.byTag = new long[registry.messages().size()];
         for (MessageType type : registry.messages().all()) {
@@ -70,17 +76,43 @@ final class LetterCodec {
         for (int left = in.readInt(); left > 0; left--) {
             letters.add(Bytes.read(in));
             Block block = EncodedMessage.open(letters.getLast());
-            MessageType type = messages.get(in.readLong());
+            long fingerprint = in.readLong();
+            MessageType type = messages.get(fingerprint);
             long key = in.readLong();
             byte kind = Envelope.kind(block, 0);
             if (kind != Envelope.CANCEL_NAMED_TIMER) { // which has no message
-                if (type == null || key != keyOf(block)) {
+                byte[] readable = type == null ? converted(letters.getLast(), fingerprint) : letters.getLast();
+                if (readable == null || key != keyOf(block)) {
                     return null;
                 }
-                var _ = type.codec().check(block, Envelope.size(kind), block.capacity());
-                Envelope.tag(block, 0, type.tag());
+                letters.set(letters.size() - 1, readable);
+                if (type != null) {
+                    var _ = type.codec().check(block, Envelope.size(kind), block.capacity());
+                    Envelope.tag(block, 0, type.tag());
+                }
             }
         }
         return letters;
+    }
+
+    /** The letter of another version with the tag and the payload of this one; null if it cannot be converted. */
+    private byte @Nullable [] converted(byte[] letter, long fingerprint) {
+        int start = Envelope.size(Envelope.kind(EncodedMessage.open(letter), 0));
+        for (Translation theirs : calls.translations()) {
+            if (hash(theirs.name() + theirs.schema()) == fingerprint) {
+                try {
+                    byte[] payload = theirs.receive(registry.messages(),
+                            Arrays.copyOfRange(letter, start, letter.length), false);
+                    byte[] converted = Arrays.copyOf(letter, start + payload.length);
+                    System.arraycopy(payload, 0, converted, start, payload.length);
+                    Envelope.length(EncodedMessage.open(converted), 0, converted.length);
+                    Envelope.tag(EncodedMessage.open(converted), 0, theirs.tag());
+                    return converted;
+                } catch (InconvertibleException _) {
+                    return null;
+                }
+            }
+        }
+        return null;
     }
 }

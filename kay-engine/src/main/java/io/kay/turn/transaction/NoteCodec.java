@@ -15,6 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.link.DomainCalls;
+import io.kay.link.InconvertibleException;
+import io.kay.link.Translation;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.QuestionCodec;
@@ -39,13 +42,22 @@ final class NoteCodec {
     private static final int PREFACE = -1;
 
     private final Registry registry;
+    private final DomainCalls calls;
     private final Map<RegisteredType<?>, Fingerprints> fingerprints = new ConcurrentHashMap<>();
 
-    /** Builds understand each other's calls if the name, the schemas and the key of the recipient are the same. */
+    /** A fingerprint covers the name and the schemas of a call, and the key of its recipient. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Fingerprints(long[] byTag, Map<Long, MessageType> known) {}
+    private record Fingerprints(long[] byTag, Map<Long, MessageType> known, String ofKey) {
 
-    NoteCodec(Registry registry) {
+        /** The fingerprint that another build gives a call, if its recipient has the same key there. */
+        long of(Translation theirs) {
+            return hash(theirs.name() + theirs.schema()
+                    + (theirs.kind() == MessageCodec.Kind.QUESTION ? theirs.answerSchema() : theirs.kind()) + ofKey);
+        }
+    }
+
+    NoteCodec(Registry registry, DomainCalls calls) {
+        this.calls = calls;
         this.registry = registry;
     }
 
@@ -162,7 +174,7 @@ final class NoteCodec {
     }
 
     void write(Invocation call, DataOutputStream out) throws IOException {
-        long[] byTag = fingerprints(Objects.requireNonNull(registry.typeAnywhere(call.to()))).byTag;
+        Fingerprints prints = fingerprints(Objects.requireNonNull(registry.typeAnywhere(call.to())));
         out.writeLong(call.to());
         Bytes.write(out, call.suffix());
         if (call.read() != null) {
@@ -170,8 +182,14 @@ final class NoteCodec {
             return;
         }
         for (EncodedMessage message : Arrays.asList(call.birth(), call.question())) {
-            out.writeLong(message == null ? NO_MESSAGE : byTag[message.type().tag()]);
-            Bytes.write(out, message == null ? Bytes.NONE : message.payload());
+            if (message instanceof EncodedMessage.Converted foreign) {
+                // A coordinator passes a lambda's call on as it came, so that the callee answers in the lambda's form.
+                out.writeLong(prints.of(foreign.translation));
+                Bytes.write(out, foreign.sent);
+            } else {
+                out.writeLong(message == null ? NO_MESSAGE : prints.byTag[message.type().tag()]);
+                Bytes.write(out, message == null ? Bytes.NONE : message.payload());
+            }
         }
         Invocation.Audit audit = call.audit();
         out.writeBoolean(audit != null);
@@ -186,15 +204,14 @@ final class NoteCodec {
     Invocation readInvocation(DataInputStream in) throws IOException {
         long to = in.readLong();
         RegisteredType<?> type = registry.typeAnywhere(to);
-        Map<Long, MessageType> known = type == null ? Map.of() : fingerprints(type).known;
         byte[] suffix = Bytes.read(in);
         long ofBirth = in.readLong();
-        EncodedMessage birth = checked(known.get(ofBirth), Bytes.read(in));
+        EncodedMessage birth = message(type, ofBirth, Bytes.read(in));
         long ofQuestion = in.readLong();
         if (ofQuestion == Read.FINGERPRINT) {
             return Read.read(type, to, suffix, in);
         }
-        EncodedMessage question = checked(known.get(ofQuestion), Bytes.read(in));
+        EncodedMessage question = message(type, ofQuestion, Bytes.read(in));
         Invocation.Audit audit =
                 in.readBoolean() ? new Invocation.Audit(in.readUTF(), new UUID(in.readLong(), in.readLong())) : null;
         if (type == null || (birth == null && ofBirth != NO_MESSAGE)
@@ -207,17 +224,39 @@ final class NoteCodec {
         return new Invocation(to, suffix, birth, question, audit);
     }
 
-    private static @Nullable EncodedMessage checked(@Nullable MessageType type, byte[] payload) {
-        return type != null && type.codec().check(EncodedMessage.open(payload), 0, payload.length) == payload.length
+    /** Null if there is none, or if this build can neither read nor convert it. */
+    private @Nullable EncodedMessage message(@Nullable RegisteredType<?> recipient, long fingerprint, byte[] payload) {
+        if (recipient == null || fingerprint == NO_MESSAGE) {
+            return null;
+        }
+        Fingerprints prints = fingerprints(recipient);
+        MessageType same = prints.known.get(fingerprint);
+        if (same != null) {
+            return checked(same, payload);
+        }
+        try {
+            return calls.translations()
+                    .stream()
+                    .filter(theirs -> prints.byTag[theirs.tag()] != NO_MESSAGE && prints.of(theirs) == fingerprint)
+                    .findFirst()
+                    .map(theirs -> new EncodedMessage.Converted(registry.messages(), theirs, payload))
+                    .orElse(null);
+        } catch (InconvertibleException _) {
+            return null;
+        }
+    }
+
+    private static @Nullable EncodedMessage checked(MessageType type, byte[] payload) {
+        return type.codec().check(EncodedMessage.open(payload), 0, payload.length) == payload.length
                 ? EncodedMessage.checked(type, payload)
                 : null;
     }
 
     private Fingerprints fingerprints(RegisteredType<?> recipient) {
         return fingerprints.computeIfAbsent(recipient, type -> {
-            Fingerprints found = new Fingerprints(new long[registry.messages().size()], new HashMap<>());
             KeySchema key = KeySchema.of(type.definition());
             String ofKey = key.parts().stream().map(KeySchema.Part::encoding).toList() + " " + key.shard();
+            Fingerprints found = new Fingerprints(new long[registry.messages().size()], new HashMap<>(), ofKey);
             for (MessageCodec<?> codec : type.definition().handled()) {
                 MessageType message = registry.messages().ofClass(codec.type());
                 String schemas = codec.schema()

@@ -53,7 +53,7 @@ final class NoteRouter {
         this.registry = registry;
         this.time = time;
         this.calls = calls;
-        this.codec = new NoteCodec(registry);
+        this.codec = new NoteCodec(registry, calls);
         this.queries = new DomainQueries(registry.mailboxes().size());
         this.inboxes =
                 Stream.<Queue<Note>>generate(ConcurrentLinkedQueue::new).limit(registry.mailboxes().size()).toList();

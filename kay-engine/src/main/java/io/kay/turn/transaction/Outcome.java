@@ -14,12 +14,16 @@ import io.kay.RefusedException;
 import io.kay.failure.HandlerFailedException;
 import io.kay.guard.BlankedMessages;
 import io.kay.inbox.BlockShelf;
+import io.kay.link.InconvertibleException;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
 import io.kay.reply.FailureSummary;
 import io.kay.reply.InstanceOutcome;
 import io.kay.reply.Throttled;
+import io.kay.route.EncodedMessage;
+import io.kay.route.PayloadConverter;
 import io.kay.route.Registry;
+import io.kay.route.Routing;
 import io.kay.state.RowAccess;
 import io.kay.turn.Bytes;
 
@@ -51,6 +55,23 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
             return new Outcome(Kind.ANSWER, bytes, null);
         } finally {
             blocks.release(block);
+        }
+    }
+
+    /**
+     * An answer in the form that its caller reads. If that runs another version which has no such value, this throws while
+     * the call can still be undone.
+     */
+    static Outcome answer(BlockShelf blocks, EncodedMessage question, Object answer) {
+        Outcome own = answer(blocks, question.type(), answer);
+        if (!(question instanceof EncodedMessage.Converted foreign)) {
+            return own;
+        }
+        try {
+            return new Outcome(Kind.ANSWER, foreign.translation.inward().answer(own.bytes), null);
+        } catch (InconvertibleException e) {
+            throw new Throttled.Unavailable("The call of " + question.type().codec().name() + " is undone, as its"
+                    + " caller runs another version of the application: " + e.getMessage());
         }
     }
 
@@ -95,7 +116,16 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Returns or throws what the caller gets. */
+    /** Returns or throws what a caller gets whose callee may run another version. */
+    @Nullable
+    Object get(Routing routing, BlockShelf blocks, Invocation call) {
+        if (kind == Kind.REFUSED) {
+            throw refusal(call, routing.refusals());
+        }
+        return get(routing.registry(), blocks, call);
+    }
+
+    /** Returns or throws what a caller of the callee's version gets. */
     @Nullable
     Object get(Registry registry, BlockShelf blocks, Invocation call) {
         if (original instanceof Error noRoom) {
@@ -104,7 +134,7 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
         return switch (kind) {
             case ANSWER -> readAnswer(blocks, typeOf(call));
             case ID -> readId();
-            case REFUSED -> throw refusal(call);
+            case REFUSED -> throw refusal(call, null);
             case NO_INSTANCE -> throw new NoSuchInstanceException(text());
             case KEY_TAKEN ->
                 throw new KeyTakenException(String.valueOf(registry.typeAnywhere(readId().bits())), readId());
@@ -117,8 +147,8 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
     }
 
     /** The caller may pass it on to a watch, a span or the log, and does not know what its callee hides. */
-    private RefusedException refusal(Invocation call) {
-        RefusedException refusal = InstanceOutcome.refusal(bytes, typeOf(call).codec().type());
+    private RefusedException refusal(Invocation call, @Nullable PayloadConverter converter) {
+        RefusedException refusal = InstanceOutcome.refusal(bytes, typeOf(call).codec().type(), converter);
         if (original != null) {
             String blanked = String.valueOf(original.getMessage());
             BlankedMessages.blank(refusal, _ -> blanked);

@@ -1,0 +1,223 @@
+package io.kay.storage.migration;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.annotation.Formerly;
+import io.kay.form.Form;
+import io.kay.guard.UserCode;
+import io.kay.link.InconvertibleException;
+import io.kay.message.Block;
+import io.kay.message.BlockCheck;
+import io.kay.message.schema.Schema;
+import io.kay.message.schema.SchemaParser;
+
+/**
+ * A schema with what the annotations of its classes say, so that a build without those classes can convert its values.
+ * Its text is the declared schema, followed by hints such as {@code ;initial lines.[].tax=13000000}. Immutable.
+ */
+final class ValueShape {
+
+    /** The bytes of a component where the other version lacks it. */
+    private static final String INITIAL = "initial ";
+    /** The bytes of a value where the other version has an absent one. */
+    private static final String REPLACEMENT = "replacement ";
+    /** The present name of a constant or of a converted class, by a former one. */
+    private static final String RENAMED = "renamed ";
+
+    final Schema root;
+    private final IdentityHashMap<Schema, String> paths = new IdentityHashMap<>();
+    private final Map<String, String> hints = new TreeMap<>();
+
+    ValueShape(String text) {
+        List<String> parts = List.of(text.split(";", -1));
+        root = SchemaParser.parse(parts.getFirst());
+        for (String hint : parts.subList(1, parts.size())) {
+            hints.put(hint.substring(0, hint.indexOf('=')), hint.substring(hint.indexOf('=') + 1));
+        }
+        locate("", root);
+    }
+
+    private void locate(String path, Schema schema) {
+        paths.put(schema, path);
+        switch (schema) {
+            case Schema.Option option -> locate(path, option.element());
+            case Schema.Named named -> locate(path, named.stored());
+            case Schema.Sequence all -> locate(Backfills.path(path, Backfills.ELEMENT), all.element());
+            case Schema.Mapping map -> {
+                locate(Backfills.path(path, Backfills.KEY), map.key());
+                locate(Backfills.path(path, Backfills.ELEMENT), map.value());
+            }
+            case Schema.Composite whole ->
+                whole.components().forEach(part -> locate(Backfills.path(path, part.name()), part.schema()));
+            default -> {
+                // It has no parts.
+            }
+        }
+    }
+
+    /** The text for a class of this build. A hint that cannot be found is left out, so that its calls are refused. */
+    static String describe(String declaredSchema, Backfills backfills) {
+        ValueShape shape = new ValueShape(declaredSchema);
+        shape.paths.forEach((schema, path) -> {
+            var _ = UserCode.attempt(() -> shape.addHints(path, schema, backfills));
+        });
+        StringBuilder text = new StringBuilder(declaredSchema);
+        shape.hints.forEach((name, value) -> text.append(';').append(name).append('=').append(value));
+        return text.toString();
+    }
+
+    private void addHints(String path, Schema schema, Backfills backfills) {
+        if (schema instanceof Schema.Composite whole) {
+            for (Schema.Component part : whole.components()) {
+                String inside = path(part.schema());
+                addBytes(INITIAL + inside, part.schema(), backfills.initial(inside));
+                addBytes(REPLACEMENT + inside, part.schema(), backfills.replacement(inside));
+            }
+        } else if (schema instanceof Schema.Enumeration) {
+            backfills.formerConstants(path).forEach((former, now) -> addName(path, former, now));
+        } else if (schema instanceof Schema.Named named
+                && backfills.newConverter(path, named.stored(), named) instanceof Form form) {
+            Stream.<Class<?>>of(form.type(), form.converter())
+                    .flatMap(type -> Stream.ofNullable(type.getAnnotation(Formerly.class)))
+                    .flatMap(former -> Stream.of(former.value()))
+                    .forEach(name -> addName(path, "$" + name.substring(name.lastIndexOf('.') + 1), named.name()));
+        }
+    }
+
+    /** A former name may be any text, as that of a constant whose field was a text. */
+    private void addName(String path, String former, String now) {
+        hints.put(renaming(path, former), now);
+    }
+
+    private static String renaming(String path, String former) {
+        return RENAMED + path + " " + URLEncoder.encode(former, StandardCharsets.UTF_8);
+    }
+
+    private void addBytes(String hint, Schema schema, @Nullable Object tree) {
+        if (tree != null && isComplete(schema, tree)) {
+            hints.put(hint, HexFormat.of().formatHex(BackfillValue.ofComponent(schema, tree)));
+        }
+    }
+
+    /** Whether a tree leaves no part to be zero by default. */
+    private static boolean isComplete(Schema schema, @Nullable Object tree) {
+        return switch (Conversions.stored(schema)) {
+            case Schema.Option option -> tree == null || isComplete(option.element(), tree);
+            case Schema.Composite whole -> whole.components()
+                    .stream()
+                    .allMatch(part -> isComplete(part.schema(), ValueTrees.part(tree, part.name())));
+            default -> tree != null;
+        };
+    }
+
+    String path(Schema part) {
+        return paths.getOrDefault(part, "");
+    }
+
+    /** The {@code @Backfill} or the initializer of a component; null if it has neither. */
+    byte @Nullable [] initial(Schema component) {
+        return bytes(INITIAL + path(component));
+    }
+
+    /** The {@code @Backfill} of a component; null if it has none. */
+    byte @Nullable [] replacement(Schema component) {
+        return bytes(REPLACEMENT + path(component));
+    }
+
+    private byte @Nullable [] bytes(String hint) {
+        String hex = hints.get(hint);
+        return hex == null ? null : HexFormat.of().parseHex(hex);
+    }
+
+    /** What this version calls a constant or a converted class of a part, given any name that it has had. */
+    String presentName(Schema part, String name) {
+        return hints.getOrDefault(renaming(path(part), name), name);
+    }
+
+    /** The text for which a constant stands: its former name if it has exactly one, or else its name. */
+    String formerName(Schema.Enumeration part, String constant) {
+        String prefix = renaming(path(part), "");
+        List<String> former = hints.keySet()
+                .stream()
+                .filter(hint -> hint.startsWith(prefix) && constant.equals(hints.get(hint)))
+                .map(hint -> URLDecoder.decode(hint.substring(prefix.length()), StandardCharsets.UTF_8))
+                .toList();
+        return former.size() == 1 ? former.getFirst() : constant;
+    }
+
+    /** The record that a recursion stands for; any other schema itself. Files do not name the enclosing records. */
+    static Schema resolved(Schema schema) {
+        if (!(schema instanceof Schema.Recursion recursion)) {
+            return schema;
+        }
+        return recursion.enclosing.reversed()
+                .stream()
+                .filter(outer -> outer.name().equals(recursion.name) || recursion.enclosing.size() == 1)
+                .findFirst()
+                .orElseThrow(() -> new InconvertibleException("the record " + recursion.name + " contains itself"));
+    }
+
+    /**
+     * Returns the offset after a value.
+     *
+     * @throws io.kay.message.MalformedMessageException if the block has none there
+     */
+    static int skip(Schema schema, Block in, int at) {
+        return skip(schema, in, at, 0);
+    }
+
+    private static int skip(Schema schema, Block in, int at, int depth) {
+        int end = in.capacity();
+        String what = "a value";
+        return switch (schema) {
+            case Schema.Fixed fixed -> BlockCheck.bytes(at, end, fixed.bytes(), what);
+            case Schema.Enumeration all -> {
+                int after = BlockCheck.bytes(at, end, Short.BYTES, what);
+                BlockCheck.constant(in, at, all.constants().size(), what);
+                yield after;
+            }
+            case Schema.Text _ -> BlockCheck.text(in, at, end, what);
+            case Schema.Decimal _ -> BlockCheck.elements(in, at + Short.BYTES, end, 1, what);
+            case Schema.Sequence(Schema.Fixed element) -> BlockCheck.elements(in, at, end, element.bytes(), what);
+            case Schema.Sequence(Schema element) when element.isEmpty() -> BlockCheck.elements(in, at, end, 1, what);
+            case Schema.Sequence(Schema element) -> skipEach(List.of(element), in, at, depth);
+            case Schema.Mapping map -> skipEach(List.of(map.key(), map.value()), in, at, depth);
+            case Schema.Option option -> {
+                int after = BlockCheck.bytes(at, end, 1, what);
+                yield in.getBoolean(at) ? skip(option.element(), in, after, depth) : after;
+            }
+            case Schema.Named named -> skip(named.stored(), in, at, depth);
+            case Schema.Composite whole -> {
+                int next = at;
+                for (Schema.Component part : whole.components()) {
+                    next = skip(part.schema(), in, next, depth);
+                }
+                yield next;
+            }
+            case Schema.Recursion _ -> {
+                BlockCheck.depth(depth + 1, what);
+                yield skip(resolved(schema), in, at, depth + 1);
+            }
+        };
+    }
+
+    private static int skipEach(List<Schema> parts, Block in, int at, int depth) {
+        int next = at + Integer.BYTES;
+        for (int left = BlockCheck.count(in, at, in.capacity(), 1, "a collection"); left > 0; left--) {
+            for (Schema part : parts) {
+                next = skip(part, in, next, depth);
+            }
+        }
+        return next;
+    }
+}

@@ -1,0 +1,112 @@
+package io.kay.storage.migration;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.link.PeerMessages;
+import io.kay.link.Translation;
+import io.kay.message.MessageTypes;
+import io.kay.route.HandlerLists;
+
+/**
+ * Lets two versions of an application understand each other. Each tells the other its {@link Signature}s when they link.
+ * So both know the {@code @Formerly} and {@code @Backfill} of both, and need not know which of them is newer.
+ *
+ * <p>The receiver converts, as a stream keeps its frames and may send them again to yet another version. A sender can
+ * apply the same {@link VersionRules} beforehand, to refuse what would not pass. Any thread.
+ */
+public final class Versions {
+
+    /**
+     * The name of the description in a greeting, where the release Elm takes it for a key that it does not know. Other
+     * rules need another name, as a sender relies on those of its receiver.
+     */
+    public static final String ENTRY = MessageTypes.KEY_OF + "the signatures/1";
+
+    private Versions() {}
+
+    /** One line for each message class of this build, by tag. */
+    public static String describe(MessageTypes messages) {
+        return messages.all().stream().map(type -> Signature.of(type.codec()).line()).collect(Collectors.joining("\n"));
+    }
+
+    /** Reads what {@link #describe} has written. */
+    public static List<Signature> parse(String description) {
+        return description.lines().map(Signature::parse).toList();
+    }
+
+    /** The class of another build with the same name, or else the only one that a rename leads to; null if none. */
+    public static @Nullable Signature counterpart(Signature one, List<Signature> others) {
+        List<Signature> renamed = new ArrayList<>();
+        for (Signature other : others) {
+            if (other.name().equals(one.name())) {
+                return other;
+            } else if (other.formerNames().contains(one.name()) || one.formerNames().contains(other.name())) {
+                renamed.add(other);
+            }
+        }
+        return renamed.size() == 1 ? renamed.getFirst() : null;
+    }
+
+    /** As the other method, for a build that has not yet described itself. */
+    public static PeerMessages translating(PeerMessages equal, MessageTypes ours, String theirs) {
+        return translating(equal, describe(ours), theirs);
+    }
+
+    /**
+     * Adds a translation for each class that differs between two builds.
+     *
+     * @param equal knows the classes that are the same in both
+     */
+    public static PeerMessages translating(PeerMessages equal, String ours, String theirs) {
+        if (ours.equals(theirs)) {
+            return equal;
+        }
+        List<Signature> own = parse(ours);
+        List<Signature> others = parse(theirs);
+        Map<Short, Translation> translations = new HashMap<>();
+        Map<String, String> keys = equal.otherKeys();
+        for (short tag = 0; tag < others.size(); tag++) {
+            Signature other = others.get(tag);
+            Signature mine = counterpart(other, own);
+            if (mine != null && !mine.isSameAs(other) && other.equals(counterpart(mine, others))) {
+                translations.put(tag, new Translation((short) own.indexOf(mine), other.name(), other.kind(),
+                        other.schema(), other.answerSchema(), new Way(other, mine), new Way(mine, other)));
+                keys = HandlerLists.withAlias(keys, other.name(), mine.name());
+            }
+        }
+        return equal.withKeys(keys).with(translations);
+    }
+
+    private record Way(VersionRules calls, VersionRules answers) implements Translation.Way {
+
+        Way(Signature sender, Signature receiver) {
+            this(VersionRules.ofCall(sender, receiver), VersionRules.ofAnswer(receiver, sender));
+        }
+
+        @Override
+        public boolean isPossible() {
+            return Stream.concat(calls.obstacles().stream(), answers.obstacles().stream())
+                    .noneMatch(VersionRules.Obstacle::always);
+        }
+
+        @Override
+        public byte[] call(byte[] payload, boolean asked) {
+            if (asked) {
+                answers.requirePossible();
+            }
+            return calls.convert(payload);
+        }
+
+        @Override
+        public byte[] answer(byte[] answer) {
+            return answers.convert(answer);
+        }
+    }
+}

@@ -14,11 +14,13 @@ import io.kay.route.RegisteredType;
  *
  * @param queues one for each partition, in their order
  */
-record DomainRows(QueryHost host, RegisteredType<?> type, Filters filters, List<ShortPassQueue> queues) {
+record DomainRows(QueryHost host, RegisteredType<?> type, Filters filters, List<ShortPassQueue> queues,
+        TypeVersion.Lazy version) {
 
     DomainRows(QueryHost host, RegisteredType<?> type) {
         this(host, type, new Filters(new QuerySchema(type.definition()), type.definition()),
-                host.partitions.of(type).stream().map(partition -> new ShortPassQueue(host, partition)).toList());
+                host.partitions.of(type).stream().map(partition -> new ShortPassQueue(host, partition)).toList(),
+                new TypeVersion.Lazy(type.definition()));
     }
 
     int number() {

@@ -81,7 +81,7 @@ record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, A
     private CompletableFuture<Partial> call(List<Integer> domains, int all) {
         // A response is on the heap before it can be counted, so those that come at once must be small together.
         long responseBytes = asker.host().budget.forOneQuery() / 3 * domains.size() / (attempt.serial ? 1 : all);
-        byte[] request = QueryProtocol.request(asker.filters().schema(), plan,
+        RemotePlan request = new RemotePlan(asker, plan,
                 new QueryProtocol.Terms(attempt.lease.number, attempt.serial,
                         (int) Math.min(responseBytes, DomainCalls.MAX_BYTES)),
                 domains);

@@ -136,20 +136,25 @@ final class JoinedQuery {
     private Partial read(Set<Lockable> instances, Attempt attempt, Plan plan) {
         Filters filters = queries.rows().filters();
         var _ = filters.of(plan.scope().where()); // a wrong condition fails also without candidates
-        byte[] request = QueryProtocol.request(filters.schema(), plan,
+        RemotePlan remote = new RemotePlan(queries.rows(), plan,
                 new QueryProtocol.Terms(0, true, DomainCalls.MAX_BYTES), List.of());
         List<Integer> domains = queries.domains(scope.domain());
         Sink all = Sink.of(filters, plan, attempt.account());
         Set<Long> seen = new HashSet<>();
         long matches = 0;
         for (Lockable name : instances) {
-            TransactionReads.Found found = read(name, request, domains).orElse(null);
-            if (found != null && seen.add(found.id())
+            TransactionReads.Found found = read(name, remote.request(), domains).orElse(null);
+            while (found != null && !seen.contains(found.id())
                     && (scope.domain() == Id.EVERYWHERE || domains.contains(Id.domain(found.id())))) {
-                Partial part = QueryProtocol.partial(Id.domain(found.id()), found.response(),
+                Partial part = remote.read(Id.domain(found.id()), found.response(),
                         Sink.of(filters, plan, attempt.account()));
-                matches += part.total();
-                all.absorb(part.found());
+                if (part == null) {
+                    found = read(name, remote.request(), domains).orElse(null);
+                } else {
+                    seen.add(found.id());
+                    matches += part.total();
+                    all.absorb(part.found());
+                }
             }
         }
         return new Partial(matches, all, AnswerPage.END);

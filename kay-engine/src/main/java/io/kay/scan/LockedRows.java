@@ -1,5 +1,6 @@
 package io.kay.scan;
 
+import java.util.List;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,9 @@ record LockedRows(Queries queries) implements DomainQueries.Rows {
     public byte[] run(RegisteredType<?> type, byte[] request, DomainQueries.Seen instance) {
         Filters filters = queries.queries(type).rows().filters();
         try {
-            return run(filters, QueryProtocol.plan(filters.schema(), ValueBytes.read(request)), instance);
+            List<?> values = ValueBytes.read(request);
+            byte[] ownFields = QueryProtocol.ifForOtherFields(values, queries.queries(type).rows().version().get());
+            return ownFields != null ? ownFields : run(filters, QueryProtocol.plan(filters.schema(), values), instance);
         } catch (InvalidQueryException e) {
             return Queries.refusal(Queries.otherVersion(filters.schema(), e));
         } catch (RuntimeException e) {

@@ -128,6 +128,24 @@ final class Measure {
         return Arrays.<@Nullable Object>asList(count, exact, real.getSum(), min, max);
     }
 
+    /** The {@link #state} of some rows that all have one value. */
+    static List<@Nullable Object> stateOf(@Nullable Object value, long rows) {
+        boolean isReal = value instanceof Float || value instanceof Double;
+        BigDecimal each = switch (value) {
+            case Number number when !isReal -> new BigDecimal(number.toString());
+            case Duration duration -> Values.seconds(duration.toSeconds(), duration.toNanosPart());
+            case null, default -> BigDecimal.ZERO;
+        };
+        return Arrays.<@Nullable Object>asList(value == null ? 0 : rows, each.multiply(BigDecimal.valueOf(rows)),
+                isReal && value instanceof Number number ? number.doubleValue() * rows : 0.0, value, value);
+    }
+
+    /** The {@link #state} of another version, with its minimum and maximum converted. */
+    static List<@Nullable Object> withExtremes(List<?> state, ValueReader reader) {
+        return Arrays.<@Nullable Object>asList(state.get(0), state.get(1), state.get(2),
+                reader.read(state.get(3)), reader.read(state.get(4)));
+    }
+
     void merge(List<?> state) {
         count += (Long) state.get(0);
         exact = exact.add((BigDecimal) state.get(1));

@@ -65,7 +65,7 @@ record Plan(Kind kind, Scope scope, List<Ordering<?>> keys, List<String> fields,
         return signature(field, true) + (afterAbsent ? " or null" : "");
     }
 
-    private static String nameOfForm(StateField field) {
+    static String nameOfForm(StateField field) {
         FieldForm form = field.form();
         return form == null || form instanceof FieldForms.Keys ? "" : " for " + form.name();
     }

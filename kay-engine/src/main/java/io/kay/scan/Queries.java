@@ -96,6 +96,10 @@ public final class Queries implements DomainCalls.Service {
             return CompletableFuture
                     .completedFuture(domains.size() > 1 ? QueryProtocol.oneByOne() : QueryProtocol.nothingFound());
         }
+        byte[] ownFields = QueryProtocol.ifForOtherFields(request, type.rows().version().get());
+        if (ownFields != null) {
+            return CompletableFuture.completedFuture(ownFields);
+        }
         try {
             FanOut plan = type.compile(attempt, QueryProtocol.plan(type.schema(), request));
             return domains.stream().allMatch(domain -> plan.near(domain) != null)

@@ -44,6 +44,8 @@ final class QueryProtocol {
     private static final int COUNTS_INDEX = 14;
     private static final int DOMAINS_INDEX = 15;
     private static final int TRANSACTION_INDEX = 16;
+    private static final int VERSION_INDEX = 17;
+    private static final String OTHER_FIELDS = "other fields";
     /** The values of a response that has found something. Machines of an earlier version omit the last two. */
     private static final int FOUND_VALUES = 6;
 
@@ -58,13 +60,39 @@ final class QueryProtocol {
 
     private QueryProtocol() {}
 
+    /** A request that only a domain with the same signature takes, as the release Elm makes it. */
     static byte[] request(QuerySchema schema, Plan plan, Terms terms, List<Integer> domains) {
+        return request(schema.type(), plan.signature(schema), plan, terms, domains, null);
+    }
+
+    /** The release Elm checks the signature, and later ones the fingerprint of the {@link TypeVersion} instead. */
+    static byte[] request(String type, String signature, Plan plan, Terms terms, List<Integer> domains,
+            @Nullable Long version) {
         Scope scope = plan.scope();
-        return ValueBytes.of(List.of(schema.type(), plan.signature(schema), plan.kind().name(), tree(scope.where()),
+        return ValueBytes.of(Arrays.asList(type, signature, plan.kind().name(), tree(scope.where()),
                 scope.inspecting(), scope.timeout(),
                 plan.keys().stream().map(key -> List.of(key.field(), key.descending())).toList(), plan.fields(),
                 plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes, scope.staleness(),
-                scope.counts(), domains, scope.transaction() != null));
+                scope.counts(), domains, scope.transaction() != null, version));
+    }
+
+    private static @Nullable Object version(List<?> request) {
+        return request.size() > VERSION_INDEX ? request.get(VERSION_INDEX) : null;
+    }
+
+    /** The response to a request that is meant for other fields; null for any other request. */
+    static byte @Nullable [] ifForOtherFields(List<?> request, TypeVersion own) {
+        return version(request) instanceof Long meant && meant != own.fingerprint()
+                ? ValueBytes.of(List.of(OTHER_FIELDS, own.values()))
+                : null;
+    }
+
+    /** The fields in such a response; null for any other response. */
+    static @Nullable TypeVersion versionIn(byte[] response) {
+        ByteBuffer in = ByteBuffer.wrap(response);
+        return ValueBytes.enterList(in) == 2 && OTHER_FIELDS.equals(ValueBytes.read(in))
+                ? TypeVersion.of((List<?>) Objects.requireNonNull(ValueBytes.read(in)))
+                : null;
     }
 
     /** Machines of an earlier version send none. */
@@ -103,7 +131,7 @@ final class QueryProtocol {
                         .<Ordering<?>>map(key -> new Ordering<>((String) key.get(0), (Boolean) key.get(1)))
                         .toList(),
                 (List<String>) next.next(), (List<@Nullable Object>) next.next(), (Integer) next.next());
-        if (!plan.signature(schema).equals(signature)) {
+        if (version(request) == null && !plan.signature(schema).equals(signature)) {
             throw new InvalidQueryException("It has " + plan.signature(schema) + ", not " + signature, null);
         }
         return plan;
@@ -159,6 +187,11 @@ final class QueryProtocol {
 
     /** What a domain has found; throws its failure. The sink counts each tuple before the next is read. */
     static Partial partial(int domain, byte[] bytes, Sink sink) {
+        return partial(domain, bytes, sink, sink::add);
+    }
+
+    /** The same, with tuples that reach the sink by way of a target. */
+    static Partial partial(int domain, byte[] bytes, Sink sink, Sink.Target tuples) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         boolean explains = ValueBytes.enterList(in) >= FOUND_VALUES;
         if (!"found".equals(ValueBytes.read(in))) {
@@ -166,7 +199,7 @@ final class QueryProtocol {
         }
         long total = (Long) Objects.requireNonNull(ValueBytes.read(in));
         for (int left = ValueBytes.enterList(in); left > 0; left--) {
-            sink.add((List<@Nullable Object>) Objects.requireNonNull(ValueBytes.read(in)));
+            tuples.add((List<@Nullable Object>) Objects.requireNonNull(ValueBytes.read(in)));
         }
         long next = (Long) Objects.requireNonNull(ValueBytes.read(in));
         sink.rowsRead = explains ? (Long) Objects.requireNonNull(ValueBytes.read(in)) : total;

@@ -28,7 +28,7 @@ final class RemotePass {
     /** The one that gets the call. */
     private final int domain;
     private final boolean several;
-    private final byte[] request;
+    private final RemotePlan plan;
     private final Duration timeout;
     private final Attempt attempt;
     private final Sink sink;
@@ -36,13 +36,13 @@ final class RemotePass {
     /** Volatile: written by a link's thread, read by the clock's. */
     private volatile String lastFailure = "";
 
-    RemotePass(QueryHost host, DomainCalls calls, RegisteredType<?> type, List<Integer> domains, byte[] request,
+    RemotePass(QueryHost host, DomainCalls calls, RegisteredType<?> type, List<Integer> domains, RemotePlan plan,
             Duration timeout, Attempt attempt, Sink sink) {
         this.host = host;
         this.calls = calls;
         this.domain = domains.getFirst();
         this.several = domains.size() > 1;
-        this.request = request;
+        this.plan = plan;
         this.timeout = timeout;
         this.attempt = attempt;
         this.sink = sink;
@@ -70,17 +70,18 @@ final class RemotePass {
                     + " has ended; query all domains, or one that runs"));
         } else if (!result.isDone()) {
             UserCode.whenDone(
-                    calls.call(domain, several ? QueryProtocol.SERVICE_OF_MACHINE : QueryProtocol.SERVICE, request,
+                    calls.call(domain, several ? QueryProtocol.SERVICE_OF_MACHINE : QueryProtocol.SERVICE,
+                            plan.request(),
                             timeout),
                     (response, failure) -> host.callbacks.run(() -> answered(response, failure)));
         }
     }
 
-    private Partial read(byte[] response) {
+    private @Nullable Partial read(byte[] response) {
         HeapAccount bytes = attempt.account();
         bytes.take(HeapSize.array(response.length));
         try {
-            return QueryProtocol.partial(domain, response, sink);
+            return plan.read(domain, response, sink);
         } finally {
             bytes.clear();
         }
@@ -90,7 +91,9 @@ final class RemotePass {
         UserCode.Outcome<Partial> outcome = response != null
                 ? UserCode.call(() -> read(response))
                 : new UserCode.Outcome<>(null, failure instanceof CompletionException ? failure.getCause() : failure);
-        if (!(outcome.failure() instanceof DomainCallException unanswered)) {
+        if (outcome.returned() && outcome.value() == null) {
+            call();
+        } else if (!(outcome.failure() instanceof DomainCallException unanswered)) {
             UserCode.complete(result, outcome);
         } else if (unanswered.reason() == DomainCallException.Reason.UNSUPPORTED) {
             result.completeExceptionally(several ? unanswered

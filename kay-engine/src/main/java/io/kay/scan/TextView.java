@@ -8,6 +8,7 @@ import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateLayout;
+import io.kay.state.ValueCodec;
 
 /** A window on a text field that moves from row to row. One thread at a time. */
 final class TextView {
@@ -55,6 +56,14 @@ final class TextView {
             }
             decode(bytes);
         }
+        return length;
+    }
+
+    /** Moves to a text that is in no row, and returns its length. */
+    int moveTo(String text) {
+        byte[] bytes = ValueCodec.TEXT.encode(text);
+        open(MemorySegment.ofArray(bytes), 0);
+        decode(bytes.length);
         return length;
     }
 

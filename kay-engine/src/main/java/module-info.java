@@ -72,7 +72,7 @@ module io.kay.engine {
     exports io.kay.storage.file to io.kay.cluster, io.kay.jdbc, io.kay.test;
     exports io.kay.storage.image to io.kay.cluster;
     exports io.kay.storage.log to io.kay.jdbc;
-    exports io.kay.storage.migration to io.kay.events, io.kay.spring.boot.autoconfigure;
+    exports io.kay.storage.migration to io.kay.cluster, io.kay.events, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.storage.start to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.store to io.kay.cluster, io.kay.test;
     exports io.kay.timer to io.kay.test;

@@ -52,6 +52,7 @@ import io.kay.route.Tracing;
 import io.kay.storage.commit.PodCommits;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.migration.Migrations;
 import io.kay.storage.start.Persistence;
 import io.kay.storage.start.StateLocation;
 import io.kay.storage.start.UpgradeSettings;
@@ -901,12 +902,19 @@ public final class ActorSystemBuilder {
                 publishing, isReadOnly());
     }
 
+    private void requireMigratable() {
+        if (journal != null) {
+            Migrations.requireNone(types.keySet());
+        }
+    }
+
     private Engine buildWhole(boolean dryRun) {
         if (store instanceof StateCopy copy) {
             return buildOn(copy);
         }
         requireUsableDomain();
         requireUsableCommits();
+        requireMigratable();
         Settings settings = settings(dryRun);
         Assembly.requireSupported(settings, journal);
         if (identity != null && !commits && !execution.isVirtual()
@@ -971,12 +979,14 @@ public final class ActorSystemBuilder {
      */
     public List<String> dryRun() {
         requireUsableCommits();
+        requireMigratable();
         JournalSettings wanted = journal;
         journal = null; // an earlier process's journal is read all the same
         try (Engine engine = Interrupts.setAside(() -> buildWhole(true))) {
             publishing.dryRun(engine.parts().partitions);
             return engine.restored().isPresent()
-                    ? Stream.concat(engine.restoreReport().stream(), engine.parts().partitions.duplicates()).toList()
+                    ? Stream.concat(Stream.concat(engine.restoreReport().stream(), engine.parts().examples.stream()),
+                            engine.parts().partitions.duplicates()).toList()
                     : Stream.concat(Stream.of("There is no snapshot"), engine.restoreReport().stream()).toList();
         } finally {
             journal = wanted;

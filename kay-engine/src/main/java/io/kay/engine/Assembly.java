@@ -154,7 +154,9 @@ final class Assembly {
     final ParkingSetup parking;
     private final StuckSetup stuck;
     final StoredState stored;
-    private final Map<ActorTypeDefinition<?>, Dependencies> dependencies;
+    final Map<ActorTypeDefinition<?>, Dependencies> dependencies;
+    /** What a dry run shows of migrated instances. The report of a start has no values. */
+    final List<String> examples = new ArrayList<>();
 
     /** The parts of a system that holds instances; {@code persistence} is null if it has no directory. */
     Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
@@ -395,6 +397,7 @@ final class Assembly {
         } else if (journaled.isPresent()) {
             restore.beginJournal(journaled.get());
         }
+        examples.addAll(restore.examples());
         return restore.finish();
     }
 

@@ -45,6 +45,7 @@ import io.kay.link.DomainStreams;
 import io.kay.parking.ParkedMessages;
 import io.kay.parking.run.ParkingLot;
 import io.kay.persistence.Snapshots;
+import io.kay.plain.OpenTransaction;
 import io.kay.plain.OpenTransaction.Options;
 import io.kay.remote.ClaimedDomain;
 import io.kay.route.RegisteredType;
@@ -52,6 +53,7 @@ import io.kay.route.Registry;
 import io.kay.route.WatchedQuestion;
 import io.kay.transaction.Transactions;
 import io.kay.turn.transaction.DomainTransactions;
+import io.kay.turn.transaction.MigrationProgress;
 
 /**
  * A system that claims its state only when it starts, or when a call needs that state. So a process whose start fails
@@ -120,6 +122,7 @@ final class DeferredEngine extends Engine {
         if (known != null) {
             return restarts && !known.equals(preview) ? claiming.get() : known;
         }
+        OpenTransaction.requireAllowed(); // a migration runs within the claim, and must not begin another
         synchronized (lock) {
             if (failure instanceof Error error) {
                 throw error;
@@ -367,6 +370,11 @@ final class DeferredEngine extends Engine {
     @Override
     public Transactions transactions() {
         return new SystemTransactions(() -> this);
+    }
+
+    @Override
+    public CompletableFuture<List<MigrationProgress>> migrations() {
+        return current().migrations();
     }
 
     @Override

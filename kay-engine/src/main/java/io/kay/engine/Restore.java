@@ -31,6 +31,8 @@ import io.kay.storage.image.ImageWriter;
 import io.kay.storage.image.LogPosition;
 import io.kay.storage.image.MemoryCheck;
 import io.kay.storage.image.RecordedTimes;
+import io.kay.storage.migration.MigrationHistory;
+import io.kay.storage.migration.Migrations;
 import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
@@ -55,6 +57,8 @@ final class Restore {
     private final Events events;
     private final JournalReplay replay;
     private final Upgrade upgrade;
+    private final MigrationHistory history;
+    private final List<String> examples;
     private final LogPosition position;
     /** What the first snapshot may build on. Null if it must be a full one, as when it is to erase dropped values. */
     private final @Nullable Manifest base;
@@ -74,13 +78,20 @@ final class Restore {
         this.found = found;
         SnapshotReader newest = found.newest();
         times = new RecordedTimes(parts.partitions, newest, found.journal());
+        if (found.needsReplay()) {
+            Migrations.requireNone(parts.dependencies.keySet());
+        }
+        history = new MigrationHistory(parts.registry, newest, parts.settings.place().inCluster(),
+                parts.settings.upgrade().discardFields());
+        Migrations migrations = new Migrations(history, parts.dependencies, parts.execution);
         ImageReader reader = null;
         if (newest != null) {
             reader = new ImageReader(parts.routing, parts.partitions, parts.ingress, parts.execution, parts.storage,
-                    parts.settings.memory().chunkBytes(), newest, found.commits(), messages,
+                    parts.settings.memory().chunkBytes(), newest, found.commits(), messages, migrations,
                     found.settings().discardTypes(), this::watch);
             report.addAll(new MemoryCheck(parts.storage, parts.partitions, newest.manifest()).restore(reader));
         }
+        examples = parts.settings.upgrade().dryRun() ? migrations.examples() : List.of();
         ids = new IdReservations(parts.registry, found.ids(), newest, !found.journal().isEmpty());
         if (reader != null) {
             reader.correctIds();
@@ -109,6 +120,11 @@ final class Restore {
         position = new LogPosition(found.directory(), Math.max(found.journal().nextNumber(), found.log().unusedFile()));
         atCut.add(position);
         busy = reader == null ? List.of() : reader.busy();
+    }
+
+    /** Some migrated instances before and after, if this is a dry run. */
+    List<String> examples() {
+        return examples;
     }
 
     /** A thin snapshot must know whether the rest of the restore changes a store. */
@@ -167,7 +183,7 @@ final class Restore {
 
     private Snapshots snapshots() {
         ImageWriter.Sections sections = new ImageWriter.Sections(parts.settings.name(), parts.registry, parts.blocks,
-                position, times, ids, forwarding);
+                position, times, ids, forwarding, history);
         Cut cut = new Cut(parts.routing, parts.partitions, parts.workers, parts.ingress, parts.timers, parts.panics,
                 parts.endpoint, parts.streams);
         Snapshots snapshots = new Snapshots(

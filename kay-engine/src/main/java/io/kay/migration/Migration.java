@@ -41,6 +41,9 @@ public @interface Migration {
      * Whether it runs beside the traffic once all pods have it, as one transaction for each instance. Then it may call
      * and create other instances, and return a {@code Fate}. It has no parameters.
      *
+     * <p>Until then, handlers and queries see instances that are not migrated. Like any called handler, it may run several
+     * times but takes effect once, cannot ask or offload, and renews the idle time. Its type gets the failure policy undo.
+     *
      * @return false if it runs during the start
      */
     boolean online() default false;

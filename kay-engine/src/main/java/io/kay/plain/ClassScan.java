@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -118,6 +119,28 @@ public final class ClassScan {
             }
         }
         return new FieldUse(reads, writes, captures(reached));
+    }
+
+    /** Whether the methods with a name may change a field. Unlike {@link #use}, that does not depend on a debugger. */
+    boolean mayChange(String method, String name) {
+        Set<MethodScan> reached = reach(method);
+        if (!complete || escapes(reached) || !fields.containsKey(name)) {
+            return true;
+        }
+        Class<?> held = field(name).getType();
+        boolean immutable = held.isPrimitive() || held.isEnum() || held == UUID.class
+                || (!held.isArray() && List.of("java.lang", "java.math", "java.time").contains(held.getPackageName()));
+        return reached.stream()
+                .flatMap(each -> ofState(each).stream())
+                .anyMatch(access -> access.name().equals(name) && (access.writes() || !immutable));
+    }
+
+    /** Whether the methods with a name may read a field that is no state, such as a bean. */
+    boolean mayReadShared(String method) {
+        Set<MethodScan> reached = reach(method);
+        return !complete || escapes(reached) || reached.stream()
+                .flatMap(each -> each.accesses.values().stream())
+                .anyMatch(access -> owners.contains(access.owner()) && !fields.containsKey(access.name()));
     }
 
     private static boolean escapes(Set<MethodScan> reached) {

@@ -17,6 +17,8 @@ public abstract class OpenTransaction extends Caller {
 
     private static final ScopedValue<Optional<OpenTransaction>> CURRENT = ScopedValue.newInstance();
 
+    /** Why the running code must not use any instance. */
+    private static final ScopedValue<String> FORBIDDEN = ScopedValue.newInstance();
     /** Spares the senders of a process without lambdas the lookup. A thread needs to see only its own write. */
     private static boolean used;
 
@@ -49,7 +51,24 @@ public abstract class OpenTransaction extends Caller {
     protected OpenTransaction() {}
 
     public static @Nullable OpenTransaction current() {
-        return used && CURRENT.isBound() ? CURRENT.get().orElse(null) : null;
+        if (!used || !CURRENT.isBound()) {
+            return null;
+        }
+        requireAllowed();
+        return CURRENT.get().orElse(null);
+    }
+
+    /** Runs code whose calls, sends and queries throw with a reason. Each of them asks for the {@link #current} one. */
+    public static void forbidding(String reason, Runnable code) {
+        used = true;
+        ScopedValue.where(CURRENT, Optional.empty()).where(FORBIDDEN, reason).run(code);
+    }
+
+    /** Throws within {@link #forbidding}. */
+    public static void requireAllowed() {
+        if (FORBIDDEN.isBound()) {
+            throw new IllegalStateException(FORBIDDEN.get());
+        }
     }
 
     /** Runs code within a transaction, or with null outside any. */

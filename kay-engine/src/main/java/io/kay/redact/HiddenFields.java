@@ -45,7 +45,9 @@ public final class HiddenFields {
     /** Nothing is hidden. */
     public static final HiddenFields NONE = new HiddenFields(Map.of(), null);
 
-    private static final HiddenFields WHOLE = new HiddenFields(Map.of(), null);
+    /** All is hidden. */
+    public static final HiddenFields WHOLE = new HiddenFields(Map.of(), null);
+
     private static final Set<Class<?>> COLLECTIONS =
             Set.of(RecordList.class, LongMap.class, IdMap.class, TextMap.class);
 

@@ -2,8 +2,10 @@ package io.kay.state;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.LongFunction;
 
 /**
@@ -20,6 +22,21 @@ public record InstanceBytes(StateLayout layout, byte[] row, List<MemorySegment> 
     public static InstanceBytes of(StateLayout layout, MemorySegment chunk, long row, Tails tails) {
         return new InstanceBytes(layout, layout.copy(chunk, row),
                 layout.withTails().map(field -> value(chunk, row, field, tails)).toList());
+    }
+
+    /** All values, as {@link StateReader#read} gives them. */
+    public SequencedMap<String, Object> read() {
+        MemorySegment bytes = MemorySegment.ofArray(row);
+        Map<Integer, MemorySegment> tails = new HashMap<>();
+        for (StateField field : layout.fields()) {
+            if (field.hasTail()) {
+                tails.put(field.offset(), values.get(tails.size()));
+            }
+        }
+        return StateReader.read(layout.fields(), bytes, 0, field -> {
+            MemorySegment tail = tails.get(field.offset());
+            return tail == null ? ListWords.content(bytes, field) : Elements.flat(field, tail.toArray(RowAccess.BYTE));
+        });
     }
 
     /** The stored bytes of one growing value, which may be {@link Pages}. */

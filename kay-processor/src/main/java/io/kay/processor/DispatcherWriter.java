@@ -75,6 +75,7 @@ final class DispatcherWriter {
         received().forEach(handler -> dispatcher.addMethod(broadcastLoop(handler)));
         questions().forEach(handler -> dispatcher.addMethod(collectLoop(handler)));
         new AlarmWriter(actor, undo).addToDispatcher(dispatcher, buffers, actor.handlers().size());
+        MigrationCode.addTo(dispatcher, actor);
         return dispatcher.build();
     }
 

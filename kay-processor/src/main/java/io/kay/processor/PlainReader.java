@@ -62,7 +62,8 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
                     : "a handler cannot be overloaded, as stored messages have only its name; rename one, or remove public");
         }
         List<ExecutableElement> handlers =
-                Stream.of(calls, members.handlers(), members.alarmHandlers()).flatMap(List::stream).distinct().toList();
+                Stream.of(calls, members.handlers(), members.alarmHandlers(),
+                        OnlineMigrationCode.methods(mirrors, type)).flatMap(List::stream).distinct().toList();
         Map<String, Reach> reaches = new HashMap<>();
         for (ExecutableElement handler : handlers) {
             new HandlerCheck(mirrors, diagnostics).checkCallable(handler, type, sources.reportable(handler, type));
@@ -87,11 +88,14 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
                         "a method of a plain class cannot be final, as it would run on a reference; remove final");
             }
         }
-        return new PlainModel(members, fields, calls, handlers, reaches);
+        PlainModel model = new PlainModel(members, fields, calls, handlers, reaches);
+        new MigrationCheck(mirrors, diagnostics, sources).check(model);
+        return model;
     }
 
     /** Refuses the annotations of a message on a method that stands for none, where they would do nothing. */
     void checkPlacement(TypeElement type) {
+        new MigrationCheck(mirrors, diagnostics, sources).checkPlacement(type);
         for (ExecutableElement method : ElementFilter.methodsIn(type.getEnclosedElements())) {
             boolean marked = Stream.<Element>concat(Stream.of(method), method.getParameters().stream())
                     .anyMatch(each -> !PlainModel.annotations(each, "Caller", "Essential", "FromBrowser", "MayBeStale")

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -32,6 +33,7 @@ final class PlainWriter {
     private final PlainModel actor;
     private final ClassName name;
     private final CallCode calls;
+    private final MigrationCode migrations;
     private final List<FieldCode> fields;
     private final List<Integer> numbers;
 
@@ -40,6 +42,7 @@ final class PlainWriter {
         this.actor = actor;
         this.name = Names.plain(actor.name());
         this.calls = new CallCode(mirrors, actor);
+        this.migrations = new MigrationCode(mirrors, actor);
         this.fields = actor.fields().stream().map(field -> new FieldCode(field, name.simpleName())).toList();
         this.numbers = IntStream.range(0, actor.handlers().size()).boxed().toList();
     }
@@ -53,7 +56,7 @@ final class PlainWriter {
                         .map(birth -> "\n@io.kay.annotation.Spawn void firstUse$(" + birth
                                 + " birth) { born$(initial$); }\n")
                         .orElse("")
-                + instance();
+                + migrations.members() + instance();
         return (name.packageName().isEmpty() ? "" : "package " + name.packageName() + ";\n\n") + annotations + "\n"
                 + new Converters(mirrors).repeat(actor.type())
                 + (mirrors.isPublic(actor.type()) ? "public " : "") + "abstract class " + name.simpleName() + " {\n\n"
@@ -81,7 +84,7 @@ final class PlainWriter {
                 private final Instance$ template$;
 
                 %3$s(%4$s) {
-                    initial$ = new Instance$(%5$s);
+                    initial$ = %5$s;
                     Instance$ it = template$ = initial$.copy$();
                     it.row$ = this;
                 %6$s%7$s}
@@ -92,7 +95,8 @@ final class PlainWriter {
                 %8$s}
                 """
                 .formatted(actor.name(), bits(PlainField::holdsObject), name.simpleName(),
-                        actor.parameters(actor.constructor()), PlainModel.arguments(actor.constructor()),
+                        actor.parameters(actor.constructor()), 
+                        migrations.unlessBlank() + "new Instance$(" + PlainModel.arguments(actor.constructor()) + ")",
                         join(fields, "", FieldCode::clear).indent(4),
                         join(numbers, "", "    own$%s = it.copy$();\n"::formatted),
                         join(numbers, "", "    if (USE$%1$s.uses(OBJECTS$)) own$%1$s = null;\n"::formatted),
@@ -164,7 +168,9 @@ final class PlainWriter {
         Reach reach = actor.reaches().getOrDefault(Names.WRAPPER + method.getSimpleName(), Reach.UNKNOWN);
         Predicate<PlainField> used = field -> reach.used().contains(field.name());
         Predicate<PlainField> written = field -> reach.written().contains(field.name());
-        Signature signature = actor.calls().contains(method) ? ofCall(method) : ofMarked(method, number);
+        Optional<OnlineMigrationCode> online = OnlineMigrationCode.of(mirrors, method);
+        Signature signature = online.isPresent() ? ofOnline(online.get(), number)
+                : actor.calls().contains(method) ? ofCall(method) : ofMarked(method, number);
         boolean returns = !actor.result(method).equals(TypeName.VOID);
         return """
 
@@ -198,7 +204,9 @@ final class PlainWriter {
                 }
                 """
                 .formatted(number, method.getSimpleName(), signature.start, signature.parameters,
-                        calls.isBirth(method) ? "\n    born$(initial$);" : "", bits(used.negate()),
+                        calls.isBirth(method) ? "\n    born$(initial$);"
+                                : online.map(OnlineMigrationCode::prologue).orElse(""),
+                        bits(used.negate()),
                         loads(used).indent(12),
                         returns ? "\n        " + actor.result(method) + " result;" : "",
                         returns ? "result = " + signature.call : signature.call, bits(written.negate()),
@@ -222,6 +230,12 @@ final class PlainWriter {
         }
         return new Signature(start, record + " message, ", copied(call, method, name.nestedClass(record)),
                 actor.result(method).equals(TypeName.VOID) ? "return true;" : "return result;");
+    }
+
+    private Signature ofOnline(OnlineMigrationCode migration, int number) {
+        TypeName result = actor.result(migration.method());
+        return new Signature("@io.kay.annotation.Receive " + result, migration.parameters(),
+                "it.call$" + number + "()", result.equals(TypeName.VOID) ? "" : "return result;");
     }
 
     private Signature ofMarked(ExecutableElement method, int number) {
@@ -289,7 +303,8 @@ final class PlainWriter {
                 """.formatted(actor.name(), becomesActor ? ", io.kay.Actor" : "", name.simpleName(),
                 join(fields, "", FieldCode::memory).indent(4), actor.parameters(actor.constructor()),
                 PlainModel.arguments(actor.constructor()), Names.display(actor.type()),
-                (id + guardedSetters() + Stream.concat(accessors, marked).collect(Collectors.joining())).indent(4));
+                (id + guardedSetters() + migrations.ofInstance()
+                        + Stream.concat(accessors, marked).collect(Collectors.joining())).indent(4));
     }
 
     /** A handler may call the setter of its key too, perhaps through a mapper. */

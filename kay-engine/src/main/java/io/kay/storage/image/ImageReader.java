@@ -32,6 +32,7 @@ import io.kay.door.Policy;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
+import io.kay.plain.MigrationMethod;
 import io.kay.plain.PlainDefinition;
 import io.kay.reply.CommittedReplies;
 import io.kay.route.EncodedMessage;
@@ -40,12 +41,12 @@ import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.TypeNames;
-import io.kay.storage.migration.Backfills;
-import io.kay.storage.migration.InstanceConversion;
 import io.kay.storage.migration.KeyMigration;
 import io.kay.storage.migration.LayoutMigration;
+import io.kay.storage.migration.Migrations;
 import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.migration.StoredRequests;
+import io.kay.storage.migration.TypeMigration;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.StoredSection;
@@ -78,6 +79,7 @@ public final class ImageReader {
     private final Manifest manifest;
     private final Set<String> discarded;
     private final StoredMessages messages;
+    private final Migrations migrations;
     private final LaneReader lanes;
     private final ChunkLoader loader;
     private final StoredRequests requests;
@@ -105,7 +107,8 @@ public final class ImageReader {
      */
     public ImageReader(Routing routing, Partitions partitions, Ingress ingress, TimeSource time, ChunkStorage storage,
             int chunkBytes, SnapshotReader snapshot, StoredCommits commits, StoredMessages messages,
-            Set<String> discarded, Consumer<InstanceStore> unconverted) {
+            Migrations migrations, Set<String> discarded, Consumer<InstanceStore> unconverted) {
+        this.migrations = migrations;
         this.unconverted = unconverted;
         this.registry = routing.registry();
         this.blocks = routing.blocks();
@@ -169,12 +172,15 @@ public final class ImageReader {
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
             boolean used = count(type) > 0 || transactions(type).hasUnfinished();
+            if (now != null) {
+                migrations.plan(now, snapshot, type, used, report);
+            }
             if (now != null && clustered) {
                 KeyMigration.shardRefusal(now.name(), messages.keys().of(now), KeySchema.of(now.definition()))
                         .ifPresent(refusals::add);
             }
             if (now != null && used) {
-                LayoutMigration layout = migration(type, now);
+                LayoutMigration layout = migrations.of(now).layout();
                 String ofKey = keyMigration(now, layout).refusal(clustered);
                 String refusal = ofKey.isEmpty() ? layout.refusal() : ofKey;
                 if (!refusal.isEmpty()) {
@@ -185,11 +191,6 @@ public final class ImageReader {
         if (!refusals.isEmpty()) {
             throw new SnapshotException(mismatch(String.join("\n", refusals)));
         }
-    }
-
-    private static LayoutMigration migration(Manifest.Type old, RegisteredType<?> now) {
-        return new LayoutMigration(now.name(), old.layout(), now.definition().layout(),
-                Backfills.of(now.definition().type()));
     }
 
     private String mismatch(String reason) {
@@ -256,11 +257,10 @@ public final class ImageReader {
     }
 
     private void type(Manifest.Type old, RegisteredType<?> type) {
-        LayoutMigration migration = migration(old, type);
-        KeyMigration key = keyMigration(type, migration);
-        OpenPanicsReader open = new OpenPanicsReader(PanicChanges.read(old, snapshot, commits),
-                new InstanceConversion(type.name(), migration, old.layout(), type.definition().layout()),
-                commits::allocate);
+        TypeMigration migration = migrations.of(type);
+        KeyMigration key = keyMigration(type, migration.layout());
+        OpenPanicsReader open =
+                new OpenPanicsReader(PanicChanges.read(old, snapshot, commits), migration, commits::allocate);
         try {
             instances(old, type, migration, key.isChanged(), open);
         } catch (SnapshotException e) {
@@ -334,7 +334,7 @@ public final class ImageReader {
         partition.mailbox().counters().publish(store.count(), store.bytes());
     }
 
-    private void instances(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, boolean rekeyed,
+    private void instances(Manifest.Type old, RegisteredType<?> type, TypeMigration migration, boolean rekeyed,
             OpenPanicsReader open) {
         long instances = count(old);
         if (rekeyed) {
@@ -359,17 +359,21 @@ public final class ImageReader {
             panics(old, type, partitions.of(type).stream().map(Partition::store).toList(), open);
         } else {
             report.add(type.name() + ": " + instances + " instances converted");
-            migration.changes().forEach(change -> report.add(type.name() + ": " + change));
-            messages.losses().follow(type.name(), migration.fields());
+            migration.layout().changes().forEach(change -> report.add(type.name() + ": " + change));
+            messages.losses().follow(type.name(), migration.losses());
             if (type.definition() instanceof PlainDefinition) {
                 messages.losses().notePlain(type.name());
             }
             migrate(old, type, migration, open);
+            for (MigrationMethod method : migration.methods()) {
+                report.add(type.name() + ": " + method + " ran on " + instances + " instances");
+                messages.losses().discarded(); // the former values are gone, so the start keeps a copy
+            }
         }
     }
 
     /** Restores instances in their old layout and converts them one by one. */
-    private void migrate(Manifest.Type old, RegisteredType<?> type, LayoutMigration migration, OpenPanicsReader open) {
+    private void migrate(Manifest.Type old, RegisteredType<?> type, TypeMigration migration, OpenPanicsReader open) {
         try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
             List<InstanceStore> before = new ArrayList<>();
             for (Manifest.Store store : stores(old)) {
@@ -378,14 +382,11 @@ public final class ImageReader {
                 as.restore(store.image(), snapshot.loader(memory), changes(store));
                 before.add(as);
             }
+            migrations.checkOnline(type, before, report);
             panics(old, type, before, open);
+            before.forEach(from -> requests.converting(from, type));
+            migration.convert(before, partitions.of(type).stream().map(Partition::store).toList(), unborn);
             for (Partition partition : partitions.of(type)) {
-                InstanceStore from = before.get(partition.mailbox().index());
-                requests.converting(from, type);
-                for (int row = 0; migration.drops() && row < from.count(); row++) {
-                    migration.countDropped(InstanceConversion.instance(from, row));
-                }
-                partition.store().takeOver(from, row -> open.conversion().convert(from, partition.store(), row));
                 partition.turn().alarms().converted(partitions.timers().ticks().resumed() / 1000);
             }
         }

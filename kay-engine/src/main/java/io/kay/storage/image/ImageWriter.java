@@ -24,6 +24,7 @@ import io.kay.panic.RollbackFormat;
 import io.kay.reply.PendingReply;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Registry;
+import io.kay.storage.migration.MigrationHistory;
 import io.kay.storage.migration.StoredBackfills;
 import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.snapshot.Manifest;
@@ -57,7 +58,8 @@ public final class ImageWriter {
      * @param forwarding null without a cluster
      */
     public record Sections(String system, Registry registry, BlockPool blocks, LogPosition position,
-            RecordedTimes times, IdReservations ids, @Nullable ForwardingSection forwarding) {}
+            RecordedTimes times, IdReservations ids, @Nullable ForwardingSection forwarding,
+            MigrationHistory migrations) {}
 
     public ImageWriter(Sections sections, EngineImage image, SnapshotWriter writer) {
         this.sections = sections;
@@ -90,6 +92,7 @@ public final class ImageWriter {
             sections.times().write(writer);
         }
         sections.ids().write(writer);
+        sections.migrations().write(writer);
         writer.section("replies", out -> replies(out, isLast));
         writer.section(Manifest.CLOCK, out -> sections.times().writeClock(out, image.uptime()));
         sections.times().writeOutages(writer);

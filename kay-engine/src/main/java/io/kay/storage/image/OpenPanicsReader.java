@@ -18,6 +18,7 @@ import io.kay.state.InstanceBytes;
 import io.kay.state.StateBefore;
 import io.kay.storage.migration.InstanceConversion;
 import io.kay.storage.migration.StoredMessages;
+import io.kay.storage.migration.TypeMigration;
 import io.kay.store.InstanceStore;
 import io.kay.turn.run.Partition;
 
@@ -28,20 +29,20 @@ import io.kay.turn.run.Partition;
 final class OpenPanicsReader {
 
     private final List<StoredPanic> panics;
-    private final InstanceConversion conversion;
+    private final TypeMigration conversion;
     private final LongFunction<MemorySegment> memory;
     /** By number of the panic. */
     private final Map<Long, InstanceConversion.Rollback> rollbacks = new HashMap<>();
 
     /** A reader that gets memory outside the heap, which lasts until the panics are open, from a function. */
-    OpenPanicsReader(List<StoredPanic> panics, InstanceConversion conversion, LongFunction<MemorySegment> memory) {
+    OpenPanicsReader(List<StoredPanic> panics, TypeMigration conversion, LongFunction<MemorySegment> memory) {
         this.panics = panics;
         this.conversion = conversion;
         this.memory = memory;
     }
 
     /** How the instances of the panic's actor type are converted. */
-    InstanceConversion conversion() {
+    TypeMigration conversion() {
         return conversion;
     }
 

@@ -18,8 +18,8 @@ import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
 import io.kay.state.StateBefore;
 import io.kay.state.StateLayout;
-import io.kay.storage.migration.InstanceConversion;
 import io.kay.storage.migration.StoredMessages;
+import io.kay.storage.migration.TypeMigration;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.SnapshotWriter;
@@ -108,7 +108,7 @@ final class TransactionsReader {
      * @param stores the instances in the stored layout
      * @param unborn is told the ids that are reserved, which may be of other types
      */
-    void restoreChanges(List<Partition> partitions, List<InstanceStore> stores, InstanceConversion conversion,
+    void restoreChanges(List<Partition> partitions, List<InstanceStore> stores, TypeMigration conversion,
             LongConsumer unborn) {
         for (Partition partition : partitions) {
             int index = partition.mailbox().index();
@@ -137,9 +137,9 @@ final class TransactionsReader {
     private final class Converted implements WriteSet.Conversion {
 
         private final InstanceStore store;
-        private final InstanceConversion conversion;
+        private final TypeMigration conversion;
 
-        Converted(InstanceStore store, InstanceConversion conversion) {
+        Converted(InstanceStore store, TypeMigration conversion) {
             this.store = store;
             this.conversion = conversion;
         }
@@ -152,7 +152,7 @@ final class TransactionsReader {
         @Override
         public StateBefore.@Nullable Image state(WriteSet.Change stored) {
             int row = store.find(stored.id());
-            return stored.born() ? conversion.ofBirth(stored.id(), old.layout(), stored.state())
+            return stored.born() ? conversion.ofBirth(stored.id(), stored.state())
                     : row == InstanceStore.NONE ? null : conversion.ofChange(store, row, stored.state());
         }
 

@@ -59,6 +59,9 @@ import io.kay.store.TimerTableImage;
  */
 public final class ManifestWriter {
 
+    /** The section that lists the applied migrations. */
+    public static final String MIGRATIONS = "migrations";
+
     static final String FORMAT = "kay-snapshot";
     static final int VERSION = 7;
     private static final int BEFORE_FORMS = 6;
@@ -96,6 +99,7 @@ public final class ManifestWriter {
     private static int version(Manifest manifest) {
         return manifest.types().stream().anyMatch(it -> it.layout().fields().stream().anyMatch(ManifestWriter::isNew))
                 || manifest.stores().stream().anyMatch(store -> store.image().paged())
+                || manifest.sections().stream().anyMatch(section -> section.name().equals(MIGRATIONS))
                 || manifest.messageTypes().stream().anyMatch(type -> type.schema().contains("<")) ? VERSION
                         : BEFORE_FORMS;
     }

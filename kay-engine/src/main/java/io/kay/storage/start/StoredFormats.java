@@ -30,7 +30,7 @@ public final class StoredFormats {
 
     /** The names of all sections that this package reads. */
     private static final Pattern SECTIONS = Pattern.compile("journal|given|replies|lost-replies|timers|panics|streams"
-            + "|open-panics|outages|backfills"
+            + "|open-panics|outages|backfills|migrations"
             + "|commits|clock|forwarding|times|ids-\\d+|(user|essential|sweeps|transactions)-\\d+-\\d+|sent-\\d+-(user|essential)");
 
     private StoredFormats() {}

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.kay.RefusedException;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.extension.Spelling;
+import io.kay.plain.MigrationMethod;
 import io.kay.state.StateField;
 import io.kay.state.StateReader;
 import io.kay.store.InstanceStore;
@@ -30,7 +31,17 @@ public record UniqueRule(String name, String label, List<String> members, List<U
 
     /** The rules of an actor type; mostly none. */
     public static List<UniqueRule> of(ActorTypeDefinition<?> type) {
-        return UniqueDeclarations.read(type);
+        return UniqueDeclarations.read(type).stream().map(rule -> rule.after(MigrationMethod.of(type))).toList();
+    }
+
+    /** A start's migration changes values without their claims. So the rule counts as a new one, which claims them all. */
+    private UniqueRule after(List<MigrationMethod> migrations) {
+        return migrations.reversed()
+                .stream()
+                .filter(migration -> migration.mayChange(members))
+                .findFirst()
+                .map(last -> new UniqueRule(name + " after " + last.number(), label, members, parts))
+                .orElse(this);
     }
 
     /** Whether it has only this text. Queries then compare that by its {@link #spelling}. */

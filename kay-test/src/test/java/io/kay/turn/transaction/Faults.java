@@ -12,7 +12,7 @@ import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.route.KeySuffix;
 import io.kay.state.StateBefore;
-import io.kay.storage.migration.InstanceConversion;
+import io.kay.storage.migration.TypeMigration;
 import io.kay.store.InstanceStore;
 import io.kay.turn.HandlerRun;
 import io.kay.turn.TurnState;
@@ -73,7 +73,7 @@ public final class Faults {
         return progress;
     }
 
-    public static StateBefore.Image unchanged(InstanceConversion conversion, InstanceStore store, int row,
+    public static StateBefore.Image unchanged(TypeMigration conversion, InstanceStore store, int row,
             StateBefore.Image state) {
         return state;
     }

@@ -1,0 +1,134 @@
+package io.kay.storage.migration;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.ParameterizedType;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.KeyAddress;
+import io.kay.annotation.Formerly;
+import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.form.ValueTexts;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
+import io.kay.state.StateReader;
+import io.kay.upgrade.Backfill;
+
+/**
+ * Makes the argument of a migration from a value as {@link StateReader} gives it. Stored layouts do not name classes, so
+ * any class with the right shape will do. Runs code of the user.
+ */
+final class FormerValues {
+
+    /** The type of the key, by actor class. */
+    private static final ClassValue<ValueType> KEYS = new ClassValue<>() {
+        @Override
+        protected ValueType computeValue(Class<?> actor) {
+            return ValueTypes.of(Objects.requireNonNull(ActorTypeDefinitions.of(actor).key()).type());
+        }
+    };
+
+    private FormerValues() {}
+
+    /** Throws an {@link IllegalArgumentException} that names the path if the type cannot hold the value. */
+    static @Nullable Object of(String path, ValueType type, @Nullable Object shown) {
+        if (type instanceof ValueType.Option option) {
+            return option.wrap(shown == null ? null : of(path, option.element(), shown));
+        } else if (shown == null) {
+            throw new IllegalArgumentException("The stored " + path + " is absent; declare it as @Nullable");
+        }
+        return switch (type) {
+            case ValueType.Simple simple -> simple(path, simple, shown);
+            case ValueType.Converted converted when converted.form().isShownAsItself() -> simple(path,
+                    new ValueType.Simple(type.type(), type.type()), shown);
+            case ValueType.Converted converted ->
+                converted.form().fromStored(Objects.requireNonNull(of(path, converted.stored(), shown)));
+            case ValueType.Sequence all when shown instanceof List || shown instanceof byte[] -> all.create(
+                    all.elements(shown).stream().map(each -> of(path + "[]", all.element(), each)).toList());
+            case ValueType.Mapping map when shown instanceof Map<?, ?> entries -> {
+                Map<@Nullable Object, @Nullable Object> result = new LinkedHashMap<>();
+                entries.forEach((key, value) -> result.put(
+                        key instanceof String text ? parse(map.key(), text) : of(path + ".key", map.key(), key),
+                        of(path + ".value", map.value(), value)));
+                yield result;
+            }
+            case ValueType.Composite whole when shown instanceof Map<?, ?> parts -> composite(path, whole, parts);
+            default -> throw mismatch(path, type, shown);
+        };
+    }
+
+    /** The value of a {@code @Backfill}, or of a map's key that is stored as a text. */
+    static @Nullable Object parse(ValueType type, String text) {
+        return switch (type) {
+            case ValueType.Option option -> option.wrap(parse(option.element(), text));
+            case ValueType.Converted converted when !converted.form().isOfJdk() ->
+                converted.form().fromStored(Objects.requireNonNull(parse(converted.stored(), text)));
+            default -> type.type() == Duration.class ? BackfillValue.duration(text) : ValueTexts.parse(box(type), text);
+        };
+    }
+
+    private static Object composite(String path, ValueType.Composite whole, Map<?, ?> parts) {
+        Set<Object> unused = new HashSet<>(parts.keySet());
+        List<@Nullable Object> values = new ArrayList<>();
+        for (ValueType.Component part : whole.components()) {
+            String name = names(part.field()).filter(parts::containsKey).findFirst().orElse(part.name());
+            Backfill backfill = part.field().getAnnotation(Backfill.class);
+            values.add(!unused.remove(name) && backfill != null ? parse(part.type(), backfill.value())
+                    : of(path + "." + name, part.type(), parts.get(name)));
+        }
+        if (!unused.isEmpty()) {
+            throw new IllegalArgumentException("The stored " + path + " has " + unused + ", which "
+                    + whole.type().getSimpleName() + " lacks; take a record with the components " + parts.keySet());
+        }
+        return whole.create(values);
+    }
+
+    /** The present name of a field, and then its former ones. */
+    static Stream<String> names(Field field) {
+        Formerly formerly = field.getAnnotation(Formerly.class);
+        return Stream.concat(Stream.of(field.getName()), formerly == null ? Stream.of() : Stream.of(formerly.value()));
+    }
+
+    private static Object simple(String path, ValueType.Simple type, Object shown) {
+        Class<?> wanted = box(type);
+        if (wanted.isInstance(shown)) {
+            return shown;
+        } else if (wanted.isEnum() && shown instanceof String name) {
+            return ValueTexts.parse(wanted, name);
+        } else if (wanted == Double.class && shown instanceof Float number) {
+            return number.doubleValue();
+        } else if (wanted == KeyAddress.class && type.generic() instanceof ParameterizedType generic) {
+            Class<?> actor = (Class<?>) generic.getActualTypeArguments()[0];
+            return new KeyAddress<>(actor, Objects.requireNonNull(of(path, KEYS.get(actor), shown)));
+        }
+        // The layout may have a wider or a narrower whole number, as for the keys of a Map<Integer, ?>.
+        boolean small = shown instanceof Byte || shown instanceof Short || shown instanceof Integer;
+        if ((small || shown instanceof Long) && (wanted == Long.class || wanted == Integer.class
+                || wanted == Short.class || wanted == BigDecimal.class || (small && wanted == Double.class))) {
+            return ValueTexts.parse(wanted, shown.toString());
+        }
+        throw mismatch(path, type, shown);
+    }
+
+    private static Class<?> box(ValueType type) {
+        return type.type().isPrimitive() ? MethodType.methodType(type.type()).wrap().returnType() : type.type();
+    }
+
+    private static IllegalArgumentException mismatch(String path, ValueType type, Object shown) {
+        String stored = shown instanceof List ? "List"
+                : shown instanceof Map ? "Map or record" : shown.getClass().getSimpleName();
+        return new IllegalArgumentException("The stored " + path + " has the type " + stored + ", not "
+                + type.type().getSimpleName() + "; give the parameter the type that the field had");
+    }
+}

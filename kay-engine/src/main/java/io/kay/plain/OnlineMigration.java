@@ -12,8 +12,8 @@ import io.kay.state.StateLayout;
  * A migration that runs beside the traffic. The processor gives it a handler, and a hidden boolean in each row. That
  * mark is set while the instance has yet to be migrated, so it is clear in a new instance.
  *
- * @param call the only object that the handler accepts. Any message that is sent arrives as a copy, so nobody but the
- *     engine can run the migration
+ * @param call the only object that the handler accepts. A message from a page, a route or a store is another object,
+ *     so nobody but the engine runs the migration
  */
 public record OnlineMigration(int number, String method, Call call) {
 

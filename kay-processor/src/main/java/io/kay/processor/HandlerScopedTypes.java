@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
@@ -43,9 +44,10 @@ record HandlerScopedTypes(Mirrors mirrors) {
                 || ElementFilter.methodsIn(type.getEnclosedElements()).stream().anyMatch(this::isHandler);
     }
 
-    /** Whether a method handles a message, a birth or an alarm. */
+    /** Whether a method handles a message, a birth or an alarm, or is an online migration. */
     boolean isHandler(Element method) {
-        return Stream.of(Names.RECEIVE, Names.SPAWN, Names.ON_ALARM).anyMatch(marker -> mirrors.has(method, marker));
+        return Stream.of(Names.RECEIVE, Names.SPAWN, Names.ON_ALARM).anyMatch(marker -> mirrors.has(method, marker))
+                || (method instanceof ExecutableElement marked && OnlineMigrationCode.of(mirrors, marked).isPresent());
     }
 
     /** A class and what it inherits from. */

@@ -71,7 +71,7 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
         return switch (target) {
             case Target.Root _,Target.Types _,Target.Type _,Target.Panic _,Target.Pages _ -> false;
             case Target.Timers _,Target.Timer _,Target.Cluster _,Target.Machine _,Target.Voters _ -> false;
-            case Target.Nothing _,Target.NothingOfType _ -> false;
+            case Target.Migrations _,Target.Nothing _,Target.NothingOfType _ -> false;
             default -> true;
         };
     }

@@ -37,6 +37,7 @@ final class SystemRoutes {
                 delegate.samples().handlers(delegate.requireType(type).name(), query.secondsNumber());
             case Target.DeadLetters() -> delegate.samples().deadLetters(query.limitNumber(), show);
             case Target.Due() -> delegate.samples().due(query.secondsNumber(), show);
+            case Target.Migrations() -> MigrationsDescriptor.of(delegate.instanceOperations(), show);
             case Target.Timers() -> delegate.timers(query.cursor(), query.limitNumber(), show);
             case Target.Timer(String name) -> delegate.timer(name, show);
             case Target.Panics() -> delegate.panics(show);
@@ -72,7 +73,7 @@ final class SystemRoutes {
                 + " hot, backlogged, large, each also below types/{type},"
                 + " due, rates, memory, flow, handlers, types/{type}/handlers, dead-letters,"
                 + " types/{type}/partitions/{n}/queue, panics, panics/{number}, parked, parked/{id},"
-                + " repair,"
+                + " repair, migrations,"
                 + " parked/types/{type}, parked/classes/{class}, snapshots, snapshots/{name}, cluster,"
                 + " cluster/panics, cluster/dead-letters, cluster/types/{type}/instances or cluster/domains/{number}");
     }

@@ -97,6 +97,9 @@ sealed interface Target {
     /** {@code GET kay/due}: Counts timers and alarms by the time until they are due. */
     record Due() implements Target {}
 
+    /** {@code GET kay/migrations}: Shows the progress and the failures of online migrations, in all domains together. */
+    record Migrations() implements Target {}
+
     /**
      * {@code GET kay/timers}: Lists the timers of this domain.
      *
@@ -273,6 +276,7 @@ sealed interface Target {
             case "rates" -> path.length == 1 ? new Rates() : new Nothing();
             case "flow" -> path.length == 1 ? new Flow() : new Nothing();
             case "handlers" -> path.length == 1 ? new Handlers() : new Nothing();
+            case "migrations" -> path.length == 1 ? new Migrations() : new Nothing();
             case "due" -> path.length == 1 ? new Due() : new Nothing();
             case "system" -> path.length == 1 ? new Root() : new Nothing();
             case "pages" -> path.length == 1 ? new Pages() : new Nothing();

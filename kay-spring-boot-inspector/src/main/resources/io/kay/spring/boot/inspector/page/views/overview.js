@@ -3,6 +3,7 @@ import * as format from "../format.js";
 import { html } from "../lit-html.js";
 import { badge, bar, card, heading, loaded, originColumn, sparkline, table, typeLink } from "../parts.js";
 import { counter, rowsOf, series, systems, typeNames } from "../system.js";
+import { migrationsCard } from "./migrations.js";
 import { ranksCard } from "./ranks.js";
 
 /** @param {string} title @param {number[]} points @param {(value?: number) => string} text */
@@ -22,6 +23,7 @@ export const overview = () => html`${heading("Overview", "up to a minute, since 
             ${tile("Workers busy", series("share"), format.percent)}
             ${tile("Oldest message", series("oldestMillis"), format.millis)}
         </div>
+        ${migrationsCard()}
         ${ranksCard()}
         ${card("Types", "", table("Types", typeNames(), [
         ["type", typeLink],

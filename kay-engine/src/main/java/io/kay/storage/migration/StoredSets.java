@@ -6,31 +6,31 @@ import java.util.stream.Collectors;
 
 import io.kay.route.Registry;
 import io.kay.storage.snapshot.SnapshotReader;
-import io.kay.storage.snapshot.SnapshotWriter;
 
 /**
  * The fields that were declared as {@code Set} when a snapshot was written. Sets and lists have the same layout, so any
  * other field may hold duplicates. That includes the sets of Elm, which took over a list as it was.
  *
- * <p>The section has a line of UTF-8 for each, such as {@code Document.readers}. It is left out if there is none.
+ * <p>Each has a line such as {@code set Document.readers} among the {@link StoredBackfills}. Elm skips such a line, but
+ * would refuse a section that it does not know.
  */
 public final class StoredSets {
 
-    private static final String SECTION = "sets";
+    private static final String SECTION = "backfills";
 
     private StoredSets() {}
 
-    /** Lists those of this build. */
-    public static void write(Registry registry, SnapshotWriter writer) {
-        byte[] lines = registry.types()
+    /** The lines for this build. */
+    static String lines(Registry registry) {
+        return registry.types()
                 .stream()
-                .flatMap(type -> Backfills.of(type.type()).sets().stream().map(set -> type.name() + "." + set + "\n"))
+                .flatMap(type -> Backfills.of(type.type()).sets().stream().map(set -> line(type.name(), set) + "\n"))
                 .sorted()
-                .collect(Collectors.joining())
-                .getBytes(StandardCharsets.UTF_8);
-        if (lines.length > 0) {
-            writer.section(SECTION, lines, lines.length);
-        }
+                .collect(Collectors.joining());
+    }
+
+    private static String line(String type, String field) {
+        return "set " + type + "." + field;
     }
 
     /** Tells by its stored name whether a field of an actor type was a set. */
@@ -38,6 +38,6 @@ public final class StoredSets {
         return field -> snapshot.section(SECTION)
                 .stream()
                 .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).lines())
-                .anyMatch((type + "." + field)::equals);
+                .anyMatch(line(type, field)::equals);
     }
 }

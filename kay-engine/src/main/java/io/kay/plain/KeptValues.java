@@ -1,6 +1,7 @@
 package io.kay.plain;
 
 import java.lang.invoke.MethodType;
+import java.lang.reflect.AnnotatedElement;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,10 +27,12 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.annotation.Formerly;
 import io.kay.form.Form;
 import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
+import io.kay.upgrade.Backfill;
 
 /**
  * Writes the answers and the content of lambdas' requests as text, since no codec is generated for them. An answer names
@@ -64,12 +67,29 @@ public final class KeptValues {
             Map.entry(Id.class, text -> new Id<>(Long.parseLong(text))),
             Map.entry(byte[].class, text -> Base64.getDecoder().decode(text)));
 
+    /** What a text is for. */
+    private enum Purpose {
+        ANSWER,
+        /** Content, with all its parts under their present names. */
+        CONTENT,
+        /** Content as a version would write it that lacks the parts which have their {@link Backfill}. */
+        BEFORE_ADDITIONS,
+        /** The same, of a version from before each {@link Formerly}. */
+        BEFORE_RENAMES
+    }
+
+    /** An argument of a parameter with a {@link Backfill}, as a part of some content. */
+    public record Backfilled(@Nullable Object value, Backfill backfill) {}
+
+    private final Purpose purpose;
     /** Whether equal values must give one text: 10.50 is then 10.5, and sets and maps have no order. */
     private final boolean byValue;
     private int depth;
+    private boolean metRename;
 
-    private KeptValues(boolean byValue) {
-        this.byValue = byValue;
+    private KeptValues(Purpose purpose) {
+        this.purpose = purpose;
+        this.byValue = purpose != Purpose.ANSWER;
     }
 
     public static ValueType typeOf(Class<?> type) {
@@ -97,17 +117,87 @@ public final class KeptValues {
     }
 
     public static String ofAnswer(ValueType type, @Nullable Object answer) {
-        return new KeptValues(false).write(type, boxed(type) == Void.class ? null : answer);
+        return new KeptValues(Purpose.ANSWER).write(type, boxed(type) == Void.class ? null : answer);
     }
 
     /** A text that is the same for equal content. It is only compared. */
     public static String ofContent(List<? extends @Nullable Object> content) {
-        return new KeptValues(true).write(ANY, content);
+        return new KeptValues(Purpose.CONTENT).write(ANY, content);
+    }
+
+    /**
+     * The texts that earlier versions may have written for the same content. Arguments have no names, so only the last
+     * ones count as added.
+     */
+    public static List<String> ofEarlierContent(List<? extends @Nullable Object> content) {
+        int size = content.size();
+        while (size > 0 && (content.get(size - 1) instanceof Backfilled last ? isDefault(last.value, last.backfill)
+                : isDefault(content.get(size - 1), null))) {
+            size--;
+        }
+        List<?> needed = content.subList(0, size);
+        KeptValues first = new KeptValues(Purpose.BEFORE_ADDITIONS);
+        String text = first.write(ANY, needed);
+        return first.metRename ? List.of(text, new KeptValues(Purpose.BEFORE_RENAMES).write(ANY, needed))
+                : List.of(text);
+    }
+
+    /** Whether a value is what a version without its parameter or component means. */
+    private static boolean isDefault(@Nullable Object value, @Nullable Backfill backfill) {
+        Object present = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+        if (backfill == null || present == null) {
+            return backfill == null && present == null;
+        }
+        try {
+            return ofContent(List.of(present)).equals(ofContent(List.of(parse(actualType(present), backfill))));
+        } catch (RuntimeException _) { // no value of this type has that text
+            return false;
+        }
+    }
+
+    private static Object parse(ValueType type, Backfill backfill) {
+        return type instanceof ValueType.Converted converted && !converted.form().isOfJdk()
+                ? converted.form().fromStored(parse(converted.stored(), backfill))
+                : ValueTexts.parse(boxed(type), backfill.value());
+    }
+
+    private static List<String> formerNames(AnnotatedElement declaration) {
+        Formerly formerly = declaration.getAnnotation(Formerly.class);
+        return formerly == null ? List.of() : List.of(formerly.value());
+    }
+
+    private static List<String> formerNames(Enum<?> constant) {
+        try {
+            return formerNames(constant.getDeclaringClass().getField(constant.name()));
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("Each constant has a field", e);
+        }
+    }
+
+    private String name(String present, List<String> former) {
+        metRename |= !former.isEmpty();
+        return purpose == Purpose.BEFORE_RENAMES && !former.isEmpty() ? former.getFirst() : present;
+    }
+
+    private String component(ValueType.Composite whole, ValueType.Component component, @Nullable Object value) {
+        String text = write(component.type(), value);
+        return switch (purpose) {
+            // A version from before a rename finds the value under the name that it knows.
+            case ANSWER -> names(whole, component)
+                    .map(name -> part(name) + part(text))
+                    .collect(Collectors.joining());
+            case CONTENT -> text.equals(NULL) ? "" : part(component.name()) + part(text);
+            case BEFORE_ADDITIONS, BEFORE_RENAMES ->
+                isDefault(value, component.field().getAnnotation(Backfill.class)) ? ""
+                        : part(name(component.name(), formerNames(component.field()))) + part(text);
+        };
     }
 
     private String write(ValueType type, @Nullable Object value) {
         if (value == null) {
             return NULL;
+        } else if (value instanceof Backfilled argument) {
+            return write(type, argument.value);
         } else if (++depth > MAX_DEPTH) {
             throw new IllegalArgumentException("A " + value.getClass().getSimpleName() + " in a request refers back"
                     + " to itself, or is nested too deeply; make the field that points back transient");
@@ -124,10 +214,8 @@ public final class KeptValues {
             case ValueType.Mapping map -> join("{", true, ((Map<?, ?>) value).entrySet()
                     .stream()
                     .map(each -> part(write(map.key(), each.getKey())) + part(write(map.value(), each.getValue()))));
-            case ValueType.Composite composite -> join("{", true, composite.components().stream().map(each -> {
-                String field = write(each.type(), composite.get(value, each));
-                return byValue && field.equals(NULL) ? "" : part(each.name()) + part(field);
-            }));
+            case ValueType.Composite composite -> join("{", true, 
+                    composite.components().stream().map(each -> component(composite, each, composite.get(value, each))));
         };
         depth--;
         return text;
@@ -154,7 +242,8 @@ public final class KeptValues {
             case Id<?> id -> Long.toString(id.bits());
             case BigDecimal number when byValue -> number.stripTrailingZeros().toString();
             case Number number when byValue && number.doubleValue() == 0 -> "0";
-            case Enum<?> constant -> constant.name();
+            case Enum<?> constant -> purpose == Purpose.ANSWER || purpose == Purpose.CONTENT ? constant.name()
+                    : name(constant.name(), formerNames(constant));
             default -> value.toString();
         };
     }
@@ -185,17 +274,36 @@ public final class KeptValues {
             }
             case ValueType.Composite composite -> {
                 Map<String, String> fields = pairs(text);
-                yield composite.create(composite.components().stream().map(each -> read(each, fields)).toList());
+                yield composite.create(composite.components().stream().map(each -> read(composite, each, fields)).toList());
             }
-            default -> type.type().isEnum() ? ValueTexts.parse(type.type(), after("=", text))
+            default -> type.type().isEnum() ? constant(type.type(), after("=", text))
                     : Objects.requireNonNull(PARSERS.get(boxed(type))).apply(after("=", text));
         };
     }
 
-    /** A field that the writing build did not have must be one that may be absent. */
-    private static @Nullable Object read(ValueType.Component field, Map<String, String> fields) {
-        return read(field.type(), field.type() instanceof ValueType.Option ? fields.getOrDefault(field.name(), NULL)
-                : Objects.requireNonNull(fields.get(field.name()), field.name()));
+    /** A field that the writing build did not have must have a {@link Backfill}, or be one that may be absent. */
+    private static @Nullable Object read(ValueType.Composite whole, ValueType.Component field,
+            Map<String, String> fields) {
+        String text = names(whole, field).map(fields::get).filter(Objects::nonNull).findFirst().orElse(null);
+        Backfill backfill = field.field().getAnnotation(Backfill.class);
+        if (text != null) {
+            return read(field.type(), text);
+        }
+        Object value = backfill == null ? null : parse(field.type().present(), backfill);
+        return field.type() instanceof ValueType.Option option ? option.wrap(value)
+                : Objects.requireNonNull(value, field.name());
+    }
+
+    /** The name of a component, and then those of its former names that no other one has now. */
+    private static Stream<String> names(ValueType.Composite whole, ValueType.Component component) {
+        return Stream.concat(Stream.of(component.name()), formerNames(component.field()).stream()
+                .filter(former -> whole.components().stream().noneMatch(other -> other.name().equals(former))));
+    }
+
+    private static Object constant(Class<?> type, String name) {
+        List<Enum<?>> all = List.of((Enum<?>[]) type.getEnumConstants());
+        return Stream.concat(all.stream().filter(each -> each.name().equals(name)),
+                all.stream().filter(each -> formerNames(each).contains(name))).findFirst().orElseThrow();
     }
 
     private static Class<?> boxed(ValueType type) {

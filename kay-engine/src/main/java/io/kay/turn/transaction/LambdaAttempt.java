@@ -246,7 +246,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         Receipts receipt = new Receipts(request);
         long[] known = receipt.read(this);
         if (known.length > 0) {
-            return (R) receipt.outcome(known, system.classOfApplication());
+            return (R) receipt.outcome(known, system.classOfApplication(), system.domain.routing.refusals());
         }
         R answer;
         try {

@@ -2,6 +2,7 @@ package io.kay.turn.transaction;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import io.kay.plain.KeptValues;
 import io.kay.plain.LambdaRequest;
 import io.kay.reply.InstanceOutcome;
 import io.kay.route.EncodedMessage;
+import io.kay.route.PayloadConverter;
 import io.kay.turn.request.RequestHash;
 
 /**
@@ -22,8 +24,11 @@ import io.kay.turn.request.RequestHash;
  * the transaction has taken effect. The numbers of a receipt are a stored format:
  *
  * <pre>
- * | hash of the content | kind of the outcome | its length in bytes | its bytes, eight in each number |
+ * | hash of the content | kind of the outcome | its length in bytes | its bytes, eight in each number | more hashes |
  * </pre>
+ *
+ * <p>The further hashes are those of the content {@linkplain KeptValues#ofEarlierContent in earlier versions}. They are
+ * left out if they equal the first one. The release Elm neither writes nor reads them.
  */
 final class Receipts {
 
@@ -35,11 +40,27 @@ final class Receipts {
     private final LambdaRequest request;
     private final Receipt.Open receipt;
     private final long content;
+    private final List<Long> earlier;
 
     Receipts(LambdaRequest request) {
         this.request = request;
         this.receipt = new Receipt.Open(KeyEntry.digestOf(request.operation(), request.id().toString()));
-        this.content = RequestHash.digest(KeptValues.ofContent(request.content())).getMostSignificantBits();
+        String text = KeptValues.ofContent(request.content());
+        this.content = hash(text);
+        this.earlier = KeptValues.ofEarlierContent(request.content())
+                .stream()
+                .map(other -> other.equals(text) ? content : hash(other))
+                .toList();
+    }
+
+    private static long hash(String text) {
+        return RequestHash.digest(text).getMostSignificantBits();
+    }
+
+    private boolean hasSameContent(long[] numbers) {
+        int end = Math.ceilDiv(HEAD_BYTES + (int) numbers[2], Long.BYTES);
+        return numbers[0] == content || (end == numbers.length ? earlier.contains(numbers[0])
+                : Arrays.stream(numbers, end, numbers.length).anyMatch(earlier::contains));
     }
 
     /** Returns no numbers for a new request. The birth of its receipt takes the lock, so a repetition waits. */
@@ -68,26 +89,30 @@ final class Receipts {
     }
 
     private void keep(Caller transaction, long kind, byte[] outcome) {
-        long[] numbers = new long[Math.ceilDiv(HEAD_BYTES + outcome.length, Long.BYTES)];
+        List<Long> more = earlier.equals(List.of(content)) ? List.of() : earlier;
+        int end = Math.ceilDiv(HEAD_BYTES + outcome.length, Long.BYTES);
+        long[] numbers = new long[end + more.size()];
         ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Long.BYTES);
-        bytes.putLong(content).putLong(kind).putLong(outcome.length).put(outcome).rewind().asLongBuffer().get(numbers);
+        bytes.putLong(content).putLong(kind).putLong(outcome.length).put(outcome).position(end * Long.BYTES);
+        more.forEach(bytes::putLong);
+        bytes.rewind().asLongBuffer().get(numbers);
         var _ = transaction.call(receipt, new Receipt.Keep(Durations.nanos(request.keep()), numbers));
     }
 
     /** Returns or throws the first outcome. The loader of a class of the application finds the record of a refusal. */
     @Nullable
-    Object outcome(long[] numbers, Class<?> ofApplication) {
+    Object outcome(long[] numbers, Class<?> ofApplication, PayloadConverter refusals) {
         ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Long.BYTES);
         bytes.asLongBuffer().put(numbers);
-        if (bytes.getLong() != content) {
+        if (!hasSameContent(numbers)) {
             throw new RequestConflictException(
                     "The request id was used before with other content. To retry that request, send it unchanged");
         }
-        long kind = bytes.getLong();
+        long kind = bytes.position(Long.BYTES).getLong();
         byte[] outcome = new byte[(int) bytes.getLong()];
         bytes.get(outcome);
         if (kind == REFUSAL) {
-            throw InstanceOutcome.refusal(outcome, ofApplication);
+            throw InstanceOutcome.refusal(outcome, ofApplication, refusals);
         }
         Block block = EncodedMessage.open(outcome);
         block.seek(0);

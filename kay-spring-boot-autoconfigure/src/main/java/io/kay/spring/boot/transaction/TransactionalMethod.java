@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
@@ -27,6 +28,7 @@ import io.kay.form.ValueTypes;
 import io.kay.plain.KeptValues;
 import io.kay.plain.LambdaRequest;
 import io.kay.plain.OpenTransaction;
+import io.kay.upgrade.Backfill;
 
 /**
  * A method with {@code @Transactional("kay")} that can work.
@@ -38,7 +40,7 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
 
     private static final Set<Class<?>> ID_TYPES = Set.of(String.class, UUID.class, long.class, Long.class);
 
-    record Request(int parameter, Duration keep, ValueType answer) {}
+    record Request(int parameter, Duration keep, ValueType answer, List<Optional<Backfill>> backfills) {}
 
     /** Is empty for a method of another manager or of none, and throws for one that cannot work. */
     static Optional<TransactionalMethod> of(Method called, Class<?> type, TransactionAttributeSource attributes) {
@@ -81,7 +83,10 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
         if (!keep.matches("[1-9]\\d*(ms|s|m|h|d)|P.+")) {
             throw refusal(name, "its @RequestId has keep = \"" + keep + "\"; write a time such as \"30m\" or \"7d\"");
         }
-        return new Request(id.getParameterIndex(), DurationStyle.detectAndParse(keep), answer);
+        return new Request(id.getParameterIndex(), DurationStyle.detectAndParse(keep), answer,
+                Stream.of(method.getParameters())
+                        .map(parameter -> Optional.ofNullable(parameter.getAnnotation(Backfill.class)))
+                        .toList());
     }
 
     static IllegalStateException refusal(String name, String problem) {
@@ -95,10 +100,14 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
             return method.get();
         }
         List<@Nullable Object> content = new ArrayList<>();
-        for (Object argument : arguments) {
-            content.add(argument instanceof Principal user ? user.getName() : argument);
+        for (int i = 0; i < arguments.length; i++) {
+            Object value = arguments[i] instanceof Principal user ? user.getName() : arguments[i];
+            Backfill backfill = request.backfills.get(i).orElse(null);
+            if (i != request.parameter) {
+                content.add(backfill == null ? value : new KeptValues.Backfilled(value, backfill));
+            }
         }
-        Object id = content.remove(request.parameter);
+        Object id = arguments[request.parameter];
         return Objects.requireNonNull(OpenTransaction.current())
                 .once(new LambdaRequest(name, id == null ? "" : id, request.keep, content, request.answer), method);
     }

@@ -47,6 +47,7 @@ public final class Registry {
     private final TypeNumbers numbers;
     private final Map<String, Integer> traitNumbers = new TreeMap<>();
     private final MessageTypes messages;
+    private final FormerCalls formerCalls = new FormerCalls();
     private final List<RegisteredType<?>> types = new ArrayList<>();
     private final List<Mailbox> mailboxes = new ArrayList<>();
     private final RegisteredType<?>[][] byNumber;
@@ -191,6 +192,10 @@ public final class Registry {
 
     public MessageTypes messages() {
         return messages;
+    }
+
+    public FormerCalls formerCalls() {
+        return formerCalls;
     }
 
     /** All actor types by name. */

@@ -101,8 +101,8 @@ public final class ImageWriter {
         image.ids().forEach(this::ids);
         if (image.domain() != null) {
             StreamsWriter.write(image.domain(), sections.registry().messages(), isLast, writer);
-            StoredBackfills.write(sections.registry(), writer);
         }
+        StoredBackfills.write(sections.registry(), image.domain() != null, writer);
         ForwardingSection forwarding = sections.forwarding();
         if (forwarding != null) {
             writer.section(Manifest.FORWARDING, out -> forwarding.write(image, out));

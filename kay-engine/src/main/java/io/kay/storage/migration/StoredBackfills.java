@@ -2,6 +2,7 @@ package io.kay.storage.migration;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,7 +21,9 @@ import io.kay.storage.snapshot.SnapshotWriter;
  * The fields with a {@link io.kay.upgrade.Backfill}, as the snapshot of a cluster's domain lists them. An older version
  * must not take their zeros for no loss: the newer one would backfill them a second time.
  *
- * <p>The section has a line of UTF-8 for each, such as {@code Wallet.overdraft}. It is left out if there is none.
+ * <p>The section has a line of UTF-8 for each, such as {@code Wallet.overdraft}. It is left out if it has no line.
+ * {@link StoredSets} and {@link StoredCalls} add lines of their own, which begin with a word and a blank. The release Elm
+ * ignores those, whereas it would refuse another section.
  */
 public final class StoredBackfills {
 
@@ -39,13 +42,17 @@ public final class StoredBackfills {
     private StoredBackfills() {}
 
     /** Lists those of this build. */
-    public static void write(Registry registry, SnapshotWriter writer) {
-        StringBuilder lines = new StringBuilder();
-        for (RegisteredType<?> type : registry.types()) {
-            add(type.name(), type.type(), lines);
-        }
-        for (MessageType message : registry.messages().all()) {
-            add(message.codec().name(), message.codec().type(), lines);
+    public static void write(Registry registry, boolean inCluster, SnapshotWriter writer) {
+        StringBuilder lines = new StringBuilder(StoredSets.lines(registry));
+        StoredCalls.addFormer(registry, lines);
+        if (inCluster) {
+            StoredCalls.addSignatures(registry, lines);
+            for (RegisteredType<?> type : registry.types()) {
+                add(type.name(), type.type(), lines);
+            }
+            for (MessageType message : registry.messages().all()) {
+                add(message.codec().name(), message.codec().type(), lines);
+            }
         }
         byte[] bytes = lines.toString().getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0) {
@@ -64,6 +71,6 @@ public final class StoredBackfills {
         return snapshot.section(SECTION)
                 .stream()
                 .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).lines())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

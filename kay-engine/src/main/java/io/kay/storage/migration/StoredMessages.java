@@ -97,6 +97,9 @@ public final class StoredMessages {
      * @param discard names of classes, as written in the settings
      */
     public static StoredMessages of(@Nullable SnapshotReader snapshot, StoredKeys keys, Set<String> discard) {
+        if (snapshot != null) {
+            StoredCalls.restore(snapshot, keys.registry());
+        }
         return new StoredMessages("snapshot", snapshot == null ? List.of() : snapshot.manifest().messageTypes(), keys,
                 discard, new MessageReport(new Losses(StoredBackfills.read(snapshot))));
     }

@@ -162,7 +162,8 @@ public final class StoredRequests {
         } else if (!before.type().equals(id.type())) {
             changed(type,
                     remembered + ", whose @RequestId was " + before.type() + " and is now " + id.type() + ". " + AGAIN);
-        } else if (!stored.get().schema().equals(codec.schema())) {
+        } else if (!stored.get().schema().equals(codec.schema())
+                && !new FormerCall(codec, stored.get().schema()).isComparable()) {
             report.add(remembered + ", whose components have changed. Their retries are compared by id and class only");
         }
         if (rule != null && rule.keepMicros() != codec.keepMicros()) {

@@ -24,6 +24,7 @@ import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.reply.KeptOutcome;
+import io.kay.route.FormerCalls;
 import io.kay.route.RegisteredType;
 import io.kay.state.RequestTable;
 import io.kay.state.RequestTable.Known;
@@ -56,6 +57,7 @@ public final class Requests {
     private final CarriedHandles handles;
     private final RequestTables tables;
     private final MessageTypes messages;
+    private final FormerCalls former;
     private final RequestLimits limits;
     private boolean fullEntries;
     /** Null if the type has no request ids. */
@@ -77,6 +79,7 @@ public final class Requests {
         this.tables = new RequestTables(turn);
 
         this.messages = services.routing().registry().messages();
+        this.former = services.routing().registry().formerCalls();
         this.limits = new RequestLimits(turn, services.routing().logLimit());
         this.dead = tables.exist() ? new DeadRequests(turn, tables, services) : null;
         this.awaited = new AwaitedRequests(turn, tables, dead, answers);
@@ -283,11 +286,15 @@ public final class Requests {
                         + " If the class was renamed, annotate it with @Formerly"));
     }
 
-    /** Contents cannot be compared if an upgrade has changed the components in between. Short entries keep half of the hash. */
-    private static boolean isSame(Request first, Request again, MessageType type, Object message) {
-        return type.codec().hasNameHash(first.question()) && (first.schema() != again.schema()
-                || (int) first.content() == (int) again.content()
-                || RequestHash.isOfSpelling(first.content(), type.codec(), message));
+    /** Short entries keep half of the hash. */
+    private boolean isSame(Request first, Request again, MessageType type, Object message) {
+        if (!type.codec().hasNameHash(first.question())) {
+            return false;
+        } else if (first.schema() != again.schema()) {
+            return !FormerContent.differs(former, first.schema(), first.content(), type, message);
+        }
+        return (int) first.content() == (int) again.content()
+                || RequestHash.isOfSpelling(first.content(), type.codec(), message);
     }
 
     private void repeat(Found found, Answer<?> asker) {

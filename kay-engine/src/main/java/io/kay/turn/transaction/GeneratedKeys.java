@@ -19,8 +19,10 @@ import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.MessageCodec;
+import io.kay.message.MessageType;
 import io.kay.plain.Creation;
 import io.kay.route.Registry;
+import io.kay.turn.request.FormerContent;
 import io.kay.turn.request.RequestHash;
 
 /**
@@ -71,7 +73,8 @@ public final class GeneratedKeys {
 
     private UUID spawnOnce(Creation creation, String request, Creator creator) {
         UUID digest = KeyEntry.digestOf(creation.type().name(), request);
-        MessageCodec<?> codec = registry.messages().of(creation.call()).codec();
+        MessageType type = registry.messages().of(creation.call());
+        MessageCodec<?> codec = type.codec();
         long content = RequestHash.byValue(codec, creation.call());
         KeyEntry.Keep first = receipt(digest, creator);
         if (first == null) {
@@ -80,9 +83,10 @@ public final class GeneratedKeys {
                     key.getLeastSignificantBits(), codec.nameHash(), codec.schema().hashCode(), content));
             return key;
         }
-        // Contents cannot be compared if an upgrade has changed the parameters in between.
-        if (!codec.hasNameHash((int) first.name())
-                || (first.schema() == codec.schema().hashCode() && first.content() != content)) {
+        boolean differs = first.schema() == codec.schema().hashCode() ? first.content() != content
+                : FormerContent.differs(registry.formerCalls(), (int) first.schema(), first.content(), type,
+                        creation.call());
+        if (differs || !codec.hasNameHash((int) first.name())) {
             throw new RequestConflictException("The request id was used before to create a " + creation.type().name()
                     + " with other content. To retry that request, send it unchanged");
         }

@@ -21,7 +21,10 @@ import io.kay.storage.file.FileProblems;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.migration.Losses;
+import io.kay.storage.migration.Rollout;
+import io.kay.storage.migration.StoredCalls;
 import io.kay.storage.migration.StoredMessages;
+import io.kay.storage.snapshot.SnapshotReader;
 
 /**
  * Answers for what one start drops of the stored state: it refuses, or warns and keeps a copy. One thread.
@@ -73,6 +76,10 @@ public final class Upgrade {
         report.addAll(lines);
         if (settings.dryRun()) { // a start on a remote store makes one too, and must not warn twice
             lines.forEach(line -> LOG.info("Dry run: {}", line));
+            SnapshotReader newest = found.newest();
+            if (newest != null && (settings.onPod() || StoredCalls.isOfCluster(newest))) {
+                report.addAll(Rollout.of(newest, messages));
+            }
             return report;
         }
         ClaimedDomain claim = found.directory().claim();
@@ -82,7 +89,7 @@ public final class Upgrade {
         if (!losses.isEmpty()) {
             String fate = keep(retention);
             lines.forEach(LOG::warn);
-            LOG.warn("This start drops stored values. {}", fate);
+            LOG.warn("This start drops or migrates stored values. {}", fate);
         }
         return report;
     }

@@ -52,6 +52,9 @@ final class ClusterJoining {
         if (store instanceof StateCopy copy) {
             return ClusteredSystem.ofCopy(copy, factory.inBrowser(), this::builderOnStore);
         }
+        if (properties.snapshot().dryRun() && store != null) {
+            throw new DryRunException(PodDryRun.of(store, () -> factory.builder(Path.of(""))));
+        }
         if (properties.snapshot().dryRun()) {
             throw new ClusterStartException("A machine of a cluster cannot make a dry run, as joining is a change.",
                     "Set kay.cluster.enabled to false for it, and kay.snapshot.directory to that of one domain.");

@@ -1,0 +1,127 @@
+package io.kay.storage.migration;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.kay.plain.MigrationMethod;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.route.TypeNumbers;
+import io.kay.state.RequestTable;
+import io.kay.state.StateField;
+import io.kay.storage.snapshot.Manifest;
+import io.kay.storage.snapshot.SnapshotReader;
+
+/**
+ * What a dry run says about the rolling update of a cluster: which calls fail while both versions run, and whether the
+ * old version can come back. It compares declarations, so it also covers what is only stored later. One thread.
+ */
+public final class Rollout {
+
+    private static final String MEANWHILE = "While both versions run, ";
+    private static final String NONE_FAILS = MEANWHILE + "no call fails";
+    private static final String CAN = "The rollout can be undone";
+    private static final String ONLY = CAN + " only ";
+    private static final String CANNOT = "The rollout cannot be undone: ";
+
+    private final Set<String> lines = new LinkedHashSet<>();
+
+    private Rollout() {}
+
+    /** The lines for the snapshot of one domain, which this version has opened. */
+    public static List<String> of(SnapshotReader snapshot, StoredMessages messages) {
+        Registry registry = messages.keys().registry();
+        MigrationHistory history = new MigrationHistory(registry, snapshot, true, Set.of());
+        Rollout rollout = new Rollout();
+        rollout.calls(new RolloutCalls(snapshot, registry));
+        for (RegisteredType<?> type : registry.types()) {
+            if (type.number() == TypeNumbers.LOCAL) { // each version can keep parked messages
+                continue;
+            }
+            snapshot.manifest()
+                    .types()
+                    .stream()
+                    .filter(old -> old.name().equals(type.name()))
+                    .findFirst()
+                    .ifPresentOrElse(old -> rollout.state(old, type, history.due(type)), () -> rollout.lines.add(ONLY + "until a "
+                            + type.name() + " exists, or with kay.snapshot.discard-types=" + type.name()));
+        }
+        if (!messages.losses().isEmpty()) {
+            rollout.lines.add(ONLY + "without the values that this version drops");
+        }
+        return ofAllDomains(rollout.lines);
+    }
+
+    public static boolean isItsLine(String line) {
+        return Stream.of(MEANWHILE, CAN, CANNOT).anyMatch(line::startsWith);
+    }
+
+    /** Keeps the failing calls, and the strictest verdict on undoing. */
+    public static List<String> ofAllDomains(Set<String> lines) {
+        List<String> calls = starting(MEANWHILE, lines).stream().filter(line -> !line.equals(NONE_FAILS)).toList();
+        List<String> undoing = Stream.of(starting(CANNOT, lines), starting(ONLY, lines))
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of(CAN));
+        return Stream.concat(calls.isEmpty() ? Stream.of(NONE_FAILS) : calls.stream(), undoing.stream()).toList();
+    }
+
+    private static List<String> starting(String start, Set<String> lines) {
+        return lines.stream().filter(line -> line.startsWith(start)).toList();
+    }
+
+    private void calls(RolloutCalls calls) {
+        calls.failures().forEach(failure -> lines.add(MEANWHILE + failure));
+        if (!calls.changed().isEmpty()) {
+            lines.add(ONLY + "while no new or changed call waits in an inbox or timer, or with"
+                    + " kay.snapshot.discard-messages=" + String.join(",", calls.changed()));
+        }
+        if (!calls.changedAnswers().isEmpty()) {
+            lines.add(ONLY + "with a loss of the changed answers that request ids keep for "
+                    + String.join(", ", calls.changedAnswers()));
+        }
+    }
+
+    private void state(Manifest.Type old, RegisteredType<?> type, List<MigrationMethod> migrations) {
+        String name = type.name();
+        if (!migrations.isEmpty()) {
+            migrations.forEach(each -> lines.add(CANNOT + "nothing reverses the migration " + name + "." + each.name()));
+            return;
+        }
+        LayoutMigration forth = new LayoutMigration(name, old.layout(), type.definition().layout(),
+                Backfills.of(type.definition().type()));
+        if (forth.isIdentity()) {
+            return;
+        }
+        // The old version knows none of the annotations of this one.
+        LayoutMigration back =
+                new LayoutMigration(name, type.definition().layout(), old.layout(), Backfills.of(Object.class));
+        List<String> added = new ArrayList<>(forth.fields().added());
+        added.removeIf(field -> field.startsWith("#"));
+        if (remembersRequests(type.definition().layout().fields()) && !remembersRequests(old.layout().fields())) {
+            added.add("requests");
+        }
+        if (!added.isEmpty()) {
+            lines.add(ONLY + "while the new fields are empty, or with kay.snapshot.discard-fields="
+                    + added.stream().map(field -> name + "." + field).collect(Collectors.joining(",")));
+        }
+        if (!back.refusal().isEmpty()) {
+            lines.add(CANNOT + "the old version cannot read the changed types in " + name);
+        }
+        for (String change : forth.changes()) {
+            if (change.contains(" is now called ")) {
+                lines.add(CANNOT + "the old version does not know that " + name + "." + change);
+            } else if (change.contains(" and is now ") || change.contains(" may now ")) {
+                lines.add(ONLY + "while all values fit their old type: " + name + "." + change);
+            }
+        }
+    }
+
+    private static boolean remembersRequests(List<StateField> fields) {
+        return fields.stream().anyMatch(field -> field.name().equals(RequestTable.FIELD));
+    }
+}

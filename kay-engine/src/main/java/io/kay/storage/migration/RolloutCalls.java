@@ -1,0 +1,137 @@
+package io.kay.storage.migration;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.message.MessageCodec;
+import io.kay.route.HandlerLists;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.storage.snapshot.SnapshotReader;
+
+/** Finds the calls that fail between this version and the one that wrote a snapshot, by the {@link VersionRules}. */
+final class RolloutCalls {
+
+    private static final String TO_OLD = "from a new pod to an old one";
+    private static final String TO_NEW = "from an old pod to a new one";
+
+    private final List<Signature> own;
+    private final List<Signature> stored;
+    private final boolean converts;
+    private final List<String> failures = new ArrayList<>();
+    private final List<String> changed = new ArrayList<>();
+    private final List<String> changedAnswers = new ArrayList<>();
+
+    RolloutCalls(SnapshotReader snapshot, Registry registry) {
+        List<Signature> described = StoredCalls.signatures(snapshot);
+        converts = !described.isEmpty();
+        own = StoredCalls.signatures(registry);
+        Map<String, String> entries = new LinkedHashMap<>();
+        snapshot.manifest().messageTypes().forEach(entry -> entries.put(entry.className(), entry.schema()));
+        stored = converts ? described : listed(entries);
+        if (!converts) {
+            failures.add("no call is converted, as the stored state is from Elm or an earlier release of kay. So a"
+                    + " call also fails if its answer has changed, which this list may not show. Remedy: update kay"
+                    + " in a rollout of its own");
+        }
+        for (Signature mine : own) {
+            Signature old = partner(mine, own, stored);
+            if (old == null) {
+                fails(mine, TO_OLD, "because it is new", "call it only after the rollout");
+                changed.add(shown(mine));
+            } else {
+                compare(old, mine);
+                handlers(old, entries, mine, registry);
+            }
+        }
+        for (Signature old : stored) {
+            if (partner(old, stored, own) == null) {
+                fails(old, TO_NEW, "because it is gone", "keep it until no running version calls it"
+                        + (converts ? ", or give its successor @Formerly" : ""));
+            }
+        }
+    }
+
+    /** The manifest has no kinds, and only the answers of calls with a request id. */
+    private static List<Signature> listed(Map<String, String> schemas) {
+        return schemas.entrySet()
+                .stream()
+                .filter(entry -> !entry.getKey().contains(" ") && !StoredCalls.isOfParking(entry.getKey()))
+                .map(entry -> Signature.stored(entry.getKey(), MessageCodec.Kind.QUESTION, entry.getValue(),
+                        schemas.get(KeptAnswers.ANSWER_TO + entry.getKey())))
+                .toList();
+    }
+
+    private static @Nullable Signature partner(Signature one, List<Signature> itsBuild, List<Signature> others) {
+        Signature other = Versions.counterpart(one, others);
+        return other != null && one.equals(Versions.counterpart(other, itsBuild)) ? other : null;
+    }
+
+    private void compare(Signature old, Signature mine) {
+        boolean sameCall = old.name().equals(mine.name()) && old.schema().equals(mine.schema());
+        boolean sameAnswer = old.answerSchema().isEmpty() || old.answerSchema().equals(mine.answerSchema());
+        if (!sameCall) {
+            changed.add(shown(mine));
+        }
+        if (!mine.requestId().isEmpty() && !(sameAnswer && old.name().equals(mine.name()))) {
+            changedAnswers.add(shown(mine));
+        }
+        if (converts && !old.isSameAs(mine)) {
+            obstacles(mine, old, TO_OLD);
+            obstacles(old, mine, TO_NEW);
+        } else if (!(sameCall && sameAnswer)) {
+            fails(mine, "between old and new pods", "because it has changed", "change it in the next rollout");
+        }
+    }
+
+    /** Both versions may know a message, while only one handles it in some actor type. */
+    private void handlers(Signature old, Map<String, String> before, Signature mine, Registry registry) {
+        Map<String, String> now = registry.messages().keys();
+        for (RegisteredType<?> type : registry.types()) {
+            boolean handles = HandlerLists.hasHandler(now, type.name(), mine.name());
+            if (handles && HandlerLists.lacksHandler(before, type.name(), old.name())) {
+                fails(mine, TO_OLD, "because it is new in " + type.name(), "send it there only after the rollout");
+            } else if (!handles && HandlerLists.hasHandler(before, type.name(), old.name())) {
+                fails(old, TO_NEW, "because it is gone from " + type.name(), "keep it until no running version sends it");
+            }
+        }
+    }
+
+    private void obstacles(Signature sender, Signature receiver, String way) {
+        for (VersionRules.Obstacle each : VersionRules.ofCall(sender, receiver).obstacles()) {
+            fails(sender, way, (each.always() ? "because " : "if ") + each.reason(), each.remedy());
+        }
+        for (VersionRules.Obstacle each : VersionRules.ofAnswer(receiver, sender).obstacles()) {
+            fails(sender, way, each.always() ? "because " + each.reason()
+                    : "if " + each.reason() + ". It may have taken effect then", each.remedy());
+        }
+    }
+
+    private void fails(Signature call, String way, String when, String remedy) {
+        failures.add(shown(call) + " fails " + way + " " + when + ". Remedy: " + remedy);
+    }
+
+    /** The name without its package, as {@code kay.snapshot.discard-messages} accepts it. */
+    private static String shown(Signature call) {
+        return call.name().substring(call.name().lastIndexOf('.') + 1).replace('$', '.');
+    }
+
+    /** A clause for each way in which a call fails. */
+    List<String> failures() {
+        return failures;
+    }
+
+    /** The calls that the old version lacks, or stores in another way. */
+    List<String> changed() {
+        return changed;
+    }
+
+    /** The same for the answers that request ids keep. */
+    List<String> changedAnswers() {
+        return changedAnswers;
+    }
+}

@@ -14,6 +14,8 @@ import java.lang.annotation.Target;
  * <p>A property has it on its getter. A class is named as in Java: {@code "Expire"}, {@code "Cart.Expire"} or
  * {@code "com.example.Cart.Expire"}.
  *
+ * <p>On an enum constant, it names the stored constants or texts that become this one.
+ *
  * <p>A name that is still in use keeps its values, whatever this annotation says. So give an old name to another
  * property only in a later version. The package {@link io.kay.upgrade} has all rules of the conversion.
  */

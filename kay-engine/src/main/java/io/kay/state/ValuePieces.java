@@ -46,6 +46,40 @@ public final class ValuePieces {
         return elements.flat(from, next);
     }
 
+    /** A piece with one element. */
+    public byte[] element(int index) {
+        return elements.flat(index, index + 1);
+    }
+
+    /**
+     * Copies some elements into a new flat value.
+     *
+     * @param indexes at least one, in the order that the elements shall have
+     * @param memory gives the memory of the result, once
+     */
+    public MemorySegment select(int[] indexes, LongFunction<MemorySegment> memory) {
+        boolean slotted = field.kind().isSlotted();
+        int to = slotted ? SlottedPage.HEADER : 0;
+        long bytes = to;
+        for (int index : indexes) {
+            bytes += elements.elementBytes(elements.place(index)) + (slotted ? SlottedPage.SLOT : 0L);
+        }
+        MemorySegment whole = memory.apply(bytes);
+        for (int i = 0; i < indexes.length; i++) {
+            int place = elements.place(indexes[i]);
+            MemorySegment.copy(value, place, whole, to, elements.elementBytes(place));
+            if (slotted) {
+                whole.set(RowAccess.INT, SlottedPage.slot((int) bytes, i), to);
+            }
+            to += elements.elementBytes(place);
+        }
+        if (slotted) {
+            whole.set(RowAccess.INT, SlottedPage.COUNT, indexes.length);
+            whole.set(RowAccess.INT, SlottedPage.END, to);
+        }
+        return whole;
+    }
+
     /**
      * Converts all pieces, and joins them to one value.
      *
@@ -54,7 +88,8 @@ public final class ValuePieces {
      * @param memory gives the memory of the result, once
      */
     public MemorySegment convert(StateField now, UnaryOperator<byte[]> conversion, LongFunction<MemorySegment> memory) {
-        if (now.form() == null && ((field.holdsTexts() && now.holdsTexts()) || keepsPages(now))) {
+        if (now.form() == null && field.kind() == now.kind()
+                && ((field.holdsTexts() && now.holdsTexts()) || keepsPages(now))) {
             return memory.apply(value.byteSize()).copyFrom(value);
         }
         if (now.kind().isSlotted()) {
@@ -70,11 +105,11 @@ public final class ValuePieces {
     }
 
     private boolean keepsPages(StateField now) {
-        return elements.isPaged() && field.kind() == now.kind() && field.elementBytes() == now.elementBytes()
+        return elements.isPaged() && field.elementBytes() == now.elementBytes()
                 && field.element().equals(now.element());
     }
 
-    private int count() {
+    public int count() {
         return elements.count();
     }
 

@@ -26,15 +26,22 @@
  *     them. What is converted to a record follows the rules for that record.
  * <li>A field or component that was renamed keeps its value with {@link io.kay.annotation.Formerly}.
  * <li>{@code byte}, {@code short} and {@code int} may become wider, {@code float} and {@code int} may become
- *     {@code double}, and a {@code @MaxLength} may grow.
- * <li>The {@code @MaxLength} of a list may be added, changed or removed. If a stored list is longer, the refusal names
- *     its instance.
- * <li>The constants of an enum are found by name. A removed constant is refused if an instance has it,
- *     also as the key of a map.
+ *     {@code double}, and each whole number may become a {@code BigDecimal} or a {@code BigInteger}.
+ * <li>A {@code @MaxLength} may be added, changed or removed. If a stored text or list is longer, the refusal names its
+ *     instance.
+ * <li>The constants of an enum are found by name, or by their {@code @Formerly}. A removed constant is refused if an
+ *     instance has it, also as the key of a map. So are two keys of one map that become the same constant.
+ * <li>An enum may become a {@code String}, and back if each text is the name or a {@code @Formerly} of a constant. A
+ *     text that was never set needs {@code @Formerly("")}.
+ * <li>One value may become the element of a list, set or array. An absent one gives an empty list, unless the list may
+ *     be absent too. Where a value cannot be absent, so do the empty text and {@code Id.none()}.
+ * <li>A {@code Set} may become a {@code List}, and back. A set keeps the first of the elements that are equal after their
+ *     conversion. The start counts the others as it counts dropped values, but needs no setting for them.
  * <li>The {@code layout} may change from rows to columns, and back.
  * <li>The plain values of a list or map may become records. Each value goes to the component with
  *     {@code @Formerly("this")}; without one, the start is refused.
- * <li>Anything else, such as {@code String} to {@code int}, is refused with both layouts.
+ * <li>Anything else, such as {@code String} to {@code int}, is refused. The refusal shows the
+ *     {@link io.kay.migration.Migration} that would take the old value.
  * </ul>
  *
  * <p>An actor class may be renamed or moved if the name of its {@code @ActorType} stays. Otherwise the old type is
@@ -88,8 +95,7 @@
  *     values.
  * <li>A new {@code @RequestId} component is refused if it is no {@code String} or has a {@code @Backfill}, as all
  *     messages would have the same id.
- * <li>A message whose class or handler is gone is refused. So is any other change, such as {@code List} to
- *     {@code Set}.
+ * <li>A message whose class or handler is gone is refused. So is any other change.
  * <li>After a crash, a journal with a skipped panic may refuse a changed class even so. Start and stop the old version
  *     first.
  * </ul>
@@ -115,6 +121,7 @@
  * <li>A key may be renamed with {@code @Formerly}, an {@code int} may become a {@code long}, a {@code @MaxLength} may
  *     grow, and constants may be added or reordered. Instances are still found, and stored messages by key are
  *     delivered. Those from a machine with the other build are delivered only if the message class is unchanged.
+ * <li>A constant in a key cannot be renamed, as its name decides where the instance is found.
  * <li>A key that is renamed without {@code @Formerly} is refused with the annotation to write. Another type, such as
  *     {@code String} for {@code long}, is refused too.
  * <li>If {@code @Key} was added or moved, or the components of a key record were reordered, added or removed, the index

@@ -163,13 +163,10 @@ class MigrationTest {
     }
 
     @Test
-    void whatCannotBeConvertedIsRefusedWithBothLayouts() {
+    void whatCannotBeConvertedIsRefusedWithBothTypes() {
         assertThatThrownBy(() -> builder(OddCar.class, Other.class).start()).isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("real was float and is now int, which cannot be converted")
-                .hasMessageContaining("plate was @MaxLength(4) String and is now @MaxLength(2) String")
-                .hasMessageContaining("In the snapshot:\n  tiny: byte")
-                .hasMessageContaining("Now:\n  whole: int")
-                .hasMessageContaining("Rename the field");
+                .hasMessageContaining("Keep the type, or add a second field");
         assertThatThrownBy(() -> builder(OddCar.class, Other.class).dryRun()).isInstanceOf(SnapshotException.class);
     }
 

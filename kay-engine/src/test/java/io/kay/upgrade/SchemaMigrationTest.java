@@ -146,7 +146,8 @@ class SchemaMigrationTest {
     @CsvSource({"(a long), (a int), a was long and is now int", "(a int), (a float), a was int and is now float",
             "(a long), (a double), a was long and is now double", "(a id), (a long), a was Id and is now long",
             "(a LocalDateTime<instant>?), (a instant?), a was LocalDateTime and is now Instant",
-            "(a [text]), (a Set<[text]>), a was List<String> and is now Set<String>",
+            "(a [text]), (a [[text]]), a was List<String> and is now List<List<String>>",
+            "(a $Money<long>), (a $Money<decimal>), a was Money and is now Money",
             "(a [(b text)]), (a [(b int)]), a[].b was String and is now int", "(a int, (a int), cannot be read"})
     void anyOtherChangeIsRefused(String old, String now, String reason) {
         assertThatThrownBy(() -> new SchemaMigration(old, now)).isInstanceOf(SnapshotException.class)

@@ -363,6 +363,10 @@ public final class Backfills {
                         .flatMap(Backfills::getters));
     }
 
+    static String outermost(String path) {
+        return path.split("\\.", 2)[0];
+    }
+
     static String parent(String path) {
         return path.substring(0, Math.max(0, path.lastIndexOf('.')));
     }

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.SnapshotException;
 import io.kay.annotation.Formerly;
 import io.kay.form.Form;
 import io.kay.message.schema.Schema;
@@ -14,6 +15,9 @@ import io.kay.state.RowAccess;
 
 /** Says what a stored type may become, in rows and in schemas alike. */
 public final class Conversions {
+
+    private static final String SET = "Set";
+    private static final Schema BYTES = new Schema.Sequence(new Schema.Fixed(FieldKind.BYTE));
 
     private Conversions() {}
 
@@ -24,13 +28,46 @@ public final class Conversions {
      * @param converter of the new type, if that is the user's and has not written the values
      */
     static boolean mayBecome(Schema from, Schema to, @Nullable Form converter) {
+        Schema was = stored(from);
         Schema now = stored(to);
-        return keepsMeaning(form(from), form(to), converter) && switch (stored(from)) {
-            case Schema.Fixed(FieldKind was) ->
-                now instanceof Schema.Fixed(FieldKind is) && (was == is || widens(was, is));
+        if (wraps(from, to)) {
+            return true;
+        } else if (form(to).equals("BigInteger") && from instanceof Schema.Fixed(FieldKind kind)) {
+            return isWhole(kind);
+        }
+        // Only a converter knows what its stored values mean: its long may count cents, and its decimal euros.
+        boolean converted = form(from).startsWith("$") || form(to).startsWith("$");
+        return keepsMeaning(form(from), form(to), converter) && switch (was) {
             case Schema.Composite _,Schema.Recursion _ -> isRecord(now);
-            case Schema other -> other.getClass() == now.getClass();
+            // A list that becomes a list of lists could be the only element, or give one for each of its own.
+            case Schema.Sequence(Schema element) -> now instanceof Schema.Sequence(Schema other)
+                    && !wraps(present(element), present(other));
+            case Schema.Mapping _ -> now instanceof Schema.Mapping;
+            default -> Scalars.mayBecome(was, now) && (!converted || was.getClass() == now.getClass());
         };
+    }
+
+    /** Whether one value becomes the only element of a list, set or array. The caller compares it with the elements. */
+    static boolean wraps(Schema from, Schema to) {
+        if (!(stored(to) instanceof Schema.Sequence(Schema element)) || form(to).startsWith("$") || to.equals(BYTES)) {
+            return false;
+        }
+        return from.equals(BYTES) ? present(element).equals(BYTES)
+                : !(stored(from) instanceof Schema.Sequence || stored(from) instanceof Schema.Mapping);
+    }
+
+    /** Whether a type cannot be absent, so that its empty value stands for none, and gives an empty list. */
+    static boolean isNoneIfEmpty(Schema schema) {
+        return schema instanceof Schema.Text || schema.equals(BYTES) || schema.equals(new Schema.Fixed(FieldKind.ID))
+                || schema.equals(new Schema.Fixed(FieldKind.ANSWER));
+    }
+
+    static boolean isSet(Schema schema) {
+        return form(schema).equals(SET);
+    }
+
+    static Schema present(Schema schema) {
+        return schema instanceof Schema.Option option ? option.element() : schema;
     }
 
     /** Whether a kind is a whole number, all of which may become decimals. */
@@ -59,7 +96,7 @@ public final class Conversions {
      * @param converter of the current type, if that is the user's
      */
     public static boolean keepsMeaning(String was, String is, @Nullable Form converter) {
-        if (was.equals(is)) {
+        if (was.equals(is) || (was.isEmpty() && is.equals(SET))) {
             return true;
         } else if (is.isEmpty()) {
             return Form.named(was).filter(Form::isShownAsItself).isEmpty();
@@ -81,6 +118,11 @@ public final class Conversions {
         return ", which cannot be converted" + (!renamed ? ""
                 : " (if the class was only renamed, annotate it or its converter with @Formerly(\""
                         + JavaTypes.of(from) + "\"))");
+    }
+
+    /** Refuses a map in which two former constants have the same successor. */
+    static SnapshotException sameKey(String map, Object constant) {
+        return new SnapshotException(map + " has two keys that both become " + constant + ". Keep a constant for each");
     }
 
     /** The name of a form, or the empty text. What the user converts to a record has none, as records have none. */

@@ -1,20 +1,28 @@
 package io.kay.storage.migration;
 
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.kay.SnapshotException;
 import io.kay.message.schema.Schema;
-import io.kay.state.ElementTexts;
 import io.kay.state.FieldKind;
+import io.kay.state.RowAccess;
 import io.kay.state.SlottedPage;
 import io.kay.state.StateField;
+import io.kay.state.Tails;
+import io.kay.state.TextBytes;
 import io.kay.state.ValueCodec;
+import io.kay.state.ValuePieces;
 
 /** Converts the elements of one list or map. One thread. */
 final class ElementMigration {
@@ -26,13 +34,25 @@ final class ElementMigration {
     /** The bytes of an element, without its key and its texts. */
     private final int size;
     private final boolean unchanged;
-    /** The constants that the keys of a map may be, if they have changed. */
-    private @Nullable List<String> keys;
+    private final Findings findings;
+    private final Schema oldKey;
+    private final Schema newKey;
+    private final Map<String, String> renamedKeys;
+    /** Whether it is a set whose converted elements may be equal. */
+    private final boolean deduplicates;
+    /** Whether it is a map whose converted keys may have another order. */
+    private final boolean sorts;
 
-    /** Compares the elements of a list or map as it was stored with those that are declared. */
-    ElementMigration(StateField before, StateField now, Findings findings) {
+    /**
+     * Compares the elements of a list or map as it was stored with those that are declared.
+     *
+     * @param wasSet tells by its name whether a stored field was a set
+     */
+    ElementMigration(StateField before, StateField now, Predicate<String> wasSet, Findings findings) {
         this.before = before;
         this.now = now;
+        this.findings = findings;
+        int known = findings.changes().size();
         List<StateField> parts = FieldSchemas.parts(now);
         components = new FieldMigration(now.name(), FieldSchemas.parts(before), parts, findings);
         size = parts.stream().mapToInt(part -> part.offset() + part.size()).max().orElse(0);
@@ -42,32 +62,131 @@ final class ElementMigration {
                     .add(now.name() + (plain ? " held records and now holds plain values"
                             : " held plain values and now holds records without a @Formerly(\"this\") component"));
         }
-        if (FieldSchemas.textKey(before) instanceof Schema.Enumeration was
-                && FieldSchemas.textKey(now) instanceof Schema.Enumeration is && !was.equals(is)) {
-            findings.constants(now.name() + ": each key", was.constants(), is.constants());
-            keys = is.constants();
-        }
-        unchanged = keys == null && before.kind() == now.kind() && before.elementBytes() == now.elementBytes()
+        deduplicates = findings.backfills().sets().contains(now.name())
+                && (findings.changes().size() > known || !wasSet.test(before.name()));
+        oldKey = Conversions.stored(FieldSchemas.key(before));
+        newKey = Conversions.stored(FieldSchemas.key(now));
+        renamedKeys = oldKey.equals(newKey) ? Map.of()
+                : findings.backfills().formerConstants(Backfills.path(now.name(), Backfills.KEY));
+        sorts = !renamedKeys.isEmpty() || FieldSchemas.container(before) != FieldSchemas.container(now);
+        unchanged = oldKey.equals(newKey) && before.kind() == now.kind() && before.elementBytes() == now.elementBytes()
                 && before.element().equals(now.element());
+        report();
+    }
+
+    private void report() {
+        String keys = now.name() + ": each key";
+        if (oldKey instanceof Schema.Enumeration was && newKey instanceof Schema.Enumeration is) {
+            findings.constants(keys, was.constants(), is.constants(), renamedKeys);
+        } else if (!oldKey.equals(newKey)) {
+            findings.changes().add(keys + " was " + JavaTypes.of(oldKey) + " and is now " + JavaTypes.of(newKey));
+        } else if (deduplicates) {
+            findings.changes().add(now.name() + " is a Set, and keeps the first of equal elements");
+        }
     }
 
     boolean drops() {
-        return components.drops();
+        return deduplicates || components.drops();
     }
 
-    void countDropped(byte[] content) {
-        for (SlottedPage.Entry entry : entries(content)) {
-            Map<String, MemorySegment> texts = new HashMap<>();
-            texts(entry.value()).forEach((name, text) -> texts.put(name, MemorySegment.ofArray(text)));
-            components.countDropped(entry.value(), texts);
+    boolean deduplicates() {
+        return deduplicates;
+    }
+
+    /** Counts what a stored value of any size loses. */
+    void countDropped(MemorySegment stored) {
+        for (ValuePieces pieces = new ValuePieces(before, stored); components.drops() && pieces.hasNext();) {
+            for (SlottedPage.Entry entry : entries(before, pieces.next())) {
+                Map<String, MemorySegment> texts = new HashMap<>();
+                FieldBytes.ofElement(before, entry.value())
+                        .contents()
+                        .forEach((name, text) -> texts.put(name, MemorySegment.ofArray(text)));
+                components.countDropped(entry.value(), texts);
+            }
+        }
+        if (deduplicates && new ValuePieces(before, stored).count() > 1) {
+            try (Arena arena = Arena.ofConfined()) {
+                ValuePieces converted = new ValuePieces(now, unchanged ? stored : convertEach(stored, arena::allocate));
+                findings.fields().duplicates(now.name(), duplicates(converted).cardinality());
+            }
         }
     }
 
+    /** Converts a flat value that fits the heap. */
     byte[] convert(byte[] content) {
+        byte[] converted = convertPiece(content);
+        return !deduplicates && !sorts ? converted
+                : arrange(MemorySegment.ofArray(converted), bytes -> MemorySegment.ofArray(new byte[(int) bytes]))
+                        .toArray(RowAccess.BYTE);
+    }
+
+    /**
+     * Converts a large value in pieces.
+     *
+     * @param memory gives the memory of the result, once
+     */
+    MemorySegment convert(MemorySegment stored, LongFunction<MemorySegment> memory) {
+        if (!deduplicates && !sorts) {
+            return convertEach(stored, memory);
+        }
+        try (Arena arena = Arena.ofConfined()) {
+            return arrange(unchanged ? stored : convertEach(stored, arena::allocate), memory);
+        }
+    }
+
+    private MemorySegment convertEach(MemorySegment stored, LongFunction<MemorySegment> memory) {
+        return new ValuePieces(before, stored).convert(now, this::convertPiece, bytes -> {
+            if (bytes > Tails.MAX_BYTES) {
+                throw new SnapshotException(now.name() + " would take " + bytes + " bytes once it is converted; at"
+                        + " most " + Tails.MAX_BYTES + " are possible. Have the instance shorten it before the upgrade");
+            }
+            return memory.apply(bytes);
+        });
+    }
+
+    /** Makes a set distinct, or sorts a map. */
+    private MemorySegment arrange(MemorySegment converted, LongFunction<MemorySegment> memory) {
+        ValuePieces elements = new ValuePieces(now, converted);
+        if (sorts && elements.count() > 1) {
+            return elements.select(orderOfKeys(elements), memory);
+        }
+        BitSet duplicates = duplicates(elements);
+        return duplicates.isEmpty() ? memory.apply(converted.byteSize()).copyFrom(converted)
+                : elements.select(IntStream.range(0, elements.count()).filter(i -> !duplicates.get(i)).toArray(), memory);
+    }
+
+    private BitSet duplicates(ValuePieces elements) {
+        List<StateField> parts = FieldSchemas.parts(now);
+        return Duplicates.among(elements.count(),
+                findings.backfills().type(Backfills.path(now.name(), Backfills.ELEMENT)),
+                index -> StoredTrees.of(parts, FieldBytes.ofElement(now, entry(elements, index).value())));
+    }
+
+    /** Only constants, bytes and shorts change their order, so the keys fit the heap. */
+    private int[] orderOfKeys(ValuePieces entries) {
+        Map<Object, Integer> sorted = new TreeMap<>();
+        for (int index = 0; index < entries.count(); index++) {
+            Object key = key(now, entry(entries, index));
+            if (sorted.put(key, index) != null) {
+                throw Conversions.sameKey(now.name(), key);
+            }
+        }
+        return sorted.values().stream().mapToInt(Integer::intValue).toArray();
+    }
+
+    private SlottedPage.Entry entry(ValuePieces converted, int index) {
+        return entries(now, converted.element(index)).getFirst();
+    }
+
+    private static Object key(StateField map, SlottedPage.Entry entry) {
+        return (map.kind() == FieldKind.TEXT_MAP ? ValueCodec.TEXT : ValueCodec.LONG).decode(entry.key());
+    }
+
+    private byte[] convertPiece(byte[] content) {
         if (content.length == 0 || unchanged) {
             return content;
         }
-        List<SlottedPage.Entry> entries = entries(content).stream().map(this::convert).toList();
+        List<SlottedPage.Entry> entries = entries(before, content).stream().map(this::convertEntry).toList();
         if (now.kind().isSlotted()) {
             return SlottedPage.write(entries);
         }
@@ -81,44 +200,27 @@ final class ElementMigration {
         return converted;
     }
 
-    private SlottedPage.Entry convert(SlottedPage.Entry stored) {
-        if (keys != null) {
-            var _ = FieldStep.ordinal("a key of " + now.name(), ValueCodec.TEXT.decode(stored.key()), keys);
+    private SlottedPage.Entry convertEntry(SlottedPage.Entry stored) {
+        byte[] key = stored.key();
+        if (!oldKey.equals(newKey)) {
+            String text = (String) Scalars.convert("a key of " + now.name(), key(before, stored).toString(), oldKey,
+                    newKey, renamedKeys);
+            key = now.kind() == FieldKind.TEXT_MAP ? TextBytes.encode(text) : ValueCodec.LONG.encode(Long.valueOf(text));
         }
-        FieldBytes fields = components.convert(new FieldBytes(stored.value(), texts(stored.value())), size);
-        if (now.holdsTexts()) {
-            return new SlottedPage.Entry(stored.key(), fields.get(now.element().getFirst()));
-        }
-        ElementTexts element = new ElementTexts(fields.bytes());
-        for (StateField part : now.element()) {
-            if (part.hasTail()) {
-                element.add(part.offset(), fields.get(part));
-            }
-        }
-        return new SlottedPage.Entry(stored.key(), element.toBytes());
+        return new SlottedPage.Entry(key,
+                components.convert(FieldBytes.ofElement(before, stored.value()), size).toElement(now));
     }
 
-    private List<SlottedPage.Entry> entries(byte[] content) {
-        if (before.kind().isSlotted()) {
+    private static List<SlottedPage.Entry> entries(StateField field, byte[] content) {
+        if (field.kind().isSlotted()) {
             return SlottedPage.read(content);
         }
-        int key = FieldSchemas.container(before) == FieldKind.RECORD_LIST ? 0 : Long.BYTES;
+        int key = FieldSchemas.container(field) == FieldKind.RECORD_LIST ? 0 : Long.BYTES;
         List<SlottedPage.Entry> entries = new ArrayList<>();
-        for (int at = 0; at < content.length; at += before.elementBytes()) {
+        for (int at = 0; at < content.length; at += field.elementBytes()) {
             entries.add(new SlottedPage.Entry(Arrays.copyOfRange(content, at, at + key),
-                    Arrays.copyOfRange(content, at + key, at + before.elementBytes())));
+                    Arrays.copyOfRange(content, at + key, at + field.elementBytes())));
         }
         return entries;
-    }
-
-    private Map<String, byte[]> texts(byte[] stored) {
-        Map<String, byte[]> texts = new HashMap<>();
-        for (StateField part : before.element()) {
-            if (part.hasTail()) {
-                texts.put(part.name(), before.holdsTexts() ? stored
-                        : ElementTexts.read(MemorySegment.ofArray(stored), 0, part.offset()));
-            }
-        }
-        return texts;
     }
 }

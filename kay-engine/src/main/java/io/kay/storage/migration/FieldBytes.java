@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.kay.state.ElementTexts;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
 import io.kay.state.StateField;
@@ -25,6 +26,32 @@ record FieldBytes(byte[] bytes, Map<String, byte[]> contents) {
     /** Fields that are all absent, zero or empty. */
     static FieldBytes blank(int size) {
         return new FieldBytes(new byte[size], new HashMap<>());
+    }
+
+    /** The fields of a stored element of a list or map. */
+    static FieldBytes ofElement(StateField collection, byte[] stored) {
+        Map<String, byte[]> texts = new HashMap<>();
+        for (StateField part : collection.element()) {
+            if (part.hasTail()) {
+                texts.put(part.name(), collection.holdsTexts() ? stored
+                        : ElementTexts.read(MemorySegment.ofArray(stored), 0, part.offset()));
+            }
+        }
+        return new FieldBytes(stored, texts);
+    }
+
+    /** The way back from {@link #ofElement}. It writes into these bytes. */
+    byte[] toElement(StateField collection) {
+        if (collection.holdsTexts()) {
+            return get(collection.element().getFirst());
+        }
+        ElementTexts element = new ElementTexts(bytes);
+        for (StateField part : collection.element()) {
+            if (part.hasTail()) {
+                element.add(part.offset(), get(part));
+            }
+        }
+        return element.toBytes();
     }
 
     /** The content of a field that grows, or the bytes of any other. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The fields that one migration adds, and the values that it has dropped so far. Fields have dotted paths, also through
@@ -17,6 +18,8 @@ public final class FieldChanges {
 
     private final List<String> added = new ArrayList<>();
     private final Map<String, Long> dropped = new LinkedHashMap<>();
+    private final Map<String, Long> duplicates = new LinkedHashMap<>();
+    private Function<List<String>, String> sketch = _ -> "";
     private boolean backfills;
     private Set<String> backfilledBefore = Set.of();
 
@@ -52,6 +55,26 @@ public final class FieldChanges {
         if (!blank || backfills || backfilledBefore.contains(path)) {
             dropped.merge(path, 1L, Long::sum);
         }
+    }
+
+    /** Counts the elements that a set has not taken. */
+    void duplicates(String path, long count) {
+        if (count > 0) {
+            duplicates.merge(path, count, Long::sum);
+        }
+    }
+
+    Map<String, Long> duplicates() {
+        return duplicates;
+    }
+
+    void sketchBy(Function<List<String>, String> writer) {
+        sketch = writer;
+    }
+
+    /** Proposes a migration that takes some dropped fields; empty if their owner can have none. */
+    String sketch(List<String> paths) {
+        return sketch.apply(paths);
     }
 
     static boolean isZero(MemorySegment bytes, long from, long to) {

@@ -2,6 +2,7 @@ package io.kay.storage.migration;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.state.FieldKind;
+import io.kay.state.RowAccess;
 import io.kay.state.StateField;
 
 /**
@@ -30,6 +32,8 @@ final class FieldMigration {
     /** The old fields without a successor that hold values of the user, by their paths. */
     private final Map<String, StateField> dropped = new LinkedHashMap<>();
     private final FlagMigration flags;
+    /** The stored values that become lists, by their paths. */
+    private final Map<String, SingleElement> singles = new HashMap<>();
 
     /**
      * Pairs the fields.
@@ -43,6 +47,16 @@ final class FieldMigration {
         Map<String, StateField> unpaired = new LinkedHashMap<>();
         values(old).forEach(field -> unpaired.put(field.name(), field));
         Set<String> kept = now.stream().map(StateField::name).collect(Collectors.toSet());
+        List<StateField> unreplaced = new ArrayList<>(old);
+        for (StateField field : now) {
+            SingleElement.of(field, Backfills.path(whole, field.name()), unreplaced, now, findings.backfills())
+                    .ifPresent(single -> {
+                        singles.put(single.list.name(), single);
+                        unreplaced.removeIf(single::replaces);
+                        unpaired.values().removeIf(single::replaces);
+                        unpaired.put(single.list.name(), single.list);
+                    });
+        }
         List<StateField> added = new ArrayList<>();
         for (StateField field : values(now)) {
             StateField before = before(field, unpaired, kept);
@@ -53,7 +67,9 @@ final class FieldMigration {
                 pair(before, field);
             }
         }
-        flags = new FlagMigration(whole, old, now, steps, findings);
+        flags = new FlagMigration(whole,
+                old.stream().filter(field -> !field.isFlag() || unreplaced.contains(field)).toList(), now, steps,
+                findings);
         added.forEach(this::add);
         unpaired.forEach((name, field) -> {
             findings.changes().add(where + name + " is dropped");
@@ -80,7 +96,14 @@ final class FieldMigration {
             findings.changes().add(where + before.name() + " is now called " + field.name());
         }
         String name = where + (field.name().equals(StateField.PLAIN) ? "each element" : field.name());
-        steps.add(new FieldStep(name, Backfills.path(whole, field.name()), before, field, findings));
+        String path = Backfills.path(whole, field.name());
+        SingleElement single = singles.get(before.name());
+        if (single != null) {
+            findings.changes()
+                    .add(name + " was " + single.type() + " and is now "
+                            + JavaTypes.of(field, path, findings.backfills()));
+        }
+        steps.add(findings.about(path, () -> new FieldStep(name, path, before, field, findings)));
     }
 
     private void add(StateField field) {
@@ -128,6 +151,11 @@ final class FieldMigration {
         return steps;
     }
 
+    /** Whether a stored field is part of a value that becomes a list. */
+    boolean wraps(StateField stored) {
+        return !singles.isEmpty() && singles.values().stream().anyMatch(single -> single.replaces(stored));
+    }
+
     boolean drops() {
         return !dropped.isEmpty() || steps.stream().anyMatch(FieldStep::drops);
     }
@@ -136,9 +164,11 @@ final class FieldMigration {
      * Counts the values that a row or element loses. The first constant of an enum means as much as any other, and so
      * does a zero that could have been absent.
      *
-     * @param contents of its growing values, by their old names
+     * @param contents of its growing values, by their old names; receives the lists that single values become
      */
     void countDropped(byte[] bytes, Map<String, MemorySegment> contents) {
+        singles.forEach((path, single) -> contents.put(path, MemorySegment.ofArray(single.content(bytes,
+                field -> Objects.requireNonNull(contents.get(field.name())).toArray(RowAccess.BYTE)))));
         dropped.forEach((path, field) -> {
             MemorySegment value = field.kind().hasTail() ? Objects.requireNonNull(contents.get(field.name()))
                     : MemorySegment.ofArray(bytes).asSlice(field.offset(), field.size());
@@ -161,7 +191,9 @@ final class FieldMigration {
         for (FieldStep step : steps) {
             if (step.now.kind() != FieldKind.EXTERNAL && FieldBytes.isPresent(step.before, from.bytes())
                     && !settled.contains(step.now.name())) {
-                to.set(step.now, step.convert(from.get(step.before)));
+                SingleElement single = singles.get(step.before.name());
+                to.set(step.now,
+                        step.convert(single == null ? from.get(step.before) : single.content(from.bytes(), from::get)));
                 StateField rest = step.now.rest();
                 if (rest != null) {
                     to.set(rest, from.get(Objects.requireNonNull(step.before.rest())));

@@ -1,6 +1,7 @@
 package io.kay.storage.migration;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,54 @@ final class FieldSchemas {
     /** The type of the keys that a map stores as texts. */
     static Schema textKey(StateField map) {
         return map.form() instanceof FieldForms.Keys keys ? SchemaParser.parse(keys.schema()) : new Schema.Text();
+    }
+
+    /** The type of the keys of a map; texts for a list, whose keys are empty. */
+    static Schema key(StateField collection) {
+        return stored(collection) instanceof Schema.Mapping map ? map.key() : new Schema.Text();
+    }
+
+    /** The fields that hold the value at a path, with its flags and rests. */
+    static List<StateField> within(List<StateField> fields, String path) {
+        return fields.stream()
+                .filter(field -> path.equals(StateField.PLAIN) || (field.name() + ".").startsWith(path + "."))
+                .toList();
+    }
+
+    /** The whole schema of the value at a path, as its text. */
+    static String describe(List<StateField> fields, String path) {
+        List<StateField> own = within(fields, path);
+        String prefix = path.equals(StateField.PLAIN) ? "" : path + ".";
+        return own.stream()
+                .filter(field -> field.name().equals(path))
+                .findFirst()
+                .map(FieldSchemas::describe)
+                .orElseGet(() -> own.stream()
+                        .map(field -> field.name().substring(prefix.length()).split("\\.", 2)[0])
+                        .filter(name -> !name.startsWith("#"))
+                        .distinct()
+                        .map(name -> name + " " + describe(own, prefix + name))
+                        .collect(Collectors.joining(", ", "(", ")")))
+                + (own.stream().anyMatch(field -> field.isFlag() && field.subject().equals(path)) ? "?" : "");
+    }
+
+    private static String describe(StateField field) {
+        String stored = switch (stored(field)) {
+            case Schema.Enumeration all -> "{" + String.join(", ", all.constants()) + "}";
+            case Schema.Mapping map ->
+                "[" + (field.form() instanceof FieldForms.Keys keys ? keys.schema() : map.key().show()) + ": "
+                        + describe(parts(field), StateField.PLAIN) + "]";
+            case Schema.Sequence _ ->
+                "[" + (isCollection(field) ? describe(parts(field), StateField.PLAIN) : "byte") + "]";
+            case Schema simple -> simple.show();
+        };
+        StateField rest = field.rest();
+        return switch (field.form()) {
+            case FieldForms.Packed packed -> packed.schema();
+            case FieldForms.Converted form ->
+                form.name() + "<" + (rest == null ? stored : "(first " + stored + ", rest " + describe(rest) + ")") + ">";
+            case null, default -> stored;
+        };
     }
 
     private static Schema element(StateField collection) {

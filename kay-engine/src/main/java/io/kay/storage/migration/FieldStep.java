@@ -1,8 +1,9 @@
 package io.kay.storage.migration;
 
 import java.lang.foreign.MemorySegment;
-import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,11 @@ final class FieldStep {
     final StateField now;
 
     private final String subject;
-    private final FieldChanges fields;
+    private final String path;
+    private final Findings findings;
+    private final Schema from;
+    private final Schema to;
+    private final Map<String, String> renamed;
     private final @Nullable Form converter;
     private final boolean possible;
     private @Nullable SchemaMigration packed;
@@ -39,45 +44,43 @@ final class FieldStep {
         this.before = before;
         this.now = now;
         this.subject = FieldChanges.subject(path);
-        this.fields = findings.fields();
-        Schema from = FieldSchemas.of(before);
-        Schema to = FieldSchemas.of(now);
+        this.path = path;
+        this.findings = findings;
+        renamed = now.kind() == FieldKind.ENUM && !before.constants().equals(now.constants())
+                ? findings.backfills().formerConstants(path)
+                : Map.of();
+        from = FieldSchemas.of(before);
+        to = FieldSchemas.of(now);
         converter = findings.backfills().newConverter(path, from, to);
         possible = Conversions.mayBecome(from, to, converter) && hasRoom();
-        String change = name + " was " + show(before) + " and is now " + show(now);
+        Supplier<String> change = () -> name + " was " + JavaTypes.of(before) + packing(before) + " and is now "
+                + JavaTypes.of(now, path, findings.backfills()) + packing(now);
         if (!possible) {
-            findings.problems().add(change + Conversions.refusal(from, to));
+            findings.problems().add(change.get() + Conversions.refusal(from, to));
         } else if (now.isPacked()) {
             packed = Objects.equals(before.form(), now.form()) ? null : new SchemaMigration(from, to, path, findings);
-        } else if (before.inRow() != now.inRow()) {
+        } else if (before.inRow() != now.inRow() && (before.kind() == now.kind() || FieldSchemas.isCollection(now))) {
             findings.changes()
                     .add(name + " now lies " + (now.inRow() == 0 ? "outside the row"
                             : "in the row, up to " + now.inRow() + (now.isBoundedList() ? " elements" : " digits")));
-        } else if (!FieldSchemas.isCollection(now) && !show(before).equals(show(now))) {
-            findings.changes().add(change);
+        } else if (!FieldSchemas.isCollection(now) && !JavaTypes.of(before).equals(JavaTypes.of(now))) {
+            findings.changes().add(change.get());
         } else {
-            findings.constants(name, before.constants(), now.constants());
+            findings.constants(name, before.constants(), now.constants(), renamed);
         }
     }
 
     /** A schema does not tell the view of a {@code List} from an array or an {@code ArrayList}, which are packed. */
-    private String show(StateField field) {
-        return JavaTypes.of(field) + (field.isPacked() && before.isPacked() != now.isPacked()
-                ? " as one value, such as an array or ArrayList"
-                : "");
+    private String packing(StateField field) {
+        return field.isPacked() && before.isPacked() != now.isPacked() ? " as one value, such as an array or ArrayList"
+                : "";
     }
 
     /** What layouts add to the rules for types: the new field must store its values in a like way. */
     private boolean hasRoom() {
-        if (FieldSchemas.isCollection(before) || FieldSchemas.isCollection(now)) {
-            return FieldSchemas.container(before) == FieldSchemas.container(now)
-                    && !(before.kind().isSlotted() && now.isBoundedList())
-                    && Conversions.mayBecome(FieldSchemas.textKey(before), FieldSchemas.textKey(now), null);
-        } else if (now.kind() == FieldKind.TEXT) {
-            return before.kind() == FieldKind.TEXT && before.size() <= now.size();
-        }
-        // A converted class cannot have a @MaxLength, so the text that it takes over loses its own.
-        return before.kind() == FieldKind.TEXT ? converter != null : before.isPacked() == now.isPacked();
+        return FieldSchemas.isCollection(before) == FieldSchemas.isCollection(now)
+                && before.isPacked() == now.isPacked()
+                && Conversions.mayBecome(FieldSchemas.key(before), FieldSchemas.key(now), null);
     }
 
     boolean isPossible() {
@@ -86,7 +89,18 @@ final class FieldStep {
 
     /** Whether a value cannot be converted in pieces. */
     boolean needsWhole() {
-        return packed != null || converter != null;
+        return packed != null || converter != null || (before.kind() != now.kind() && !FieldSchemas.isCollection(now));
+    }
+
+    /** Whether a field that was never set may be refused, or get bytes other than zeros. */
+    boolean changesBlank() {
+        return now.isPacked() ? before.offset() == SingleElement.NO_OFFSET : !before.constants().equals(now.constants());
+    }
+
+    /** Whether a stored text or constant may get another name. */
+    boolean renames() {
+        return before.kind() == FieldKind.ENUM ? before.constants().stream().anyMatch(renamed::containsKey)
+                : !renamed.isEmpty();
     }
 
     boolean drops() {
@@ -96,19 +110,22 @@ final class FieldStep {
     /** Counts what a packed value loses. Its conversion cannot do that, as it may run several times. */
     void countDropped(MemorySegment stored) {
         if (packed != null && stored.byteSize() > 0) {
-            var _ = packed.convert(subject, stored, Tails.MAX_BYTES, fields);
+            var _ = findings.about(path, () -> packed.convert(subject, stored, Tails.MAX_BYTES, findings.fields()));
         }
     }
 
     /** Converts a value, as {@link FieldBytes#get} gives it. */
     byte[] convert(byte[] stored) {
-        byte[] value = converted(stored);
+        return findings.about(path, () -> accepted(converted(stored)));
+    }
+
+    private byte[] accepted(byte[] value) {
         if (converter != null) {
             ValueTrees.requireAccepted(subject, converter, switch (now.kind()) {
                 case BYTES -> value.clone();
                 case STRING -> ValueCodec.TEXT.decode(value);
                 case DECIMAL -> RowAccess.decimal(ValueCodec.TEXT.decode(value));
-                case ENUM -> constant(now, value);
+                case ENUM -> Scalars.read(now, value);
                 default -> StateReader.fixed(now.kind(), value);
             });
         }
@@ -119,31 +136,22 @@ final class FieldStep {
         MemorySegment source = MemorySegment.ofArray(stored);
         if (packed != null && stored.length > 0) {
             return packed.convert(subject, source, Tails.MAX_BYTES, new FieldChanges()).bytes().toArray(RowAccess.BYTE);
-        } else if (before.kind() == FieldKind.TEXT && now.kind() == FieldKind.STRING) {
-            return TextBytes.encode(RowAccess.getText(source, 0));
-        } else if (now.kind() != FieldKind.ENUM && (now.kind() == before.kind() || now.kind().hasTail())) {
+        } else if (FieldSchemas.isCollection(now) || (now.kind() == before.kind() && before.size() <= now.size()
+                && before.constants().equals(now.constants()))) {
             return stored;
+        } else if (Conversions.widens(before.kind(), now.kind())) {
+            byte[] value = new byte[now.size()];
+            Conversions.widen(source, 0, before.kind(), MemorySegment.ofArray(value), 0, now.kind());
+            return value;
         }
-        byte[] value = new byte[now.size()];
-        MemorySegment target = MemorySegment.ofArray(value);
-        if (now.kind() == FieldKind.ENUM) {
-            target.set(RowAccess.SHORT, 0, ordinal(subject, constant(before, stored), now.constants()));
-        } else {
-            Conversions.widen(source, 0, before.kind(), target, 0, now.kind());
+        String text = (String) Scalars.convert(subject, Scalars.read(before, stored), Conversions.stored(from),
+                Conversions.stored(to), renamed);
+        if (now.kind() == FieldKind.TEXT && text.length() > JavaTypes.maxLength(now)) {
+            throw new SnapshotException(subject + " has " + text.length() + " chars, but @MaxLength declares "
+                    + JavaTypes.maxLength(now) + ". Raise or remove it");
         }
-        return value;
-    }
-
-    private static String constant(StateField field, byte[] value) {
-        return field.constants().get(Short.toUnsignedInt(MemorySegment.ofArray(value).get(RowAccess.SHORT, 0)));
-    }
-
-    static short ordinal(String subject, String constant, List<String> constants) {
-        int ordinal = constants.indexOf(constant);
-        if (ordinal < 0) {
-            throw new SnapshotException(subject + " is " + constant + ", which is no longer a constant. Restore"
-                    + " it, or have instances change it before the upgrade");
-        }
-        return (short) ordinal;
+        // A decimal that was never set has no bytes.
+        return now.kind().hasTail() ? TextBytes.encode(now.kind() == FieldKind.DECIMAL && text.equals("0") ? "" : text)
+                : BackfillValue.ofField(now, text);
     }
 }

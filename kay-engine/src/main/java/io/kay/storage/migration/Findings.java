@@ -1,7 +1,13 @@
 package io.kay.storage.migration;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import io.kay.SnapshotException;
 
 /**
  * What the comparison of a stored layout or schema with the current one has found. One thread.
@@ -10,20 +16,44 @@ import java.util.List;
  * @param fields receives the new fields, and later the dropped values
  * @param changes receives what has changed
  * @param problems receives what cannot be converted
+ * @param misfits receives the current names of the outermost fields whose type or value cannot be converted
  */
-record Findings(Backfills backfills, FieldChanges fields, List<String> changes, List<String> problems) {
+record Findings(Backfills backfills, FieldChanges fields, List<String> changes, List<String> problems,
+        Set<String> misfits) {
 
     Findings(Backfills backfills) {
-        this(backfills, new FieldChanges(), new ArrayList<>(), new ArrayList<>());
+        this(backfills, new FieldChanges(), new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>());
+    }
+
+    /** Compares or converts the value at a path, and notes its field if that finds a problem. */
+    <T> T about(String path, Supplier<T> work) {
+        int known = problems.size();
+        try {
+            T result = work.get();
+            if (problems.size() > known) {
+                misfit(path);
+            }
+            return result;
+        } catch (SnapshotException e) {
+            misfit(path);
+            throw e;
+        }
+    }
+
+    void misfit(String path) {
+        misfits.add(Backfills.outermost(path));
     }
 
     void absence(String name, boolean isPossible) {
         changes.add(name + (isPossible ? " may now be absent" : " can no longer be absent"));
     }
 
-    void constants(String name, List<String> was, List<String> is) {
+    void constants(String name, List<String> was, List<String> is, Map<String, String> renamed) {
         if (!was.equals(is)) {
             changes.add(name + " was one of " + was + " and is now one of " + is);
+            was.stream()
+                    .filter(renamed::containsKey)
+                    .forEach(former -> changes.add(name + ": " + former + " is now called " + renamed.get(former)));
         }
     }
 }

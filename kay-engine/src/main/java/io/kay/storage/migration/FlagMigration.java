@@ -143,7 +143,7 @@ final class FlagMigration {
         required.add(new Required(flag, subject, names(subject), replacement));
     }
 
-    /** Finds the records of a row that must stay blank although they gain a flag or an initial value. */
+    /** Finds the records of a row that must stay blank although they gain a flag, an initial value or a type. */
     void findUnsetRecords(List<StateField> added) {
         Map<String, @Nullable Object> given = new HashMap<>();
         added.stream()
@@ -162,21 +162,19 @@ final class FlagMigration {
             gaining.add(value.subject);
             given.put(value.subject, findings.backfills().replacement(value.subject));
         }
-        gaining.stream().map(FlagMigration::outermost).distinct().forEach(record -> {
+        steps.stream().filter(FieldStep::changesBlank).forEach(step -> gaining.add(step.now.name()));
+        gaining.stream().map(Backfills::outermost).distinct().forEach(record -> {
             Set<String> former = steps.stream()
                     .filter(step -> isWithin(step.now, record))
-                    .map(step -> outermost(step.before.name()))
+                    .map(step -> Backfills.outermost(step.before.name()))
                     .collect(Collectors.toSet());
             if (isRecord(now, record) && required.stream().noneMatch(value -> value.subject.equals(record))
                     && findings.backfills().rejectsUnset(record, given)) {
-                unset.add(new Unset(old.stream().filter(field -> former.contains(outermost(field.name()))).toList(),
+                unset.add(new Unset(
+                        old.stream().filter(field -> former.contains(Backfills.outermost(field.name()))).toList(),
                         names(record)));
             }
         });
-    }
-
-    private static String outermost(String name) {
-        return name.split("\\.", 2)[0];
     }
 
     private Stream<StateField> within(String subject) {
@@ -234,6 +232,7 @@ final class FlagMigration {
         for (Required value : required) {
             if (from.isZero(value.flag) && !settled.containsAll(value.fields) && isWanted(value, to)) {
                 if (value.replacement.isEmpty()) {
+                    findings.misfit(path(value.subject));
                     throw findings.backfills().stillAbsent(path(value.subject));
                 }
                 value.replacement.forEach(constant -> to.set(constant.field(), constant.value()));

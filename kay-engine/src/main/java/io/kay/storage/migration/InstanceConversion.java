@@ -11,15 +11,12 @@ import java.util.function.LongFunction;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
-import io.kay.SnapshotException;
 import io.kay.state.Elements;
 import io.kay.state.InstanceBytes;
 import io.kay.state.RowImage;
 import io.kay.state.StateBefore;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
-import io.kay.state.Tails;
 import io.kay.state.ValuePieces;
 import io.kay.store.InstanceStore;
 
@@ -75,10 +72,8 @@ public final class InstanceConversion {
         convertBeginning(id, stored).restore(chunk, offset, to.tails());
         for (StateField field : newTails) {
             if (isLarge(stored, source(field))) {
-                var _ = convertLarge(id, stored, field, bytes -> {
-                    requirePossible(id, field, bytes);
-                    return InstanceBytes.resize(chunk, offset, field, to.tails(), bytes);
-                });
+                var _ = convertLarge(id, stored, field,
+                        bytes -> InstanceBytes.resize(chunk, offset, field, to.tails(), bytes));
             }
         }
     }
@@ -156,8 +151,7 @@ public final class InstanceConversion {
         for (StateField field : now.fields()) {
             if (field.isBoundedList() && isLarge(stored, source(field))) { // the migration would count one piece
                 long size = Elements.of(oldTails.get(source(field)), stored.values().get(source(field))).count();
-                throw refusal(id, field.name() + " has " + size + " elements, but @MaxLength declares " + field.inRow()
-                        + ". Raise or remove it, or have instances shorten the list before the upgrade");
+                throw migration.naming(id, migration.tooLong(field, size));
             }
         }
         return migration.convert(id, beginning(stored));
@@ -165,19 +159,6 @@ public final class InstanceConversion {
 
     private MemorySegment convertLarge(long id, InstanceBytes stored, StateField field,
             LongFunction<MemorySegment> memory) {
-        int source = source(field);
-        return new ValuePieces(oldTails.get(source), stored.values().get(source)).convert(field,
-                piece -> migration.convertPiece(id, field, piece), memory);
-    }
-
-    private void requirePossible(long id, StateField field, long bytes) {
-        if (bytes > Tails.MAX_BYTES) {
-            throw refusal(id, field.name() + " would take " + bytes + " bytes once it is converted; at most "
-                    + Tails.MAX_BYTES + " are possible. Have the instance shorten it before the upgrade");
-        }
-    }
-
-    private SnapshotException refusal(long id, String reason) {
-        return new SnapshotException(type + " " + new Id<>(id) + ": " + reason);
+        return migration.convertLarge(id, field, stored.values().get(source(field)), memory);
     }
 }

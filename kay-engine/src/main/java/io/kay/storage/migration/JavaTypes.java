@@ -1,7 +1,9 @@
 package io.kay.storage.migration;
 
 import java.util.Locale;
+import java.util.UUID;
 
+import io.kay.form.ValueType;
 import io.kay.message.schema.Schema;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
@@ -12,8 +14,24 @@ final class JavaTypes {
     private JavaTypes() {}
 
     static String of(StateField field) {
-        return field.kind() == FieldKind.TEXT ? "@MaxLength(" + (field.size() - Integer.BYTES) / 2 + ") String"
+        return field.kind() == FieldKind.TEXT ? "@MaxLength(" + maxLength(field) + ") String"
                 : (field.isBoundedList() ? "@MaxLength(" + field.inRow() + ") " : "") + of(FieldSchemas.of(field));
+    }
+
+    static int maxLength(StateField text) {
+        return (text.size() - Integer.BYTES) / Character.BYTES;
+    }
+
+    /** The type of a current field, with what only its class tells. */
+    static String of(StateField field, String path, Backfills backfills) {
+        return field.kind() == FieldKind.ENUM ? of(FieldSchemas.of(field), backfills.type(path))
+                : backfills.sets().contains(path) ? of(field).replaceFirst("List", "Set") : of(field);
+    }
+
+    /** A current type. An enum or a record has the name of its class. */
+    static String of(Schema schema, ValueType declared) {
+        return (schema instanceof Schema.Enumeration || schema instanceof Schema.Composite)
+                && !(declared instanceof ValueType.Unsupported) ? declared.present().type().getSimpleName() : of(schema);
     }
 
     static String of(Schema schema) {
@@ -26,7 +44,7 @@ final class JavaTypes {
         };
     }
 
-    private static String asArgument(Schema schema) {
+    static String asArgument(Schema schema) {
         return switch (schema) {
             case Schema.Fixed fixed -> switch (fixed.kind()) {
                 case INT -> "Integer";

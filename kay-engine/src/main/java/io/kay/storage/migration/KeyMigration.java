@@ -46,6 +46,10 @@ public final class KeyMigration {
         if (!now.fields().stream().allMatch(layout::converts)) {
             return layout.refusal("A key cannot change its type. " + NEW_TYPE);
         }
+        if (!isChanged() && now.fields().stream().anyMatch(layout::renames)) {
+            return type + ": a constant in the key " + now + " has @Formerly, but its name decides where an instance is"
+                    + " found. " + NEW_TYPE;
+        }
         List<String> added = now.fields().stream().filter(field -> !sources.containsKey(field)).toList();
         List<String> dropped = old.fields().stream().filter(field -> !sources.containsValue(field)).toList();
         if (!added.isEmpty() && (!dropped.isEmpty() || added.equals(now.fields()))) {

@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.kay.Id;
 import io.kay.SnapshotException;
@@ -19,7 +21,6 @@ import io.kay.state.RowImage;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.StateReader;
-import io.kay.state.ValuePieces;
 import io.kay.storage.snapshot.ManifestWriter;
 
 /** Migrates an actor type from its layout in a snapshot to its current layout, by field name. One thread. */
@@ -33,6 +34,9 @@ public final class LayoutMigration {
     private final Map<String, ElementMigration> elements = new LinkedHashMap<>();
     private final boolean drops;
     private final Findings findings;
+    /** By the number of misfits. A migration that repairs values may meet a refusal in each instance. */
+    private final Map<Integer, String> sketches = new HashMap<>();
+    private final DueMarks marks;
 
     /**
      * Compares two layouts.
@@ -60,6 +64,7 @@ public final class LayoutMigration {
         this.type = type;
         this.old = old;
         this.now = now;
+        this.marks = new DueMarks(old, now);
         findings = new Findings(backfills);
         if (old.columnar() != now.columnar()) {
             findings.changes().add("now stored in " + (now.columnar() ? "columns" : "rows"));
@@ -67,15 +72,23 @@ public final class LayoutMigration {
         rows = new FieldMigration(null, old.fields(), now.fields(), findings);
         for (FieldStep step : rows.steps()) {
             if (step.isPossible() && FieldSchemas.isCollection(step.now)) {
-                elements.put(step.now.name(), new ElementMigration(step.before, step.now, findings));
+                elements.put(step.now.name(), findings.about(step.now.name(),
+                        () -> new ElementMigration(step.before, step.now, wasSet, findings)));
             }
         }
+        findings.fields().sketchBy(this::sketchOfDropped);
         drops = rows.drops() || elements.values().stream().anyMatch(ElementMigration::drops);
     }
 
     /** {@return whether nothing has changed, so that rows can be used as they are} */
     public boolean isIdentity() {
-        return ManifestWriter.layout(old).equals(ManifestWriter.layout(now));
+        return ManifestWriter.layout(old).equals(ManifestWriter.layout(now))
+                && elements.values().stream().noneMatch(ElementMigration::deduplicates);
+    }
+
+    /** {@return what marks the converted instances for new online migrations} */
+    public DueMarks marks() {
+        return marks;
     }
 
     /** {@return what has changed, one change per line} */
@@ -88,7 +101,7 @@ public final class LayoutMigration {
         return findings.fields();
     }
 
-    /** {@return whether fields of rows or elements have no successor} */
+    /** {@return whether fields of rows or elements have no successor, or a set may lose duplicates} */
     public boolean drops() {
         return drops;
     }
@@ -112,10 +125,7 @@ public final class LayoutMigration {
         try {
             rows.countDropped(stored.row(), values);
             elements.values().stream().filter(ElementMigration::drops).forEach(element -> {
-                MemorySegment value = Objects.requireNonNull(values.get(element.before.name()));
-                for (ValuePieces pieces = new ValuePieces(element.before, value); pieces.hasNext();) {
-                    element.countDropped(pieces.next());
-                }
+                element.countDropped(Objects.requireNonNull(values.get(element.before.name())));
             });
         } catch (SnapshotException e) {
             throw naming(StateReader.id(MemorySegment.ofArray(stored.row()), 0), e);
@@ -142,13 +152,21 @@ public final class LayoutMigration {
 
     /** Whether a stored field cannot be converted in pieces. Its value was on the heap as a whole when it was set. */
     boolean needsWhole(StateField stored) {
-        return rows.steps().stream().anyMatch(step -> step.needsWhole() && step.before.name().equals(stored.name()));
+        return rows.wraps(stored) || rows.steps()
+                .stream()
+                .anyMatch(step -> step.needsWhole() && step.before.name().equals(stored.name()));
     }
 
-    /** {@return what cannot be converted, with both layouts and the remedy; empty if everything can} */
+    /** Whether a current field takes over stored texts or constants under other names. */
+    boolean renames(String name) {
+        return rows.steps().stream().anyMatch(step -> step.now.name().equals(name) && step.renames());
+    }
+
+    /** {@return what cannot be converted, and the remedy; empty if everything can} */
     public String refusal() {
-        return refusal("Rename the field, so that the old one is dropped and the new one starts as zero, or keep its"
-                + " type. To keep the values, add a second field, and let a handler copy them before the first goes");
+        String sketch = sketchOfMisfits();
+        return refusal(!sketch.isEmpty() ? "Keep the type, or set the new value in a method of " + type + ":" + sketch
+                : "Keep the type, or add a second field, and let a handler copy the values before the first goes");
     }
 
     /**
@@ -158,16 +176,33 @@ public final class LayoutMigration {
      */
     public String refusal(String remedy) {
         return findings.problems().isEmpty() ? ""
-                : type + ": " + String.join("; ", findings.problems()) + ". In the snapshot:\n" + show(old) + "Now:\n"
-                        + show(now) + remedy;
+                : type + ": " + String.join("; ", findings.problems()) + ". " + remedy;
     }
 
-    private static String show(StateLayout layout) {
-        return layout.fields()
+    private String sketchOfMisfits() {
+        return sketches.computeIfAbsent(findings.misfits().size(), _ -> sketch(rows.steps()
                 .stream()
-                .filter(field -> !field.isHidden())
-                .map(field -> "  " + field.name() + ": " + JavaTypes.of(field) + "\n")
-                .collect(Collectors.joining());
+                .filter(step -> findings.misfits().contains(Backfills.outermost(step.now.name())))
+                .map(step -> step.before.name())));
+    }
+
+    /** A value that becomes a record looks like a dropped field beside new ones, so this also names both types. */
+    private String sketchOfDropped(List<String> paths) {
+        String sketch = sketch(paths.stream());
+        return sketch.isEmpty() ? ""
+                : old.fields()
+                        .stream()
+                        .filter(field -> paths.contains(field.name())
+                                && !FieldSchemas.within(now.fields(), field.name()).isEmpty())
+                        .map(field -> field.name() + " was " + JavaTypes.of(field) + " and is now "
+                                + findings.backfills().type(field.name()).present().type().getSimpleName() + ". ")
+                        .collect(Collectors.joining())
+                        + "To compute the new values from the old ones, give " + type + " a method:" + sketch;
+    }
+
+    private String sketch(Stream<String> storedPaths) {
+        return MigrationSketch.of(old.fields(), storedPaths.map(Backfills::outermost).distinct().toList(),
+                findings.backfills());
     }
 
     /**
@@ -188,30 +223,43 @@ public final class LayoutMigration {
                     fill(row.bytes(), field, withElements(field, row.get(field)));
                 }
             }
+            marks.set(row.bytes());
             return RowImage.of(now, row.bytes(), converted);
         } catch (SnapshotException e) {
             throw naming(id, e);
         }
     }
 
-    /** Converts one of the {@link ValuePieces} of the stored value that a current field takes over. */
-    byte[] convertPiece(long id, StateField field, byte[] piece) {
+    /** Converts the large stored value that a current field takes over, into memory that it asks for once. */
+    MemorySegment convertLarge(long id, StateField field, MemorySegment stored, LongFunction<MemorySegment> memory) {
+        ElementMigration element = elements.get(field.name());
         try {
-            return withElements(field, piece);
+            return element == null ? memory.apply(stored.byteSize()).copyFrom(stored)
+                    : findings.about(field.name(), () -> element.convert(stored, memory));
         } catch (SnapshotException e) {
             throw naming(id, e);
         }
     }
 
-    private SnapshotException naming(long id, SnapshotException refusal) {
-        return new SnapshotException(type + " " + new Id<>(id) + ": " + refusal.getMessage(), refusal);
+    /** Names the instance by its id, as keys stay out of logs. */
+    SnapshotException naming(long id, SnapshotException refusal) {
+        String sketch = sketchOfMisfits();
+        SnapshotException named = new SnapshotException(type + " " + new Id<>(id) + ": " + refusal.getMessage()
+                + (sketch.isEmpty() ? "" : ". Or set the new value in a method of " + type + ":" + sketch));
+        named.setStackTrace(refusal.getStackTrace()); // as a cause, it would be all that many tools show
+        return named;
     }
 
-    private static void fill(byte[] row, StateField list, byte[] content) {
+    SnapshotException tooLong(StateField list, long size) {
+        findings.misfit(list.name());
+        return new SnapshotException(list.name() + " has " + size + " elements, but @MaxLength declares " + list.inRow()
+                + ". Raise or remove it, or have instances shorten the list before the upgrade");
+    }
+
+    private void fill(byte[] row, StateField list, byte[] content) {
         int size = content.length / list.elementBytes();
         if (size > list.inRow()) {
-            throw new SnapshotException(list.name() + " has " + size + " elements, but @MaxLength declares "
-                    + list.inRow() + ". Raise or remove it, or have instances shorten the list before the upgrade");
+            throw tooLong(list, size);
         }
         ListWords.fill(MemorySegment.ofArray(row), list, content);
     }
@@ -231,6 +279,6 @@ public final class LayoutMigration {
 
     private byte[] withElements(StateField field, byte[] content) {
         ElementMigration element = elements.get(field.name());
-        return element == null ? content : element.convert(content);
+        return element == null ? content : findings.about(field.name(), () -> element.convert(content));
     }
 }

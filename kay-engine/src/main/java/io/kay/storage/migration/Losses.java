@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,8 +72,12 @@ public final class Losses {
         }
 
         Map<String, Long> dropped() {
+            return sums(FieldChanges::dropped);
+        }
+
+        Map<String, Long> sums(Function<FieldChanges, Map<String, Long>> counts) {
             Map<String, Long> sums = new LinkedHashMap<>();
-            all.forEach(changes -> changes.dropped().forEach((path, count) -> sums.merge(path, count, Long::sum)));
+            all.forEach(each -> counts.apply(each).forEach((path, count) -> sums.merge(path, count, Long::sum)));
             return sums;
         }
     }
@@ -146,6 +151,9 @@ public final class Losses {
         List<String> lines = new ArrayList<>();
         owners.forEach((owner, fields) -> fields.dropped()
                 .forEach((path, count) -> lines.add(owner.nameOf(path) + ": " + values(count) + " dropped")));
+        owners.forEach((owner, fields) -> fields.sums(FieldChanges::duplicates)
+                .forEach((path, count) -> lines
+                        .add(owner.nameOf(path) + ": " + count + (count == 1 ? " duplicate" : " duplicates") + " dropped")));
         return lines;
     }
 
@@ -183,6 +191,11 @@ public final class Losses {
                             .collect(Collectors.joining(", ")))
                     .append(" and adds ")
                     .append(added.stream().map(path -> owner.prefix + path).collect(Collectors.joining(", ")));
+            entry.getValue().all.stream()
+                    .map(changes -> changes.sketch(paths))
+                    .filter(sketch -> !sketch.isEmpty())
+                    .findFirst()
+                    .ifPresent(sketch -> findings.append("\n  ").append(sketch));
             annotation = open.isEmpty() ? formerly(paths.getFirst(), added) : annotation;
             paths.forEach(path -> open.add(owner.nameOf(path)));
         }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.form.Form;
+import io.kay.form.ValueType;
 import io.kay.message.schema.Schema;
 import io.kay.message.schema.Schema.Component;
 import io.kay.message.schema.Schema.Composite;
@@ -49,6 +50,10 @@ public final class SchemaMigration {
     private final IdentityHashMap<Schema, Replacement> replacements = new IdentityHashMap<>();
     /** By the current schema of each value that a converter takes over. */
     private final IdentityHashMap<Schema, Form> converters = new IdentityHashMap<>();
+    /** By the current schema of each enum, the successors of its former constants. */
+    private final IdentityHashMap<Schema, Map<String, String>> renamed = new IdentityHashMap<>();
+    /** By the current schema of each set whose converted elements may be equal. */
+    private final IdentityHashMap<Schema, Distinct> sets = new IdentityHashMap<>();
     private final Set<String> zeros = new HashSet<>();
     private final Set<String> backfilled = new HashSet<>();
     private boolean drops;
@@ -56,6 +61,9 @@ public final class SchemaMigration {
     /** What takes the place of an absent value at a path; without bytes, it is refused. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Replacement(String path, byte @Nullable [] bytes) {}
+
+    /** A set at a path as users write it, and the declared type of its elements. */
+    record Distinct(String path, ValueType element) {}
 
     /**
      * A converted value.
@@ -162,7 +170,7 @@ public final class SchemaMigration {
         return new ValueConverter(this, stored, limit, counted).convert(name, old, now);
     }
 
-    /** Whether a component has no successor. */
+    /** Whether a component has no successor, or a set may lose duplicates. */
     boolean drops() {
         return drops;
     }
@@ -180,6 +188,16 @@ public final class SchemaMigration {
     @Nullable
     Form newConverter(Schema current) {
         return converters.get(current);
+    }
+
+    Map<String, String> formerConstants(Schema current) {
+        return renamed.getOrDefault(current, Map.of());
+    }
+
+    /** Null unless a collection has to lose its duplicates. */
+    @Nullable
+    Distinct distinct(Schema current) {
+        return sets.get(current);
     }
 
     Pairing pairing(Composite from, Composite to) {
@@ -236,7 +254,9 @@ public final class SchemaMigration {
         if ((from instanceof Option) != (to instanceof Option)) {
             findings.absence(name, to instanceof Option);
         }
-        if (from instanceof Option && !(to instanceof Option)) {
+        if (from instanceof Option && !(to instanceof Option) && Conversions.wraps(present(from), to)) {
+            replacements.put(to, new Replacement(declared, BackfillValue.ofComponent(to, List.of())));
+        } else if (from instanceof Option && !(to instanceof Option)) {
             try {
                 Object tree = backfills.replacement(declared);
                 replacements.put(to,
@@ -249,12 +269,12 @@ public final class SchemaMigration {
     }
 
     static Schema present(Schema schema) {
-        return schema instanceof Option option ? option.element() : schema;
+        return Conversions.present(schema);
     }
 
     private void comparePresent(String path, String declared, Schema from, Schema to) {
         String name = path.isEmpty() ? "the value" : path;
-        String change = name + " was " + JavaTypes.of(from) + " and is now " + JavaTypes.of(to);
+        String change = name + " was " + JavaTypes.of(from) + " and is now " + JavaTypes.of(to, backfills.type(declared));
         Form converter = backfills.newConverter(declared, from, to);
         if (!Conversions.mayBecome(from, to, converter)) {
             findings.problems().add(change + Conversions.refusal(from, to));
@@ -263,22 +283,33 @@ public final class SchemaMigration {
         if (converter != null) {
             converters.put(to, converter);
         }
-        if (!Conversions.form(from).equals(Conversions.form(to)) || (from instanceof Fixed && !from.equals(to))) {
+        boolean wraps = Conversions.wraps(from, to);
+        int known = findings.changes().size();
+        if (wraps || !Conversions.form(from).equals(Conversions.form(to)) || (from instanceof Fixed && !from.equals(to))
+                || resolved(from).getClass() != resolved(to).getClass()) {
             findings.changes().add(change);
         }
         String element = Backfills.path(declared, Backfills.ELEMENT);
         Schema is = resolved(Conversions.stored(to));
-        switch (resolved(Conversions.stored(from))) {
+        if (is instanceof Enumeration) {
+            renamed.put(is, backfills.formerConstants(declared));
+        }
+        switch (wraps ? new Sequence(from) : resolved(Conversions.stored(from))) {
             case Composite was -> pair(path.isEmpty() ? "" : path + ".", declared, was, (Composite) is);
             case Sequence was -> compare(name + "[]", element, was.element(), ((Sequence) is).element());
             case Mapping was -> {
-                compare(name + ".key", Backfills.path(declared, "key"), was.key(), ((Mapping) is).key());
+                compare(name + ".key", Backfills.path(declared, Backfills.KEY), was.key(), ((Mapping) is).key());
                 compare(name + ".value", element, was.value(), ((Mapping) is).value());
             }
-            case Enumeration was -> findings.constants(name, was.constants(), ((Enumeration) is).constants());
+            case Enumeration was when is instanceof Enumeration all ->
+                findings.constants(name, was.constants(), all.constants(), formerConstants(is));
             default -> {
                 // It has no parts.
             }
+        }
+        if (Conversions.isSet(to) && findings.changes().size() > known) {
+            drops = true;
+            sets.put(is, new Distinct(FieldChanges.shown(declared), backfills.type(element)));
         }
     }
 

@@ -5,6 +5,11 @@ import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
 
 import java.lang.foreign.MemorySegment;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 import io.kay.SnapshotException;
 import io.kay.form.Form;
@@ -55,7 +60,9 @@ final class ValueConverter {
         } else if (!present) {
             write(migration.replacement(to));
         }
-        if (present) {
+        if (present && Conversions.wraps(Conversions.present(from), Conversions.present(to))) {
+            single(name, from, ((Sequence) Conversions.stored(Conversions.present(to))).element());
+        } else if (present) {
             long start = written;
             Schema now = SchemaMigration.present(to);
             stored(name, Conversions.stored(SchemaMigration.present(from)), Conversions.stored(now));
@@ -63,6 +70,18 @@ final class ValueConverter {
             if (converter != null) {
                 ValueTrees.requireAccepted(name, converter, writtenSince(start, Conversions.stored(now)));
             }
+        }
+    }
+
+    /** Writes one value as a list. */
+    private void single(String name, Schema from, Schema element) {
+        long size = append(Integer.BYTES);
+        long start = read;
+        if (!Conversions.isNoneIfEmpty(from) || !skipsBlank(from)) {
+            read = start;
+            target.set(JAVA_INT_UNALIGNED, size, 1);
+            value(name, Conversions.present(from), element);
+            append(element.isEmpty() ? 1 : 0);
         }
     }
 
@@ -83,18 +102,13 @@ final class ValueConverter {
         Schema to = migration.resolved(current);
         switch (migration.resolved(from)) {
             case Composite was -> components(was, (Composite) to);
-            case Enumeration was -> constant(name, was, (Enumeration) to);
-            case Sequence was -> elements(name, was.element(), ((Sequence) to).element());
-            case Mapping was -> {
-                for (long left = copySize(); left > 0; left--) {
-                    value(name, was.key(), ((Mapping) to).key());
-                    value(name, was.value(), ((Mapping) to).value());
-                }
-            }
+            case Sequence was -> elements(name, was.element(), (Sequence) to);
+            case Mapping was -> entries(name, was, (Mapping) to);
             case Fixed was when to instanceof Fixed is && was.kind() != is.kind() -> {
                 long at = append(is.bytes());
                 Conversions.widen(source, take(was.bytes()), was.kind(), target, at, is.kind());
             }
+            case Schema was when was instanceof Enumeration || was.getClass() != to.getClass() -> scalar(name, was, to);
             default -> {
                 long start = read;
                 skip(from);
@@ -131,26 +145,71 @@ final class ValueConverter {
         read = end;
     }
 
-    private void elements(String name, Schema from, Schema to) {
+    private void elements(String name, Schema from, Sequence to) {
+        SchemaMigration.Distinct set = migration.distinct(to);
         int oldPadding = from.isEmpty() ? 1 : 0;
-        int padding = to.isEmpty() ? 1 : 0;
-        for (long left = copySize(); left > 0; left--) {
-            value(name, from, to);
+        int padding = to.element().isEmpty() ? 1 : 0;
+        long size = copySize();
+        require(size <= source.byteSize() - read);
+        long[] starts = new long[set == null ? 0 : (int) size + 1];
+        for (int i = 0; i < size; i++) {
+            if (set != null) {
+                starts[i] = written;
+            }
+            value(name, from, to.element());
             take(oldPadding);
             append(padding);
         }
+        if (set != null) {
+            starts[(int) size] = written;
+            dropDuplicates(set, to.element(), starts);
+        }
     }
 
-    private void constant(String name, Enumeration from, Enumeration to) {
-        int ordinal = Short.toUnsignedInt(source.get(JAVA_SHORT_UNALIGNED, take(Short.BYTES)));
-        require(ordinal < from.constants().size());
-        int now = to.constants().indexOf(from.constants().get(ordinal));
-        if (now < 0) {
-            throw new SnapshotException(name + " has one of the removed constants "
-                    + from.constants().stream().filter(constant -> !to.constants().contains(constant)).toList());
+    /** Closes the gaps in the set that was written last. {@code starts} ends with the end of its last element. */
+    private void dropDuplicates(SchemaMigration.Distinct set, Schema element, long[] starts) {
+        int size = starts.length - 1;
+        BitSet duplicates =
+                Duplicates.among(size, set.element(), i -> StoredTrees.of(element, new Block(target.asSlice(starts[i]))));
+        written = starts[0];
+        for (int i = duplicates.nextClearBit(0); i < size; i = duplicates.nextClearBit(i + 1)) {
+            MemorySegment.copy(target, starts[i], target, written, starts[i + 1] - starts[i]);
+            written += starts[i + 1] - starts[i];
         }
-        long at = append(Short.BYTES);
-        target.set(JAVA_SHORT_UNALIGNED, at, (short) now);
+        target.asSlice(written, starts[size] - written).fill((byte) 0);
+        target.set(JAVA_INT_UNALIGNED, starts[0] - Integer.BYTES, size - duplicates.cardinality());
+        counted.duplicates(set.path(), duplicates.cardinality());
+    }
+
+    private void entries(String name, Mapping from, Mapping to) {
+        Set<Object> constants = new HashSet<>();
+        for (long left = copySize(); left > 0; left--) {
+            long start = written;
+            value("a key of " + name, from.key(), to.key());
+            if (to.key() instanceof Enumeration && !constants.add(writtenSince(start, to.key()))) {
+                throw Conversions.sameKey(name, writtenSince(start, to.key()));
+            }
+            value(name, from.value(), to.value());
+        }
+    }
+
+    private void scalar(String name, Schema from, Schema to) {
+        long start = read;
+        skip(from);
+        Map<String, String> renamed = migration.formerConstants(to);
+        if (from instanceof Enumeration was) {
+            int ordinal = Short.toUnsignedInt(source.get(JAVA_SHORT_UNALIGNED, start));
+            require(ordinal < was.constants().size());
+            if (to instanceof Enumeration is) {
+                Predicate<String> removed = each -> !is.constants().contains(renamed.getOrDefault(each, each));
+                if (removed.test(was.constants().get(ordinal))) {
+                    throw new SnapshotException(name + " has one of the removed constants "
+                            + was.constants().stream().filter(removed).toList());
+                }
+            }
+        }
+        Object value = Scalars.read(from, new Block(source.asSlice(start, read - start)));
+        write(Scalars.encode(to, Scalars.convert(name, value, from, to, renamed)));
     }
 
     private void write(byte[] bytes) {

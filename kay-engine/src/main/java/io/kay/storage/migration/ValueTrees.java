@@ -103,7 +103,8 @@ final class ValueTrees {
         }
     }
 
-    private static @Nullable Object create(ValueType type, @Nullable Object tree) {
+    /** The object that a tree describes. Throws what its constructors and converters throw. */
+    static @Nullable Object create(ValueType type, @Nullable Object tree) {
         return switch (type) {
             case ValueType.Option option -> option.wrap(tree == null ? null : create(option.element(), tree));
             case ValueType.Converted converted ->
@@ -133,6 +134,8 @@ final class ValueTrees {
         if (tree instanceof String text) {
             return type == Duration.class ? BackfillValue.duration(text)
                     : ValueTexts.parse(returning.wrap().returnType(), text);
+        } else if (tree instanceof Scalars.Bits(long first, long second)) {
+            return type == Id.class ? new Id<>(first) : Answer.ofBits(first, second);
         } else if (type == byte[].class) {
             return create(new ValueType.Sequence(type, ValueTypes.of(byte.class)), tree);
         } else if (type.isPrimitive()) {

@@ -20,6 +20,7 @@ import io.kay.KeyAddress;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.extension.Spelling;
+import io.kay.form.FormerConstants;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.transaction.Unique;
@@ -87,8 +88,15 @@ final class UniqueDeclarations {
         }
         String label = declared.ignoreCase ? path + " ignoring case" : path;
         return new UniqueRule(
-                UniqueRule.isOneText(parts) ? label : label + " " + parts.stream().map(UniquePart::signature).toList(),
+                UniqueRule.isOneText(parts) ? label
+                        : label + " " + parts.stream().map(part -> signature(type, part)).toList(),
                 label, declared.members, parts);
+    }
+
+    /** A claim has the name of its constant, so stored instances claim anew when one is renamed. */
+    private static String signature(ActorTypeDefinition<?> type, UniquePart part) {
+        Map<String, String> renamed = FormerConstants.of(classesOf(type.type(), part.field()).getLast());
+        return part.signature() + (renamed.isEmpty() ? "" : " " + renamed);
     }
 
     private static List<UniquePart> parts(ActorTypeDefinition<?> type, String member, boolean ignoreCase) {
@@ -135,14 +143,16 @@ final class UniqueDeclarations {
 
     /** A layout does not tell an address from its key, so this follows the field's path through the classes. */
     private static boolean isInAddress(Class<?> actor, StateField field) {
-        Class<?> holder = actor;
+        return classesOf(actor, field).contains(KeyAddress.class);
+    }
+
+    /** The actor's class, and then the class at each step of a field's path. */
+    private static List<Class<?>> classesOf(Class<?> actor, StateField field) {
+        List<Class<?>> classes = new ArrayList<>(List.of(actor));
         for (String step : field.name().split("\\.", -1)) {
-            holder = content(typesOf(holder, step).findFirst().orElse(Object.class));
-            if (holder == KeyAddress.class) {
-                return true;
-            }
+            classes.add(content(typesOf(classes.getLast(), step).findFirst().orElse(Object.class)));
         }
-        return false;
+        return classes;
     }
 
     private static Stream<Type> typesOf(Class<?> holder, String member) {

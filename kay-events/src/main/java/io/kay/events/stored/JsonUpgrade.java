@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -88,6 +89,10 @@ final class JsonUpgrade {
     private JsonNode upgraded(JsonNode stored, StoredType was, ValueType type, String path) {
         StoredType from = was.present();
         ValueType to = type.present();
+        if (from.isElementOf(to)) {
+            return stored.isNull() && type instanceof ValueType.Option ? stored
+                    : single(stored, was, ((ValueType.Sequence) to).element(), path);
+        }
         require(from.becomes(to), from, to, path);
         if (lacksValue(stored, was, type)) {
             throw new IllegalArgumentException(path + " is absent, but is no longer @Nullable or an Optional; keep it"
@@ -95,6 +100,13 @@ final class JsonUpgrade {
         }
         return stored.isNull() ? stored
                 : content(stored, from.unnamed(), to instanceof ValueType.Converted form ? form.stored() : to, path);
+    }
+
+    /** One value as a list. That is empty if the value stands for none. */
+    private ArrayNode single(JsonNode stored, StoredType was, ValueType element, String path) {
+        boolean none = stored.isNull() || (stored.isString() && !was.is(Optional.class)
+                && stored.asString().equals(was.is(Id.class) ? Id.none().toString() : ""));
+        return none ? NODES.arrayNode() : NODES.arrayNode().add(upgraded(stored, was.present(), element, path));
     }
 
     private static boolean lacksValue(JsonNode stored, StoredType was, ValueType type) {
@@ -110,6 +122,7 @@ final class JsonUpgrade {
             return content(elementsOf(stored, was), was, type, path);
         } else if (stored instanceof ArrayNode elements && (raw.isArray() || type instanceof ValueType.Sequence)) {
             ValueType each = type instanceof ValueType.Sequence sequence ? sequence.element() : BYTE;
+            require(!was.part(0).present().isElementOf(each.present()), was.part(0), each, path);
             ArrayNode array = NODES.arrayNode();
             elements.forEach(element -> array.add(upgraded(element, was.part(0), each, path)));
             return array;

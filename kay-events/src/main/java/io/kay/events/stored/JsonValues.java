@@ -22,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.form.FormerConstants;
 import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
 
@@ -144,6 +145,11 @@ final class JsonValues {
                     return constant;
                 }
             }
+            // Jackson would take a text of digits for the position of a constant.
+            String successor = FormerConstants.of(type).get(json.getString());
+            if (successor != null || json.getString().strip().matches("\\d+")) {
+                return ValueTexts.parse(type, Objects.requireNonNullElse(successor, json.getString()));
+            }
         }
         return type == Id.class ? Id.parse(json.getString()) : json.readValueAs(type);
     }
@@ -163,7 +169,12 @@ final class JsonValues {
         Map<Object, @Nullable Object> entries = new LinkedHashMap<>();
         for (String key = json.nextName(); key != null; key = json.nextName()) {
             json.nextToken();
-            entries.put(keys == Id.class ? Id.parse(key) : ValueTexts.parse(keys, key), read(type.value(), json));
+            Object parsed = keys == Id.class ? Id.parse(key)
+                    : ValueTexts.parse(keys, FormerConstants.of(keys).getOrDefault(key, key));
+            if (keys.isEnum() && entries.containsKey(parsed)) {
+                throw new IllegalArgumentException("Two keys both become " + parsed + "; keep a constant for each");
+            }
+            entries.put(parsed, read(type.value(), json));
         }
         return entries;
     }

@@ -1,6 +1,7 @@
 package io.kay.events.stored;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.CharBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -184,12 +185,33 @@ final class StoredType {
 
     /** Whether its values may become those of a type, by the rules for state. Its parts are not compared. */
     boolean becomes(ValueType type) {
+        if (type.type() == BigInteger.class && isWhole()) {
+            return true;
+        } else if (!name.startsWith("$") && type instanceof ValueType.Simple && unnamed().changesKindTo(type.type())) {
+            return Conversions.keepsMeaning(name, "", null);
+        }
         if (!(type instanceof ValueType.Converted(var _, Form form, ValueType stored))) {
             return Conversions.keepsMeaning(name, nameOf(type), null) && unnamed().hasKindOf(type);
         } else if (!form.isOfJdk() && stored instanceof ValueType.Composite) { // as of a record, only the parts count
             return becomes(stored);
         }
         return Conversions.keepsMeaning(name, form.name(), form.isOfJdk() ? null : form) && unnamed().hasKindOf(stored);
+    }
+
+    private boolean isWhole() {
+        FieldKind kind = NUMBERS.get(code);
+        return kind != null && Conversions.isWhole(kind);
+    }
+
+    private boolean changesKindTo(Class<?> type) {
+        return type == BigDecimal.class ? isWhole() : type == String.class ? is(Enum.class) : type.isEnum() && is(String.class);
+    }
+
+    /** Whether its value becomes the only element of a list, set or array. */
+    boolean isElementOf(ValueType type) {
+        return isKnown() && type instanceof ValueType.Sequence all && all.element().type() != Byte.class && (is(byte[].class)
+                ? all.element().present().type() == byte[].class
+                : !unnamed().isSequence() && !unnamed().is(Map.class));
     }
 
     /** Whether a null was an absent value. Of other types it cannot be told, as events have always carried any null. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.IllegalArgumentException;
 import java.lang.foreign.MemorySegment;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -176,11 +177,19 @@ class ChangedRecordsTests {
     @Refusal
     record Counted(Counter value) {}
 
+    enum Label { LARGE, @Formerly({"SMALL", "7"}) S }
+
+    @Refusal
+    record Relabelled(Label value) {}
+
+    @Refusal
+    record Big(BigInteger value) {}
+
     private static final List<Record> WITH_FORMS = List.of(new Ints(7), new NullableLong(null), new Filled(7),
             new MaybeInt(Optional.empty()), new IntList(List.of(7, 7)), new IntSet(Set.of(7)),
             new Moment(Instant.EPOCH), new Local(LocalDateTime.MAX), new Dated(Date.from(Instant.EPOCH)),
             new Dated(null), new Digits("7"), new Coded(new Code("7")), new Nested(new Ints(7)),
-            new Counted(new Counter()));
+            new Counted(new Counter()), new Sized(Size.SMALL), new Relabelled(Label.S), new Big(BigInteger.TEN));
     private static final List<Record> STORED = List.of(new ByteList(List.of((byte) -7)),
             new CharArray(new char[] {'7', 'x'}), new CharList(List.of('7')), new Bytes((byte) -7),
             new Shorts((short) 300),
@@ -244,8 +253,9 @@ class ChangedRecordsTests {
     void absentValuesFormsAndClassesAreConvertedAndRefusedAlike() {
         assertThat(converted(WITH_FORMS))
                 .contains("Ints to NullableLong", "MaybeInt to Filled", "IntSet to IntList", "Dated to Moment",
-                        "Digits to Coded", "Nested to Counted")
-                .doesNotContain("MaybeInt to Ints", "IntList to IntSet", "Local to Moment", "Moment to Local");
+                        "Digits to Coded", "Nested to Counted", "IntList to IntSet", "Ints to IntSet",
+                        "MaybeInt to IntList", "Sized to Relabelled", "Digits to Relabelled", "Ints to Big")
+                .doesNotContain("MaybeInt to Ints", "Local to Moment", "Moment to Local");
     }
 
     @Test
@@ -263,6 +273,13 @@ class ChangedRecordsTests {
                 "Shorts to MaybeLong", "Ints to MaybeInt", "Ints to MaybeLong", "Longs to MaybeLong",
                 "Grown to MaybeInt", "Grown to MaybeLong", "MaybeInt to Ints", "MaybeInt to Longs",
                 "MaybeInt to Doubles", "MaybeInt to Renamed", "MaybeInt to Grown", "MaybeLong to Longs",
-                "MaybeLong to Renamed");
+                "MaybeLong to Renamed",
+                "Bytes to Decimal", "Bytes to IntList", "Bytes to LongList", "Bytes to IntArray", "Shorts to Decimal",
+                "Shorts to IntList", "Shorts to LongList", "Shorts to IntArray", "Ints to Decimal", "Ints to IntList",
+                "Ints to LongList", "Ints to IntArray", "Grown to Decimal", "Grown to IntList", "Grown to LongList",
+                "Grown to IntArray", "MaybeInt to Decimal", "MaybeInt to IntList", "MaybeInt to LongList",
+                "MaybeInt to IntArray", "Longs to Decimal", "Longs to LongList", "MaybeLong to Decimal",
+                "MaybeLong to LongList", "Letter to CharArray", "Letter to CharList", "Sized to Digits",
+                "Resized to Digits");
     }
 }

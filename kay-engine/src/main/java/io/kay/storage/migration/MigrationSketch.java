@@ -1,0 +1,74 @@
+package io.kay.storage.migration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import io.kay.message.schema.Schema;
+import io.kay.message.schema.SchemaParser;
+import io.kay.state.FieldKind;
+import io.kay.state.StateField;
+
+/** Writes the {@code @Migration} method that a refusal proposes, with the records that its parameters need. Used once. */
+final class MigrationSketch {
+
+    private final List<String> records = new ArrayList<>();
+
+    private MigrationSketch() {}
+
+    /**
+     * The lines of a method that takes some stored fields; empty if no migration can take them.
+     *
+     * @param names of outermost fields of the stored layout
+     */
+    static String of(List<StateField> stored, List<String> names, Backfills backfills) {
+        List<String> values = names.stream()
+                .filter(name -> FieldSchemas.within(stored, name)
+                        .stream()
+                        .anyMatch(field -> field.kind() != FieldKind.ALARM && field.kind() != FieldKind.EXTERNAL))
+                .toList();
+        int number = backfills.nextMigration();
+        if (values.isEmpty() || number == 0) {
+            return "";
+        }
+        MigrationSketch sketch = new MigrationSketch();
+        String parameters = values.stream()
+                .map(name -> sketch.declaration(SchemaParser.parse(FieldSchemas.describe(stored, name)), name))
+                .collect(Collectors.joining(", "));
+        return "\n    @Migration(" + number + ") void migrate" + capitalized(values.getFirst()) + "(" + parameters
+                + ") { ... }" + String.join("", sketch.records);
+    }
+
+    private String declaration(Schema schema, String name) {
+        return (schema instanceof Schema.Fixed fixed && fixed.kind() != FieldKind.ID ? JavaTypes.of(schema)
+                : type(schema, name)) + " " + name;
+    }
+
+    /** Files do not name classes. So an enum is taken as its text, and a converted class as what it has stored. */
+    private String type(Schema schema, String name) {
+        return switch (schema) {
+            case Schema.Enumeration _ -> "String";
+            case Schema.Fixed(FieldKind kind) when kind == FieldKind.ID -> "Id<?>";
+            case Schema.Option(Schema element) -> "@Nullable " + type(element, name);
+            case Schema.Sequence(Schema.Fixed(FieldKind kind)) when kind == FieldKind.BYTE -> "byte[]";
+            case Schema.Sequence(Schema element) -> "List<" + type(element, name) + ">";
+            case Schema.Mapping(Schema key, Schema value) -> "Map<" + type(key, name) + ", " + type(value, name) + ">";
+            case Schema.Named named when Conversions.isSet(named) || named.name().startsWith("$") ->
+                type(named.stored(), name);
+            case Schema.Recursion recursion -> "Former" + recursion.name;
+            case Schema.Composite whole -> {
+                String record = "Former" + (whole.name().isEmpty() ? capitalized(name) : whole.name());
+                records.add(whole.components()
+                        .stream()
+                        .map(part -> declaration(part.schema(), part.name()))
+                        .collect(Collectors.joining(", ", "\n    record " + record + "(", ") {}")));
+                yield record;
+            }
+            default -> JavaTypes.asArgument(schema);
+        };
+    }
+
+    private static String capitalized(String name) {
+        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+    }
+}

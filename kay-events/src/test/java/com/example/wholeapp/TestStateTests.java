@@ -1,6 +1,7 @@
 package com.example.wholeapp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -17,12 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContext;
@@ -47,6 +50,8 @@ import io.kay.events.TransactionalSender;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.spring.boot.test.KayTest;
+import io.kay.test.ActorTestKit;
 
 /** The contexts of {@code @SpringBootTest} run beside the developer's application, on the same PostgreSQL. */
 @FromTier(Tier.CI)
@@ -121,6 +126,10 @@ class TestStateTests {
     @TestPropertySource(properties = "kay.test.own-state=false")
     static class Developer extends First {}
 
+    /** Spring does not try a context again that has failed, so no other test may share this one. */
+    @TestPropertySource(properties = "other=refused")
+    static class Refusing extends Developer {}
+
     static class Choosing extends First {
 
         @DynamicPropertySource
@@ -128,6 +137,13 @@ class TestStateTests {
             properties.add("kay.snapshot.directory", chosen::toString);
         }
     }
+
+    @AutoConfigurationPackage
+    static class OnlyActors {}
+
+    @KayTest(properties = "kay.test.commits=true")
+    @ContextConfiguration(classes = OnlyActors.class)
+    static class Slice {}
 
     @BeforeAll
     static void start() {
@@ -143,7 +159,7 @@ class TestStateTests {
 
     @AfterEach
     void reset() {
-        List.of(First.class, Second.class, Developer.class, Choosing.class).forEach(TestStateTests::close);
+        List.of(First.class, Second.class, Developer.class, Choosing.class, Slice.class).forEach(TestStateTests::close);
         System.clearProperty(CONFIGURATION);
         jdbc.execute("drop schema public cascade; create schema public");
     }
@@ -208,5 +224,25 @@ class TestStateTests {
 
         assertThat(chosen).isNotEmptyDirectory();
         assertThat(folder.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void aStateThatASliceHasSavedOpensInASliceAFolderAndASchema() throws IOException {
+        Path file = folder.resolve("saved.zip");
+        for (String settings : List.of("", "kay.test.saved-state=" + file)) {
+            configure(settings);
+            ActorTestKit kay = of(Slice.class).getApplicationContext().getBean(ActorTestKit.class);
+            kay.send(new Open("a"), new Add());
+            kay.saveState(file);
+            close(Slice.class);
+        }
+
+        for (String store : List.of("directory", "jdbc")) {
+            configure("kay.store.type=" + store + " kay.test.saved-state=" + file);
+            addAndHear(of(First.class).getApplicationContext(), 3);
+            close(First.class);
+        }
+        assertThatThrownBy(of(Refusing.class)::getApplicationContext).rootCause()
+                .hasMessageContaining("kay.test.saved-state needs the empty folder or schema");
     }
 }

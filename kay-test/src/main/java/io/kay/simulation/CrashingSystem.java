@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -11,6 +12,7 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.storage.file.Disk;
@@ -55,6 +57,34 @@ public final class CrashingSystem implements AutoCloseable {
         this.disk = new SimulatedDisk(directory, schedule.decisions(), this::beforeDiskCall);
         schedule.crashBy(this::afterStep, this::recover);
         simulation.faults().allowCrashes();
+    }
+
+    /**
+     * Gives the first start a state, and sets the clock to its time.
+     *
+     * @param state of an earlier test
+     */
+    @Internal
+    public void beginWith(SavedState state) {
+        Duration passed = Duration.between(schedule.time().now(), state.copyTo(disk, directory));
+        schedule.time().moveTo(schedule.time().nanos() + passed.toNanos());
+    }
+
+    /**
+     * Takes a snapshot, and writes it as a {@link SavedState}.
+     *
+     * @param file is replaced if it exists
+     */
+    @Internal
+    public void save(Path file) {
+        double crash = simulation.faults().crash();
+        simulation.faults().crash(0);
+        try {
+            engine().snapshot().join();
+            SavedState.write(directory, file);
+        } finally {
+            simulation.faults().crash(crash);
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.kay.test;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -378,6 +379,18 @@ public final class ActorTestKit implements AutoCloseable {
      */
     public void crash() {
         run.crash();
+    }
+
+    /**
+     * Runs until nothing is left to do, and saves all that a restart would keep: instances, timers, request ids and
+     * parked messages. Keep the file with your tests, and {@linkplain ActorTestKitBuilder#savedState(Path) open it} with
+     * later classes to test a migration. The test can go on afterwards.
+     *
+     * @param file becomes a zip file; it is replaced if it exists
+     * @throws IllegalStateException if the test has no {@linkplain ActorTestKitBuilder#commits() commits}
+     */
+    public void saveState(Path file) {
+        run.saveState(file);
     }
 
     // Inspecting

@@ -1,10 +1,15 @@
 package io.kay.test;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinitions;
@@ -15,6 +20,7 @@ import io.kay.failure.FailurePolicy;
 import io.kay.link.DomainIdentity;
 import io.kay.route.GuestType;
 import io.kay.simulation.CrashingSystem;
+import io.kay.simulation.SavedState;
 import io.kay.simulation.Simulation;
 
 /** The actor types of a test, and how it runs. Not thread-safe. */
@@ -34,6 +40,8 @@ public final class ActorTestKitBuilder {
     private FailurePolicy policy = FailurePolicy.PANIC;
     private int machines = 1;
     private boolean commits;
+    private @Nullable SavedState saved;
+    private UnaryOperator<SnapshotSettings> opening = UnaryOperator.identity();
 
     ActorTestKitBuilder(List<Class<?>> types) {
         this.types = List.copyOf(types);
@@ -129,6 +137,32 @@ public final class ActorTestKitBuilder {
     }
 
     /**
+     * Begins each run with a state that {@link ActorTestKit#saveState} has saved, maybe with earlier classes. As in
+     * production, the start converts and migrates it, or throws a {@link io.kay.SnapshotException}. The clock begins at
+     * the time of the saving. It implies {@link #commits()}.
+     *
+     * @param file is read now, and never changed
+     * @return this
+     * @throws IllegalArgumentException if the file is missing, or is no saved state
+     */
+    public ActorTestKitBuilder savedState(Path file) {
+        return savedState(file, UnaryOperator.identity());
+    }
+
+    /**
+     * As {@link #savedState(Path)}, for a release that discards actor types or messages.
+     *
+     * @param file is read now, and never changed
+     * @param discarding such as {@code settings -> settings.discardTypes(Set.of("Coupon"))}
+     * @return this
+     */
+    public ActorTestKitBuilder savedState(Path file, UnaryOperator<SnapshotSettings> discarding) {
+        saved = SavedState.read(file.toAbsolutePath().toString(), () -> Files.newInputStream(file));
+        opening = discarding;
+        return commits();
+    }
+
+    /**
      * Runs everything in sequence, each turn to its end: the simplest possible order.
      *
      * @return the running system; the caller closes it
@@ -207,11 +241,16 @@ public final class ActorTestKitBuilder {
     private ActorTestKit startWithCommits(Simulation simulation, String name, String replay) {
         if (machines > 1) {
             throw new IllegalArgumentException(
-                    "machines is " + machines + ", but commits() simulates one machine; leave one of them out");
+                    "machines is " + machines + ", but " + (saved == null ? "commits()" : "savedState(…)")
+                            + " simulates one machine; leave one of them out");
         }
         CrashingSystem system = new CrashingSystem(simulation,
-                directory -> builder(0).snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false)));
+                directory -> builder(0)
+                        .snapshots(opening.apply(SnapshotSettings.in(directory).keep(1).onShutdown(false))));
         try {
+            if (saved != null) {
+                system.beginWith(saved);
+            }
             Engine first = system.engine();
             return new ActorTestKit(first, system, simulation, name, replay);
         } catch (RuntimeException | Error e) {

@@ -1,5 +1,6 @@
 package io.kay.test;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -67,12 +68,23 @@ final class TestRun {
     }
 
     void crash() {
+        CrashingSystem system = withCommits("A crash");
+        system.crashKnowingEvents();
+        var _ = system.engine();
+    }
+
+    void saveState(Path file) {
+        CrashingSystem system = withCommits("saveState");
+        toRest();
+        system.save(file);
+    }
+
+    private CrashingSystem withCommits(String use) {
         if (crashing == null) {
-            throw new IllegalStateException("A crash needs commits; build the test by ActorTestKit.of(…).commits()"
+            throw new IllegalStateException(use + " needs commits; build the test by ActorTestKit.of(…).commits()"
                     + ", or give a @KayTest the property kay.test.commits=true");
         }
-        crashing.crashKnowingEvents();
-        var _ = crashing.engine();
+        return crashing;
     }
 
     Simulation simulation() {

@@ -58,6 +58,9 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * <p>With the property {@code kay.test.commits=true}, the system has {@linkplain io.kay.test.ActorTestKitBuilder#commits()
  * commits on a simulated disk}, and the test can crash it. Only the system restarts: beans stay, and lead to the new one.
  * Any listener may then get an event again, also a {@code @Transactional} one.
+ *
+ * <p>{@code kay.test.saved-state=classpath:release-1.zip} implies commits, and begins each method with a
+ * {@linkplain io.kay.test.ActorTestKit#saveState saved state}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

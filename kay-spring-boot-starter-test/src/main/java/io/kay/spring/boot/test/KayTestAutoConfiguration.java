@@ -55,7 +55,8 @@ public final class KayTestAutoConfiguration {
 
     @Bean
     SystemUnderTest kaySystemUnderTest(Simulation simulation, Environment environment) {
-        return new SystemUnderTest(simulation, environment.getProperty(COMMITS_PROPERTY, Boolean.class, false));
+        return new SystemUnderTest(simulation, environment.getProperty(COMMITS_PROPERTY, Boolean.class, false),
+                environment);
     }
 
     @Bean

@@ -1,15 +1,18 @@
 package io.kay.spring.boot.test;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.env.Environment;
 
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.simulation.CrashingSystem;
+import io.kay.simulation.SavedState;
 import io.kay.simulation.Simulation;
 import io.kay.spring.boot.autoconfigure.SimulatedSystem;
 import io.kay.test.ActorTestKit;
@@ -19,20 +22,26 @@ final class SystemUnderTest implements SimulatedSystem, ApplicationListener<Cont
 
     private final Simulation simulation;
     private final boolean commits;
+    private final Environment environment;
     private @Nullable CrashingSystem crashing;
 
-    SystemUnderTest(Simulation simulation, boolean commits) {
+    SystemUnderTest(Simulation simulation, boolean commits, Environment environment) {
         this.simulation = simulation;
         this.commits = commits;
+        this.environment = environment;
     }
 
     @Override
     public Engine build(Supplier<ActorSystemBuilder> builders) {
-        if (!commits) {
+        Optional<SavedState> saved = SavedStateProperty.read(environment);
+        if (!commits && saved.isEmpty()) {
             return builders.get().buildUnclaimed();
         }
         crashing = new CrashingSystem(simulation,
-                directory -> builders.get().snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false)));
+                directory -> builders.get()
+                        .snapshots(SavedStateProperty
+                                .discarding(SnapshotSettings.in(directory).keep(1).onShutdown(false), environment)));
+        saved.ifPresent(crashing::beginWith);
         // This builder's own system only describes the types until the start, so it stays out of the test's simulation.
         return Simulation.inOrder().drive(builders.get()).buildRestarting(crashing::engine);
     }

@@ -20,6 +20,7 @@ import org.springframework.test.util.TestSocketUtils;
 import org.springframework.util.FileSystemUtils;
 
 import io.kay.remote.DomainStore;
+import io.kay.simulation.SavedState;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
 /**
@@ -42,12 +43,37 @@ final class TestState implements BeanFactoryPostProcessor {
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory factory) {
-        if (!environment.getProperty("kay.test.own-state", Boolean.class, true)
-                || !(factory instanceof DefaultListableBeanFactory beans)
-                || !followsProperties(beans)) {
-            return;
+        boolean own = factory instanceof DefaultListableBeanFactory beans && separate(beans);
+        if (factory.getBeanNamesForType(KayAutoConfiguration.class, true, false).length > 0
+                && factory.getBeanNamesForType(SystemUnderTest.class, true, false).length == 0) {
+            SavedStateProperty.read(environment).ifPresent(state -> beginWith(state, own));
         }
-        boolean database = text("kay.store.type").equalsIgnoreCase("jdbc");
+    }
+
+    private void beginWith(SavedState state, boolean own) {
+        if (!own || (isOn("kay.cluster.enabled") && !isDatabase())) {
+            throw new IllegalStateException(SavedStateProperty.NAME + " needs the empty folder or schema that the test"
+                    + " starter gives a context. Set kay.storage, and in the test neither kay.test.own-state=false, a"
+                    + " directory, a schema nor voters; or use @KayTest");
+        }
+        state.copyTo(folder.resolve("state"));
+        if (isDatabase()) {
+            environment.getPropertySources()
+                    .addFirst(new MapPropertySource(SavedStateProperty.NAME,
+                            Map.of("kay.store.import-from", folder.resolve("state").toString())));
+        }
+    }
+
+    private boolean isDatabase() {
+        return text("kay.store.type").equalsIgnoreCase("jdbc");
+    }
+
+    /** Returns whether the context now has a folder or schema of its own. */
+    private boolean separate(DefaultListableBeanFactory beans) {
+        if (!environment.getProperty("kay.test.own-state", Boolean.class, true) || !followsProperties(beans)) {
+            return false;
+        }
+        boolean database = isDatabase();
         String place = database ? "kay.store.jdbc.schema" : "kay.snapshot.directory";
         Map<String, Object> values = new HashMap<>();
         if (database) {
@@ -57,7 +83,7 @@ final class TestState implements BeanFactoryPostProcessor {
         }
         apply(values);
         if (!text(place).equals(values.getOrDefault(place, ""))) {
-            return; // the test has chosen a place, and the other settings may belong to the state there
+            return false; // the test has chosen a place, and the other settings may belong to the state there
         }
         values.putAll(otherPlaces(database));
         if (values.containsKey(place)) {
@@ -68,6 +94,7 @@ final class TestState implements BeanFactoryPostProcessor {
         }
         apply(values);
         beans.registerDisposableBean(KEY, () -> FileSystemUtils.deleteRecursively(folder)); // first in, so last out
+        return values.containsKey(place);
     }
 
     /** A store that the application makes itself has chosen its own place. */

@@ -40,7 +40,8 @@ final class MigrationPass {
     private static final int SLOTS_OF_TURN = 16_384;
     private static final int MAX_AT_ONCE = 128;
     private static final long SLOW_NANOS = 200_000_000;
-    private static final long PATIENCE_NANOS = 10_000_000_000L;
+    private static final long MIN_PATIENCE_NANOS = 1_000_000_000;
+    private static final long MAX_PATIENCE_NANOS = 10_000_000_000L;
     private static final int MAX_TEXT = 500;
 
     private enum Phase {
@@ -72,6 +73,8 @@ final class MigrationPass {
     private long migrated;
     private int open;
     private int atOnce = 1;
+    /** When a call to another domain counts as lost. The traffic of its instance waits that long, so it adapts. */
+    private long patience = MIN_PATIENCE_NANOS;
     private Round round = new Round();
     private Round lastRound = round;
     private int fruitlessRounds;
@@ -102,6 +105,11 @@ final class MigrationPass {
     /** The state is a copy, on which nothing runs. */
     void cancel() {
         phase = Phase.ENDED;
+        while (nextSlot < store.slotLimit()) {
+            remaining += nextMarked() == InstanceStore.NONE ? 0 : 1;
+        }
+        obstacle = remaining == 0 ? "" : "a start that is not read-only";
+        report(progress(remaining == 0 ? State.FINISHED : State.WAITING));
     }
 
     /** Whether it needs turns for which nothing will wake it. */
@@ -248,7 +256,7 @@ final class MigrationPass {
 
         void begin() {
             transaction = coordinator.begin(this, age, false,
-                    Math.max(PATIENCE_NANOS, Durations.nanos(site.domain.options.timeout())), PATIENCE_NANOS);
+                    Math.max(MAX_PATIENCE_NANOS, Durations.nanos(site.domain.options.timeout())), patience);
             coordinator.call(transaction, call);
         }
 
@@ -311,7 +319,9 @@ final class MigrationPass {
         /** Slow transactions queue for locks, where the traffic would wait behind them. So fewer run then. */
         private void end() {
             open--;
-            atOnce = Math.clamp(site.now() - since > SLOW_NANOS ? atOnce - 1L : atOnce + 1L, 1, MAX_AT_ONCE);
+            long took = site.now() - since;
+            patience = Math.clamp(2 * took, MIN_PATIENCE_NANOS, MAX_PATIENCE_NANOS);
+            atOnce = Math.clamp(took > SLOW_NANOS ? atOnce - 1L : atOnce + 1L, 1, MAX_AT_ONCE);
         }
     }
 }

@@ -91,7 +91,7 @@ final class BackfillValue {
                 write(mapping.key(), ValueTrees.elements(entry).getFirst(), out);
                 write(mapping.value(), ValueTrees.elements(entry).getLast(), out);
             });
-            case Schema.Fixed fixed when tree instanceof Scalars.Bits(long first, long second) -> out.write(
+            case Schema.Fixed fixed when tree instanceof HandleBits(long first, long second) -> out.write(
                     MemorySegment.ofArray(new long[] {first, second}).toArray(RowAccess.BYTE), 0, fixed.bytes());
             case Schema.Fixed fixed -> out.writeBytes(new byte[fixed.bytes()]);
             case Schema.Enumeration _ -> out.writeBytes(new byte[Short.BYTES]);

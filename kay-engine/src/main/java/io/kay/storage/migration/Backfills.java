@@ -35,6 +35,7 @@ import io.kay.guard.UserCode;
 import io.kay.message.schema.Schema;
 import io.kay.migration.Migration;
 import io.kay.plain.ClassScan;
+import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.upgrade.Backfill;
 
@@ -169,6 +170,12 @@ public final class Backfills {
     /** The declared type at a path. */
     ValueType type(String path) {
         return at(path).type;
+    }
+
+    /** The type of a current field as users declare it, with what only its class tells. */
+    String showType(StateField field, String path) {
+        return field.kind() == FieldKind.ENUM ? JavaTypes.of(FieldSchemas.of(field), type(path))
+                : sets().contains(path) ? JavaTypes.of(field).replaceFirst("List", "Set") : JavaTypes.of(field);
     }
 
     /** The fields that a plain class declares as {@code Set}. A layout does not tell them from lists. */

@@ -43,7 +43,19 @@ public final class Conversions {
             case Schema.Sequence(Schema element) -> now instanceof Schema.Sequence(Schema other)
                     && !wraps(present(element), present(other));
             case Schema.Mapping _ -> now instanceof Schema.Mapping;
-            default -> Scalars.mayBecome(was, now) && (!converted || was.getClass() == now.getClass());
+            default -> scalarMayBecome(was, now) && (!converted || was.getClass() == now.getClass());
+        };
+    }
+
+    /** The same for types without parts and without a form. */
+    static boolean scalarMayBecome(Schema from, Schema to) {
+        return switch (from) {
+            case Schema.Fixed(FieldKind was) when to instanceof Schema.Fixed(FieldKind is) ->
+                was == is || widens(was, is);
+            case Schema.Fixed(FieldKind was) -> isWhole(was) && to instanceof Schema.Decimal;
+            case Schema.Text _,Schema.Enumeration _ -> to instanceof Schema.Text || to instanceof Schema.Enumeration;
+            case Schema.Decimal _ -> to instanceof Schema.Decimal;
+            default -> false;
         };
     }
 

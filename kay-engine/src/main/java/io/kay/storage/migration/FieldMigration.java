@@ -101,7 +101,7 @@ final class FieldMigration {
         if (single != null) {
             findings.changes()
                     .add(name + " was " + single.type() + " and is now "
-                            + JavaTypes.of(field, path, findings.backfills()));
+                            + findings.backfills().showType(field, path));
         }
         steps.add(findings.about(path, () -> new FieldStep(name, path, before, field, findings)));
     }

@@ -54,7 +54,7 @@ final class FieldStep {
         converter = findings.backfills().newConverter(path, from, to);
         possible = Conversions.mayBecome(from, to, converter) && hasRoom();
         Supplier<String> change = () -> name + " was " + JavaTypes.of(before) + packing(before) + " and is now "
-                + JavaTypes.of(now, path, findings.backfills()) + packing(now);
+                + findings.backfills().showType(now, path) + packing(now);
         if (!possible) {
             findings.problems().add(change.get() + Conversions.refusal(from, to));
         } else if (now.isPacked()) {

@@ -22,12 +22,6 @@ final class JavaTypes {
         return (text.size() - Integer.BYTES) / Character.BYTES;
     }
 
-    /** The type of a current field, with what only its class tells. */
-    static String of(StateField field, String path, Backfills backfills) {
-        return field.kind() == FieldKind.ENUM ? of(FieldSchemas.of(field), backfills.type(path))
-                : backfills.sets().contains(path) ? of(field).replaceFirst("List", "Set") : of(field);
-    }
-
     /** A current type. An enum or a record has the name of its class. */
     static String of(Schema schema, ValueType declared) {
         return (schema instanceof Schema.Enumeration || schema instanceof Schema.Composite)

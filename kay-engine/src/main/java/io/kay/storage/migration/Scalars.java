@@ -17,25 +17,15 @@ import io.kay.state.ValueCodec;
 
 /**
  * Reads, converts and writes values without parts. Such a value is a leaf of the {@link ValueTrees}: its text, which for
- * a constant is its name, or {@link Bits}. The schemas here have neither a form nor an option. Any thread.
+ * a constant is its name, or {@link HandleBits}. The schemas here have neither a form nor an option. Any thread.
  */
 final class Scalars {
-
-    /** An id or the handle of an answer, which no text describes. */
-    record Bits(long first, long second) {}
 
     private Scalars() {}
 
     /** Whether a type without parts may become another one. The way back then exists for some values. */
     static boolean mayBecome(Schema from, Schema to) {
-        return switch (from) {
-            case Schema.Fixed(FieldKind was) when to instanceof Schema.Fixed(FieldKind is) ->
-                was == is || Conversions.widens(was, is);
-            case Schema.Fixed(FieldKind was) -> Conversions.isWhole(was) && to instanceof Schema.Decimal;
-            case Schema.Text _,Schema.Enumeration _ -> to instanceof Schema.Text || to instanceof Schema.Enumeration;
-            case Schema.Decimal _ -> to instanceof Schema.Decimal;
-            default -> false;
-        };
+        return Conversions.scalarMayBecome(from, to);
     }
 
     /** Reads the value at the cursor of a block. */
@@ -72,7 +62,7 @@ final class Scalars {
             return StateReader.fixed(kind, bytes).toString();
         }
         MemorySegment bits = MemorySegment.ofArray(Arrays.copyOf(bytes, 2 * Long.BYTES));
-        return new Bits(bits.get(RowAccess.LONG, 0), bits.get(RowAccess.LONG, Long.BYTES));
+        return new HandleBits(bits.get(RowAccess.LONG, 0), bits.get(RowAccess.LONG, Long.BYTES));
     }
 
     /**

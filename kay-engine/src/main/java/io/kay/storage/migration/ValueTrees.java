@@ -134,7 +134,7 @@ final class ValueTrees {
         if (tree instanceof String text) {
             return type == Duration.class ? BackfillValue.duration(text)
                     : ValueTexts.parse(returning.wrap().returnType(), text);
-        } else if (tree instanceof Scalars.Bits(long first, long second)) {
+        } else if (tree instanceof HandleBits(long first, long second)) {
             return type == Id.class ? new Id<>(first) : Answer.ofBits(first, second);
         } else if (type == byte[].class) {
             return create(new ValueType.Sequence(type, ValueTypes.of(byte.class)), tree);

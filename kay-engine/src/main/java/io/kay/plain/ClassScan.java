@@ -135,6 +135,13 @@ public final class ClassScan {
                 .anyMatch(access -> access.name().equals(name) && (access.writes() || !immutable));
     }
 
+    /** Whether the code of the methods with a name reads a field, as it does to add to a collection. */
+    boolean reads(String method, String name) {
+        return reach(method).stream()
+                .flatMap(each -> ofState(each).stream())
+                .anyMatch(access -> access.name().equals(name) && !access.writes());
+    }
+
     /** Whether the methods with a name may read a field that is no state, such as a bean. */
     boolean mayReadShared(String method) {
         Set<MethodScan> reached = reach(method);

@@ -1,6 +1,8 @@
 package io.kay.plain;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,6 +61,12 @@ public record MigrationMethod(Class<?> actor, Method method, int number, boolean
     public boolean mayChange(List<String> paths) {
         return !online
                 && paths.stream().anyMatch(path -> ClassScan.of(actor).mayChange(name(), path.split("\\.", -1)[0]));
+    }
+
+    /** Whether a field is a collection or map that it works on in place, rather than only assigning it. */
+    public boolean fills(Field field) {
+        return (Collection.class.isAssignableFrom(field.getType()) || Map.class.isAssignableFrom(field.getType()))
+                && ClassScan.of(actor).reads(name(), field.getName());
     }
 
     /** Whether it may read a final field, which the constructor has set. */

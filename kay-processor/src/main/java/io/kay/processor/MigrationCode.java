@@ -116,6 +116,8 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
     }
 
     /** Lets the dispatcher pass a call on to its flyweight, whose accessors then work on the row itself. */
+    // @Override
+    // public Object migrate(int number, Object[] former, World world) { return self.migrate$(number, former, world); }
     static void addTo(TypeSpec.Builder dispatcher, ActorModel actor) {
         if (actor.base().getEnclosedElements().stream().anyMatch(it -> it.getSimpleName().contentEquals("migrate$"))) {
             dispatcher.addSuperinterface(ClassName.get("io.kay.plain", "Migrating"))

@@ -60,6 +60,7 @@ class EmittedJavaTest {
                 private Mail mail;
                 private java.time.Year year;
                 private @Nullable String note;
+                @io.kay.migration.Migration(1) void renote(String remark) { note = remark; }
                 public void send(Address to, java.time.Year year, List<@Nullable String> lines) {}
             }
             """;

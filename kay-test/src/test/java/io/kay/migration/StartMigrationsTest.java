@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -82,6 +83,12 @@ class StartMigrationsTest {
                 .forEach(name -> all.of(name.substring(0, 3).toLowerCase(Locale.ROOT)).set(name, 350)));
     }
 
+    private String idOf(Class<?> type, String login) {
+        try (Engine system = builder(type).start()) {
+            return "Customer " + system.actors(type).find(login).join().orElseThrow();
+        }
+    }
+
     private void assertAnn(Class<? extends Shown> type, String expected) {
         run(type, all -> assertThat(all.of("ann").show()).isEqualTo(expected));
     }
@@ -144,9 +151,9 @@ class StartMigrationsTest {
     @Test
     void onlyADryRunShowsValuesAndItChangesNothing() {
         storeCustomers("Ann Lee");
-        assertThat(builder(Split.class).dryRun()).contains("Customer: migration 1 (splitName) ran on 1 instances",
-                "Customer ann before: {login=ann, name=Ann Lee, credit=350}",
-                "Customer ann after: {login=ann, first=Ann, last=Lee, credit=3.50}");
+        assertThat(builder(Split.class).dryRun().toString()).contains("Customer: migration 1 (splitName) ran on 1 instances",
+                " before: {login=ann, name=Ann Lee, credit=350}",
+                " after: {login=ann, first=Ann, last=Lee, credit=3.50}");
         assertAnn(First.class, "Ann Lee 350");
         try (Engine system = builder(Split.class).start()) {
             assertThat(system.restoreReport()).noneMatch(line -> line.contains("Lee") || line.contains("dropped"));
@@ -156,7 +163,8 @@ class StartMigrationsTest {
     @Test
     void aMigrationThatThrowsNamesItsInstanceAndChangesNothing() {
         storeCustomers("Ann Lee", "Madonna");
-        assertRefused(Split.class, "Customer mad: migration 1 (splitName)", "StringIndexOutOfBoundsException");
+        String madonna = idOf(First.class, "mad");
+        assertRefused(Split.class, madonna + ": migration 1 (splitName)", "StringIndexOutOfBoundsException");
         assertAnn(First.class, "Ann Lee 350");
     }
 
@@ -270,6 +278,34 @@ class StartMigrationsTest {
         assertRefused(Overtaking.class, "migration 2 (twice) would run before the online migration 1 (bonus)");
     }
 
+    @ActorType(name = "Customer")
+    static class Failing extends Customer {
+        @Migration(value = 1, online = true) void bonus() { throw new IllegalStateException("as the test wants"); }
+    }
+
+    @ActorType(name = "Customer")
+    static class Mended extends Customer {
+        @Migration(value = 1, online = true) void bonus() { credit++; }
+    }
+
+    @Test
+    void anUnfinishedOnlineMigrationIsNeitherOvertakenNorDeletedUnlessItIsGivenUp() {
+        storeCustomers("Ann Lee");
+        assertAnn(Failing.class, "Ann Lee 350");
+        assertRefused(Overtaking.class, "yet to migrate 1 instances");
+        assertRefused(First.class, "Customer.bonus has yet to migrate 1 instances");
+        builder(First.class).discardFields(Set.of("Customer.bonus")).start().close();
+        assertThat(builder(Mended.class).dryRun()).anyMatch(line -> line.contains("(bonus) will run on 1 instances"));
+    }
+
+    @Test
+    void aFinishedOnlineMigrationThatReturnsMarksNobody() {
+        run(Mended.class, all -> all.of("ann").set("Ann Lee", 350));
+        assertAnn(First.class, "Ann Lee 350");
+        assertAnn(Failing.class, "Ann Lee 350");
+        assertAnn(Overtaking.class, "Ann Lee 700");
+    }
+
     @Test
     void instancesThatAreOnlyInAJournalAreNotPassedOver() {
         JournalSettings journal = JournalSettings.of(JournalSync.ALWAYS).fileBytes(1 << 20);
@@ -324,7 +360,7 @@ class StartMigrationsTest {
             all.of("ann").rename("Ann Lee");
             all.of("bob").rename("Bob Lee");
         });
-        assertRefused(Shortened.class, "Customer.name is unique", "Customer ann", "Customer bob");
+        assertRefused(Shortened.class, "Customer.name is unique", idOf(Guarded.class, "ann"), idOf(Guarded.class, "bob"));
         run(Guarded.class, all -> all.of("bob").rename("Bob Fox"));
         run(Shortened.class, all -> {
             assertThat(Query.from(all).where(Condition.of("name", Operator.IN, "Lee")).ids().join()).hasSize(1);
@@ -352,6 +388,22 @@ class StartMigrationsTest {
                 .hasMessageNotContaining("Ann Lee")
                 .cause()
                 .hasMessageNotContaining("Ann Lee");
+    }
+
+    @ActorType(name = "Customer")
+    static class Listed extends Shown {
+        private List<String> name;
+        private List<Long> credit;
+
+        @Migration(1) void list(String name, long credit) { this.name.addAll(List.of(name.split(" "))); }
+
+        @Override public String show() { return name + " " + credit; }
+    }
+
+    @Test
+    void aCollectionThatAMigrationFillsStartsEmptyAndAnyOtherIsConverted() {
+        storeCustomers("Ann Lee");
+        assertAnn(Listed.class, "[Ann, Lee] [350]");
     }
 
     enum Level { LOW, MIDDLE, HIGH }

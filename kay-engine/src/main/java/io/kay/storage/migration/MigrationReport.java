@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.SnapshotException;
-import io.kay.dispatch.KeyDefinition;
 import io.kay.guard.Text;
 import io.kay.plain.MigrationMethod;
 import io.kay.redact.HiddenFields;
@@ -52,10 +51,9 @@ final class MigrationReport {
         return StateReader.excerpt(store.layout(), store.chunk(row), store.offset(row), store.tails());
     }
 
-    /** Names a converted instance by its key, or else by its id. */
-    String name(InstanceStore store, int row) {
-        KeyDefinition key = type.definition().key();
-        return type.name() + " " + line(key == null ? new Id<>(store.id(row)) : state(store, row).get(key.name()));
+    /** Names an instance by its id, as logs and exceptions leave out keys. */
+    String name(long id) {
+        return type.name() + " " + new Id<>(id);
     }
 
     private static String line(@Nullable Object value) {
@@ -73,8 +71,8 @@ final class MigrationReport {
         List<String> lines = before.equals(after) ? unchanged : changed;
         if (lines.size() < 2 * EXAMPLES) {
             before.replaceAll((name, value) -> hiddenBefore.contains(name) ? HiddenFields.WHOLE.mask(value) : value);
-            lines.add(name(to, row) + " before: " + line(before));
-            lines.add(name(to, row) + " after: " + line(hidden.maskState(after)));
+            lines.add(name(to.id(row)) + " before: " + line(before));
+            lines.add(name(to.id(row)) + " after: " + line(hidden.maskState(after)));
         }
     }
 
@@ -89,7 +87,7 @@ final class MigrationReport {
         values.addState(hidden, state(calls.store, row));
         values.addState(HiddenFields.WHOLE, TakenFields.Part.of(stored.layout(), hiddenBefore).read(stored));
         values.blankIn(thrown);
-        return new SnapshotException(name(calls.store, row) + ": " + method + " has failed with "
+        return new SnapshotException(name(calls.store.id(row)) + ": " + method + " has failed with "
                 + line(Text.of(thrown)) + calls.missingBeans()
                 + ". The start is refused, and nothing was changed. Correct the method, or that instance",
                 HiddenValues.loggable(thrown));

@@ -83,7 +83,15 @@ final class MigrationStep {
         return arguments.stream().filter(argument -> argument.stored != null).map(Argument::storedName);
     }
 
-    /** The same, of those whose parameters hide something. */
+    /** Those that it takes in their former type to fill their successors, which would else have each element twice. */
+    Stream<String> refilled() {
+        return arguments.stream()
+                .filter(argument -> argument.stored != null && argument.present == null)
+                .map(Argument::storedName)
+                .filter(name -> TakenFields.successor(method.actor(), name).filter(method::fills).isPresent());
+    }
+
+    /** Those whose parameters hide something. */
     Stream<String> hidden() {
         return arguments.stream()
                 .filter(argument -> hides(argument.parameter, new HashSet<>()))

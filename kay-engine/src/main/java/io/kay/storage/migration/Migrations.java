@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 import io.kay.SnapshotException;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -62,6 +63,8 @@ public final class Migrations {
         TakenFields.Comparison comparison = (stored, present) -> {
             LayoutMigration layout =
                     new LayoutMigration(type.name(), stored, present, backfills, StoredSets.read(snapshot, old.name()));
+            // A version may bring back an online migration that has finished and was deleted.
+            IntStream.rangeClosed(1, history.last(type)).forEach(layout.marks()::skip);
             return layout;
         };
         planned.put(type.number(),

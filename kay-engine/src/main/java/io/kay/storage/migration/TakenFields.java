@@ -87,7 +87,9 @@ final class TakenFields {
         }
     }
 
-    TakenFields(RegisteredType<?> type, StateLayout old, Set<String> taken, Comparison comparison) {
+    /** @param refilled the taken fields whose successors start empty in any case */
+    TakenFields(RegisteredType<?> type, StateLayout old, Set<String> taken, Set<String> refilled,
+            Comparison comparison) {
         this.type = type;
         this.old = old;
         this.now = type.definition().layout();
@@ -97,7 +99,7 @@ final class TakenFields {
             Conversion alone = successor(type.type(), name)
                     .map(field -> conversion(Set.of(name), Part.of(now, Set.of(field.getName())).layout))
                     .orElse(null);
-            if (alone == null || !alone.layout.refusal().isEmpty()) {
+            if (alone == null || refilled.contains(name) || !alone.layout.refusal().isEmpty()) {
                 unconverted.add(name);
             } else {
                 probes.put(name, alone);

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.dispatch.Dependencies;
 import io.kay.guard.UserCode;
@@ -57,7 +56,7 @@ public final class TypeMigration {
         this.time = time;
         due.forEach(method -> steps.add(new MigrationStep(type, method, old, steps)));
         fields = new TakenFields(type, old, steps.stream().flatMap(MigrationStep::taken).collect(Collectors.toSet()),
-                comparison);
+                steps.stream().flatMap(MigrationStep::refilled).collect(Collectors.toSet()), comparison);
     }
 
     /** How instances change before their migrations run. */
@@ -119,7 +118,7 @@ public final class TypeMigration {
                     if (!unborn.contains(to.id(row))) {
                         uniques.forEach(values -> values.beforeMigration(to, row));
                         run(calls, row, instance, unconverted);
-                        uniques.forEach(values -> requireUnique(values, to, row, empty));
+                        uniques.forEach(values -> requireUnique(values, to, row));
                         report().offer(from, to, row);
                     }
                 }));
@@ -139,12 +138,11 @@ public final class TypeMigration {
         }
     }
 
-    private void requireUnique(MigratedUniques values, InstanceStore store, int row, List<InstanceStore> all) {
+    private void requireUnique(MigratedUniques values, InstanceStore store, int row) {
         long other = values.add(store, row);
         if (other != 0) {
-            InstanceStore home = all.get(Id.slot(other) & (all.size() - 1));
-            throw new SnapshotException(values.rule.label() + " is unique, but " + report().name(store, row) + " and "
-                    + report().name(home, home.find(other)) + " have the same value after " + steps.getLast().method
+            throw new SnapshotException(values.rule.label() + " is unique, but " + report().name(store.id(row)) + " and "
+                    + report().name(other) + " have the same value after " + steps.getLast().method
                     + ". The start is refused, and nothing was changed. Correct the method, or one of the instances");
         }
     }

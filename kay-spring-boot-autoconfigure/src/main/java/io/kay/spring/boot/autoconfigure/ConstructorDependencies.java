@@ -1,7 +1,8 @@
 package io.kay.spring.boot.autoconfigure;
 
-import java.lang.reflect.Constructor;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,8 @@ final class ConstructorDependencies implements Dependencies {
     private final Class<?> actorType;
     private final ConfigurableListableBeanFactory beanFactory;
     private final String systemBeanName;
-    private @Nullable Object @Nullable [] arguments;
+    /** By index. A migration may get some of them while others still wait for the actor system. */
+    private final Map<Integer, @Nullable Object> arguments = new HashMap<>();
 
     /**
      * @param systemBeanName the bean to destroy before the injected beans
@@ -40,20 +42,10 @@ final class ConstructorDependencies implements Dependencies {
     @Override
     @SuppressWarnings({"unchecked", "NullAway"}) // an optional parameter is null if there is nothing to inject
     public synchronized <T> T get(int index, Class<T> type) {
-        if (arguments == null) {
-            arguments = resolve();
+        if (!arguments.containsKey(index)) {
+            arguments.put(index, resolve(new MethodParameter(ActorClasses.constructor(actorType), index)));
         }
-        return (T) arguments[index];
-    }
-
-    private @Nullable Object[] resolve() {
-        Constructor<?> constructor = ActorClasses.constructor(actorType);
-        @Nullable
-        Object[] resolved = new Object[constructor.getParameterCount()];
-        for (int i = 0; i < resolved.length; i++) {
-            resolved[i] = resolve(new MethodParameter(constructor, i));
-        }
-        return resolved;
+        return (T) arguments.get(index);
     }
 
     private @Nullable Object resolve(MethodParameter parameter) {

@@ -18,6 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.state.PageHashes;
+import io.kay.state.RowIntList;
+import io.kay.state.RowLongList;
 import io.kay.state.StoredCollection;
 
 /**
@@ -46,7 +48,10 @@ public final class SetView<E> extends AbstractSet<E> {
     }
 
     private @Nullable PageHashes validTable() {
-        PageHashes table = table();
+        return ifValid(table());
+    }
+
+    private static @Nullable PageHashes ifValid(@Nullable PageHashes table) {
         return table != null && table.isValid() ? table : null;
     }
 
@@ -55,6 +60,15 @@ public final class SetView<E> extends AbstractSet<E> {
         if (table != null) {
             table.ensure(this::hashAt);
         }
+    }
+
+    /** Comes before a change, as the undo would have to save a set that is packed afterwards. */
+    private @Nullable PageHashes tableForChange() {
+        PageHashes table = table();
+        if (table != null) {
+            table.ensure(this::hashAt);
+        }
+        return ifValid(table);
     }
 
     /** Two copies of an element differ in their hashes if these depend on identity. */
@@ -67,7 +81,8 @@ public final class SetView<E> extends AbstractSet<E> {
     private int indexOf(@Nullable Object element, @Nullable PageHashes table) {
         long hash = table == null ? ElementHash.NONE : ElementHash.of(type).hash(element);
         if (table != null && hash != ElementHash.NONE) {
-            return table.find(hash, index -> Objects.equals(element, elements.get(index)));
+            return element instanceof Number number && holdsBareNumbers() ? table.findNumber(hash, number.longValue())
+                    : table.find(hash, index -> Objects.equals(element, elements.get(index)));
         }
         for (int index = 0, size = size(); index < size; index++) {
             if (Objects.equals(element, elements.get(index))) {
@@ -75,6 +90,11 @@ public final class SetView<E> extends AbstractSet<E> {
             }
         }
         return -1;
+    }
+
+    private boolean holdsBareNumbers() {
+        return type == Integer.class ? elements.row() instanceof RowIntList
+                : type == Long.class && elements.row() instanceof RowLongList;
     }
 
     @Override
@@ -121,10 +141,11 @@ public final class SetView<E> extends AbstractSet<E> {
 
     @Override
     public boolean add(E element) {
-        PageHashes table = validTable();
-        if (indexOf(element, table) >= 0) {
+        PageHashes large = table();
+        if (indexOf(element, ifValid(large)) >= 0) {
             return false;
         }
+        PageHashes table = large == null ? null : tableForChange();
         elements.add(element);
         if (table != null) {
             table.added(size() - 1, hashAt(size() - 1));
@@ -135,6 +156,12 @@ public final class SetView<E> extends AbstractSet<E> {
 
     @Override
     public boolean addAll(Collection<? extends E> added) {
+        if (isSlowToSearchFor(added)) {
+            if (containsAll(added)) {
+                return false;
+            }
+            ensureTable();
+        }
         if (added.size() <= ListView.FEW || validTable() != null) {
             return super.addAll(added);
         }
@@ -173,7 +200,7 @@ public final class SetView<E> extends AbstractSet<E> {
 
     /** Runs a change that removes or replaces an element, and takes that out of the table. */
     private void takeOut(int index, Runnable change) {
-        PageHashes table = validTable();
+        PageHashes table = tableForChange();
         if (table == null || index < 0 || index >= size()) {
             change.run();
             return;
@@ -190,7 +217,7 @@ public final class SetView<E> extends AbstractSet<E> {
         if (removed.isEmpty()) {
             return false;
         }
-        if (validTable() == null || removed.cardinality() > size() / 4) {
+        if (removed.cardinality() > size() / 4 || tableForChange() == null) {
             elements.removeEach(removed);
         } else {
             for (int i = removed.length() - 1; i >= 0; i = removed.previousSetBit(i - 1)) {
@@ -225,7 +252,12 @@ public final class SetView<E> extends AbstractSet<E> {
 
     @Override
     public boolean containsAll(Collection<?> others) {
-        return isSlowToSearchFor(others) ? new HashSet<>(elements).containsAll(others) : super.containsAll(others);
+        if (!isSlowToSearchFor(others)) {
+            return super.containsAll(others);
+        }
+        Set<Object> missing = new HashSet<>(others);
+        elements.forEach(missing::remove);
+        return missing.isEmpty();
     }
 
     private boolean isSlowToSearchFor(Collection<?> others) {

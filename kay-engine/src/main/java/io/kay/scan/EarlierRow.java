@@ -56,7 +56,7 @@ final class EarlierRow extends Tails {
         if (tailOf(chunk, row, field.offset()) != 0) {
             values.add(new Value(FieldAccess.tail(current, chunk, row, field),
                     FieldAccess.start(current, chunk, row, field),
-                    size(chunk, row, field.offset()) * field.elementBytes(), true));
+                    current.used(chunk, row, field), true));
             ref(copy, 0, field.offset(), values.size());
         }
     }

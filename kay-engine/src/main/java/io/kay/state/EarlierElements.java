@@ -75,11 +75,12 @@ final class EarlierElements extends Elements {
     }
 
     @Override
-    void copy(int at, byte[] target, int to, int length) {
+    void copy(int at, MemorySegment target, int to, int length) {
         for (int done = 0; done < length;) {
             int within = (at + done) % PART;
             int some = Math.min(length - done, PART - within);
-            System.arraycopy(parts.computeIfAbsent((at + done) / PART, this::restore), within, target, to + done, some);
+            MemorySegment.copy(parts.computeIfAbsent((at + done) / PART, this::restore), within, target, RowAccess.BYTE,
+                    to + done, some);
             done += some;
         }
     }
@@ -89,7 +90,7 @@ final class EarlierElements extends Elements {
         byte[] restored = new byte[Math.min(PART, bytes - start)];
         int inPlace = Math.max(0, Math.min(restored.length, savedFrom - start));
         if (inPlace > 0) {
-            super.copy(start, restored, 0, inPlace);
+            super.copy(start, MemorySegment.ofArray(restored), 0, inPlace);
         }
         if (inPlace < restored.length) {
             System.arraycopy(saved, saved.length - bytes + start + inPlace, restored, inPlace,

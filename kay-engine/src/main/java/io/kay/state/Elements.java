@@ -61,13 +61,18 @@ public class Elements {
             size += elementBytes(place(i)) + SlottedPage.SLOT;
         }
         byte[] flat = new byte[size];
-        MemorySegment page = MemorySegment.ofArray(flat);
+        flatten(from, to, MemorySegment.ofArray(flat), size);
+        return flat;
+    }
+
+    /** Writes a flat value of a known size. */
+    final void flatten(int from, int to, MemorySegment page, int size) {
         int at = width > 0 ? 0 : SlottedPage.HEADER;
         for (int i = from; i < to;) {
             int place = place(i);
             int run = Math.min(to - i, run(i));
             int length = run * elementBytes(place);
-            copy(place, flat, at, length);
+            copy(place, page, at, length);
             if (width == 0) {
                 page.set(RowAccess.INT, SlottedPage.slot(size, i - from), at);
             }
@@ -78,7 +83,6 @@ public class Elements {
             page.set(RowAccess.INT, SlottedPage.COUNT, to - from);
             page.set(RowAccess.INT, SlottedPage.END, at);
         }
-        return flat;
     }
 
     /** How many elements of one size lie side by side, from the one that was just found. */
@@ -90,8 +94,12 @@ public class Elements {
         return memory.get(RowAccess.INT, base + at);
     }
 
-    void copy(int at, byte[] target, int to, int length) {
-        MemorySegment.copy(memory, RowAccess.BYTE, base + at, target, to, length);
+    void copy(int at, MemorySegment target, int to, int length) {
+        MemorySegment.copy(memory, base + at, target, to, length);
+    }
+
+    final void copy(int at, byte[] target, int to, int length) {
+        copy(at, MemorySegment.ofArray(target), to, length);
     }
 
     final byte[] read(int at, int length) {

@@ -24,7 +24,7 @@ import static io.kay.state.Pages.UNIT;
 
 import java.lang.foreign.MemorySegment;
 
-/** Packs elements into new {@link Pages} on the heap: first the leaves, then the branches, long elements and table. */
+/** Packs elements into new {@link Pages}: first the leaves, then the branches, long elements and table. */
 final class PageBuilder {
 
     private final Elements source;
@@ -76,21 +76,18 @@ final class PageBuilder {
         return Pages.valueBytes(Math.toIntExact(top), source.width);
     }
 
-    /** The pages, with an empty table. */
-    byte[] build() {
-        byte[] bytes = new byte[bytes()];
-        MemorySegment pages = MemorySegment.ofArray(bytes);
-        addBranches(pages, addLeaves(bytes, pages));
+    /** Writes the pages into zeroed memory, with an empty table. */
+    void build(MemorySegment pages) {
+        addBranches(pages, addLeaves(pages));
         set(pages, 0, MARK);
         set(pages, COUNT, count);
         set(pages, TOP, (int) top);
         set(pages, TABLE, buckets == 0 ? 0 : (int) top - buckets * UNIT);
         set(pages, BUCKETS, buckets);
-        return bytes;
     }
 
     /** Returns the number of elements in each leaf. */
-    private int[] addLeaves(byte[] bytes, MemorySegment pages) {
+    private int[] addLeaves(MemorySegment pages) {
         int[] counts = new int[leaves];
         int apart = endOfNodes;
         int live = 0;
@@ -104,7 +101,7 @@ final class PageBuilder {
                 if (end + cell > LEAF) {
                     break;
                 }
-                source.copy(place, bytes, length > INLINE ? apart : leaf + end, length);
+                source.copy(place, pages, length > INLINE ? apart : leaf + end, length);
                 if (length > INLINE) {
                     set(pages, leaf + end, MARK);
                     set(pages, leaf + end + Integer.BYTES, apart);

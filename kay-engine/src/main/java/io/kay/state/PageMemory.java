@@ -8,6 +8,8 @@ import java.lang.foreign.MemorySegment;
 /** Writes the bytes of {@link Pages} and keeps their free blocks. It announces each write to the undo and to commits. */
 class PageMemory extends Elements {
 
+    private static final int CHEAP_BYTES = 256 << 10;
+
     final Tails tails;
     private final MemorySegment chunk;
     private final long row;
@@ -48,11 +50,27 @@ class PageMemory extends Elements {
         return reserved;
     }
 
-    final void replaceAll(byte[] value) {
-        tails.resize(chunk, row, offset, step(), 0, value.length);
+    /** The size up to which the value can grow without moving. */
+    final int capacity() {
+        return tails.capacity((int) word);
+    }
+
+    /** Whether writing all of the value now takes little heap, or not much more than the call has taken anyway. */
+    final boolean isCheapToRewrite() {
+        return bytes <= CHEAP_BYTES + 2 * tails.savedBytes(chunk, row, offset)
+                || tails.mayRearrange(chunk, row, offset);
+    }
+
+    /** Replaces the value by one with so many of its elements. */
+    final void replaceAll(MemorySegment value, int size, int elements) {
+        if (elements == count()) {
+            tails.rearrange(chunk, row, offset, step(), size);
+        } else {
+            tails.resize(chunk, row, offset, step(), 0, size);
+        }
         follow();
         forgetLeaf();
-        MemorySegment.copy(value, 0, memory, RowAccess.BYTE, base, value.length);
+        MemorySegment.copy(value, 0, memory, base, size);
     }
 
     final void announce(int at, int length) {

@@ -32,17 +32,22 @@ import java.util.Objects;
  *
  * <p>A full leaf shares its cells with a neighbour, and two full ones become three, as in a B* tree. At either end of
  * the collection, a new leaf begins instead. A node is freed when it is empty, and never merged. Once half of the value
- * is waste, all of it is packed again, which the removals since have paid for.
+ * is waste, all of it is packed again, which the removals since have paid for. A large value waits with that for the
+ * first change of a call, when the undo need not save it.
  *
  * <p>Each change writes to its leaf and to all branches above, so the undo tells which subtrees are unchanged.
  */
 final class PageTree extends PageMemory {
 
-    /** A larger flat value is converted only instead of a shift, as both copy it to the heap. */
-    private static final int CONVERTED_AT_ONCE = 16 << 20;
     /** Leaves room for the nodes of one change below {@link Tails#MAX_BYTES}. */
     private static final int MOST_BYTES = Tails.MAX_BYTES - (16 << 10);
     private static final byte[] NO_CELL = {};
+
+    /** Completes new pages before they are stored. */
+    interface Finish {
+        /** Returns false if the pages are of no use. */
+        boolean apply(Elements pages);
+    }
 
     PageTree(Tails tails, MemorySegment chunk, long row, int offset, int width) {
         super(tails, chunk, row, offset, width);
@@ -56,42 +61,92 @@ final class PageTree extends PageMemory {
      */
     boolean prepare(int index, long added) {
         if (isPaged()) {
+            packIfWasteful();
             if (added == 0 || Math.max(bytes, flatBytes()) + added + added / 4 <= MOST_BYTES) {
                 return true;
             }
-            replaceAll(flat(0, count())); // the limit of a value is that of its flat form
+            makeFlat(); // the limit of a value is that of its flat form
             return false;
         }
         if (!mayConvert(added)) {
             return false;
         }
-        int end = width > 0 ? bytes : number(SlottedPage.END);
-        boolean large = end + (width > 0 ? 0 : count() * SlottedPage.SLOT) > Pages.LARGE;
-        boolean shifts = index < count() && end - place(index) > Pages.LARGE;
-        return large && (shifts || bytes <= CONVERTED_AT_ONCE) && pack(0, 0);
+        boolean shifts = index < count() && flatEnd() - place(index) > Pages.LARGE;
+        return (shifts || takeChanceToPack()) && pack(0, 0);
     }
 
-    private boolean mayConvert(long added) {
-        return width != 1 && bytes > Pages.LARGE && bytes + added <= Tails.MAX_BYTES / 2 && tails.allowsPages();
+    private int flatEnd() {
+        return width > 0 ? bytes : number(SlottedPage.END);
+    }
+
+    /** Whether a flat value may become pages before so many bytes are added. */
+    boolean mayConvert(long added) {
+        return width != 1 && bytes > Pages.LARGE && bytes + added <= Tails.MAX_BYTES / 2 && tails.allowsPages()
+                && flatEnd() + (width > 0 ? 0 : count() * SlottedPage.SLOT) > Pages.LARGE;
+    }
+
+    private void makeFlat() {
+        int size = flatBytes();
+        MemorySegment scratch = tails.scratch(size);
+        MemorySegment flat = scratch != null ? scratch : MemorySegment.ofArray(new byte[size]);
+        try {
+            flatten(0, count(), flat, size);
+            replaceAll(flat, size, count());
+        } finally {
+            tails.releaseScratch(flat);
+        }
+    }
+
+    private boolean pack(int from, int to) {
+        return pack(from, to, 0, _ -> true);
     }
 
     /** Packs all elements but those of a range. Returns false, and changes nothing, if there is no memory for that. */
-    private boolean pack(int from, int to) {
-        PageBuilder builder = new PageBuilder(this, from, to, 0);
-        if (!hasRoomFor(builder)) {
+    boolean pack(int from, int to, int buckets, Finish finish) {
+        PageBuilder builder = new PageBuilder(this, from, to, buckets);
+        int size = builder.bytes();
+        MemorySegment scratch = size <= MOST_BYTES && tryReserve(size) ? tails.scratch(size) : null;
+        if (scratch == null) {
+            tails.packingPause = count() / 64;
             return false;
         }
-        replaceByPages(builder.build());
-        return true;
+        try {
+            builder.build(scratch);
+            if (!finish.apply(new Elements(scratch, 0, size, width))) {
+                return false;
+            }
+            tails.beforePages();
+            replaceAll(scratch, size, count() - (to - from));
+            return true;
+        } finally {
+            tails.releaseScratch(scratch);
+        }
     }
 
-    boolean hasRoomFor(PageBuilder builder) {
-        return builder.bytes() <= MOST_BYTES && tryReserve(builder.bytes());
+    /** Whether pages are mostly waste, or their waste is about to take them to more than twice a flat value's memory. */
+    boolean isWasteful() {
+        int flat = flatBytes();
+        int table = number(BUCKETS) * UNIT;
+        int waste = bytes - table - flat - 2 * LEAF;
+        int soon = bytes + bytes / 128 + 2 * LEAF;
+        return waste > (table == 0 ? flat : flat / 2)
+                || (waste > flat / 8 && soon - LEAF > 2 * flat && soon > capacity() && flat > Pages.LARGE);
     }
 
-    void replaceByPages(byte[] pages) {
-        tails.beforePages();
-        replaceAll(pages);
+    /** Whether to pack now what could also wait. An attempt reads all elements, so a failed one is not repeated at once. */
+    boolean takeChanceToPack() {
+        if (tails.packingPause > 0) {
+            tails.packingPause--;
+            return false;
+        }
+        return isCheapToRewrite();
+    }
+
+    /** A set with a table is left to {@link PageHashes}, which fills the new table in the same step. */
+    private void packIfWasteful() {
+        if (number(TABLE) == 0 && isWasteful() && takeChanceToPack()) {
+            var _ = pack(0, 0);
+        }
     }
 
     void insert(int index, byte[] element) {
@@ -114,7 +169,7 @@ final class PageTree extends PageMemory {
     /** Removes elements that exist. */
     void remove(int from, int to) {
         if (to - from == count()) {
-            replaceAll(new byte[0]);
+            replaceAll(MemorySegment.ofArray(NO_CELL), 0, 0);
             return;
         }
         if (to - from == 1 || to - from < count() / 4 || !pack(from, to)) {
@@ -128,11 +183,10 @@ final class PageTree extends PageMemory {
 
     private void tidy() {
         int flat = flatBytes();
-        int table = number(BUCKETS) * UNIT;
         if (flat <= Pages.SMALL && flat <= bytes) {
-            replaceAll(flat(0, count()));
-        } else if (bytes - table > flat + (table == 0 ? flat : flat / 2) + Pages.LARGE) {
-            var _ = pack(0, 0);
+            makeFlat();
+        } else {
+            packIfWasteful();
         }
     }
 

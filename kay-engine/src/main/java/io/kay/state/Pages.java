@@ -8,7 +8,7 @@ package io.kay.state;
  * <pre>
  * value   | header | blocks in any order | at most one byte more |
  * header  | -1 | elements | their bytes | unhashed changes | root | end of the blocks | table | buckets | stamp (8)
- *         | first free block of each size |
+ *         | a slot's bits for the leaf | and for the hash | first free block of each size |
  * branch  | parent | height | children | 0     | 0   | 0 | child, elements below it | … |
  * leaf    | parent | 0      | cells    | start | end | 0 | … free … | cell | cell | … free … |
  * cell    | an element as a flat value has it |   or, for a long one,   | -1 | its block |
@@ -37,7 +37,9 @@ final class Pages {
     static final int TABLE = 24;
     static final int BUCKETS = 28;
     static final int STAMP = 32;
-    static final int FREE = 40;
+    static final int LEAF_BITS = 40;
+    static final int TAG_BITS = 44;
+    static final int FREE = 48;
     static final int HEADER = 384;
 
     static final int PARENT = 0;

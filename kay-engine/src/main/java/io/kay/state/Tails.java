@@ -67,6 +67,9 @@ public abstract class Tails {
     private long calls;
     private boolean rowsUntouched;
     private boolean reportsWrites;
+    private boolean layoutPinned;
+    /** So many chances to pack a collection are passed over, as the last one has found no memory. */
+    int packingPause;
     private long changes;
     /** The pages that a view has read last, with their word, and the changes and calls up to then. */
     private @Nullable Elements lastRead;
@@ -145,6 +148,52 @@ public abstract class Tails {
 
     /** A value is about to become pages, which earlier releases cannot read. */
     protected void beforePages() {}
+
+    /** Zeroed memory in which a value is put together, until {@link #releaseScratch}. Returns null if there is none. */
+    protected @Nullable MemorySegment scratch(int bytes) {
+        return MemorySegment.ofArray(new byte[bytes]);
+    }
+
+    protected void releaseScratch(MemorySegment scratch) {}
+
+    /**
+     * Tells whether the handlers that follow must leave each byte in its place once they are undone. That is so while a
+     * waiting call keeps a state that is relative to those bytes, as only a real change makes it give that up.
+     */
+    public final void pinLayout(boolean pinned) {
+        layoutPinned = pinned;
+    }
+
+    /** Whether no undo refers to places in a value, so that its elements may move without being saved. */
+    final boolean mayRearrange(MemorySegment chunk, long row, int offset) {
+        for (StateBefore state : kept(chunk, row)) {
+            if (state.undo(offset, this).progress() > 0) {
+                return false;
+            }
+        }
+        return !layoutPinned && savedBytes(chunk, row, offset) == 0;
+    }
+
+    /** About what the current call has saved of a value, and 0 only if it has not changed the value. */
+    final long savedBytes(MemorySegment chunk, long row, int offset) {
+        TailUndo undo = undos[offset / Integer.BYTES];
+        return undo != null && undo.isOf(calls, chunk, row) ? undo.progress() : 0;
+    }
+
+    /**
+     * As {@link #resize} of a whole collection that keeps its elements. If {@link #mayRearrange} holds, nothing is
+     * saved, and an undo returns to the new bytes.
+     */
+    final void rearrange(MemorySegment chunk, long row, int offset, int elementBytes, int bytes) {
+        if (mayRearrange(chunk, row, offset)) {
+            beforeRowWrite(chunk, row);
+            changed();
+            report(chunk, row, offset, WHOLE);
+            resizeUnsaved(chunk, row, offset, elementBytes, 0, bytes);
+        } else {
+            resize(chunk, row, offset, elementBytes, 0, bytes);
+        }
+    }
 
     /** Whether a word is that of pages with a width. */
     static boolean isPaged(long word) {
@@ -250,6 +299,11 @@ public abstract class Tails {
         if (!kept.isEmpty()) {
             beforeShiftOfKept(chunk, row, offset, (int) word, used, from);
         }
+        resizeUnsaved(chunk, row, offset, elementBytes, from, bytes);
+    }
+
+    private void resizeUnsaved(MemorySegment chunk, long row, int offset, int elementBytes, int from, int bytes) {
+        int used = used(word(chunk, row, offset), elementBytes);
         reserve(chunk, row, offset, elementBytes, bytes);
         int ref = ref(chunk, row, offset);
         if (ref != 0) {

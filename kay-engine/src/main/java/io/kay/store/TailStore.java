@@ -39,6 +39,8 @@ final class TailStore extends Tails implements IndexMarks {
     private static final int SHRINK_MARK = 1 << 31;
     /** Maximum bytes moved between two turns to fill holes. */
     private static final long COMPACTION_BYTES = 1 << 20;
+    /** Up to this size a value is packed on the heap, as smaller chunks never return to the operating system. */
+    private static final int HEAP_SCRATCH = 1 << 20;
 
     private final ChunkStorage storage;
     private final InstanceStore instances;
@@ -151,6 +153,25 @@ final class TailStore extends Tails implements IndexMarks {
         } catch (OutOfMemoryError e) { // a full memory must not keep a handler from removing elements
             LOG.debug("A collection keeps its form, as there is no memory for another one", e);
             return false;
+        }
+    }
+
+    @Override
+    protected @Nullable MemorySegment scratch(int bytes) {
+        try {
+            // The storage keeps spare chunks by their sizes, so this has a size that a tail can use afterwards.
+            return bytes <= HEAP_SCRATCH ? super.scratch(bytes)
+                    : storage.allocateCopy(bytes(classFor(bytes))).fill((byte) 0);
+        } catch (OutOfMemoryError e) {
+            LOG.debug("A collection keeps its form, as there is no memory in which to pack it", e);
+            return null;
+        }
+    }
+
+    @Override
+    protected void releaseScratch(MemorySegment scratch) {
+        if (scratch.isNative()) {
+            storage.releaseCopy(scratch);
         }
     }
 

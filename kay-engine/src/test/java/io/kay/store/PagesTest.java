@@ -46,6 +46,26 @@ class PagesTest {
         SEEDS.forEach(seed -> run(seed, TEXTS));
     }
 
+    @Test
+    void anUndoneCallLeavesEachByteInItsPlaceOnlyIfTheLayoutIsPinned() {
+        try (ChunkStorage storage = new ChunkStorage()) {
+            Run run = new Run(new Random(1), NUMBERS, storage);
+            run.store.touch(0);
+            run.tails.content(run.chunk, 0, NUMBERS, new byte[8000]);
+            for (boolean pinned : new boolean[] {true, false}) {
+                StateBefore before = run.tails.keep(run.chunk, 0);
+                run.tails.pinLayout(pinned);
+                run.tails.enter();
+                new RowLongList(run.tails, run.chunk, 0, 8).insert(0, 7);
+                run.tails.forget(before);
+                before.image().restore(run.chunk, 0, run.tails);
+
+                assertThat(run.tails.hasPages(run.chunk, 0, NUMBERS)).isEqualTo(!pinned);
+                assertThat(run.tails.content(run.chunk, 0, NUMBERS)).isEqualTo(new byte[8000]);
+            }
+        }
+    }
+
     private static void run(long seed, StateField field) {
         try (ChunkStorage storage = new ChunkStorage()) {
             Run run = new Run(new Random(seed), field, storage);

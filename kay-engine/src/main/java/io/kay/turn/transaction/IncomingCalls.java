@@ -1,5 +1,6 @@
 package io.kay.turn.transaction;
 
+import java.lang.annotation.Target;
 import java.lang.foreign.MemorySegment;
 import java.util.Objects;
 
@@ -276,7 +277,9 @@ final class IncomingCalls {
                 return new Callees.Result(obstacle, null);
             }
             site.turn.probe().resume(context);
+            store.tails().pinLayout(lock().hasKeptRun());
             Callees.Result result = callees.run(invocation, found, frame, attempt.readOnly());
+            store.tails().pinLayout(false);
             site.turn.probe().endReading();
             CallReport ofRun = site.turn.run().takeReport();
             report = ofRun == null ? report : ofRun;

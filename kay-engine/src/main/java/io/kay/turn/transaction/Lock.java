@@ -46,6 +46,11 @@ final class Lock {
         /** Runs and leaves the queue, or returns false if the holders do not allow it. */
         boolean tryRun();
 
+        /** Whether it keeps a state that is relative to the present bytes of the instance. */
+        default boolean keepsRun() {
+            return false;
+        }
+
         default boolean wantsLock() {
             return true;
         }
@@ -75,5 +80,10 @@ final class Lock {
 
     int waiters() {
         return calls.size() + jobs.size();
+    }
+
+    /** Whether a job keeps a run. Only the first one runs. */
+    boolean hasKeptRun() {
+        return !jobs.isEmpty() && jobs.element().keepsRun();
     }
 }

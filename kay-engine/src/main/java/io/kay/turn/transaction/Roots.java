@@ -191,6 +191,11 @@ final class Roots {
             return kept;
         }
 
+        @Override
+        public boolean keepsRun() {
+            return kept != null;
+        }
+
         private boolean isOvertaken() {
             return writers != lock.writers;
         }

@@ -55,6 +55,12 @@ final class LogWriter implements AutoCloseable {
             from passed c join kay_domain d on d.domain = c.domain and d.owner = c.owner
             where octet_length(c.body) > 0 and (select count(*) from passed) = ? for share of d""";
     private static final String APPEND = INSERT + " returning domain";
+    /** As {@link #APPEND} for a lone domain, with the same checks and lock. It spares the server arrays and a join. */
+    private static final String APPEND_ONE = """
+            insert into kay_log select d.domain, n.head + 1, d.epoch, n.body
+            from (select ?::int, ?::bigint, ?::bigint, ?::bigint, ?::bytea) n(domain, owner, head, snapshot, body)
+            join kay_domain d on d.domain = n.domain"""
+            + " where " + History.INTACT + " and " + History.SERVER + " = ? for share of d returning domain";
     /** A repetition updates its row instead of just finding it: only a write waits for the standby. */
     private static final String REPEAT =
             INSERT + " on conflict (domain, seq) do update set epoch = excluded.epoch returning domain";
@@ -279,8 +285,9 @@ final class LogWriter implements AutoCloseable {
             for (Step step : steps) {
                 repeats |= step.commit() != null && step.backlog().noteAttempt();
             }
-            appended = sql.query(repeats ? REPEAT : APPEND, row -> row.getInt(1),
-                    History.parameters(steps, bodies, server, steps.size()));
+            appended = steps.size() == 1 && !repeats ? appendOne(sql, server, steps.getFirst())
+                    : sql.query(repeats ? REPEAT : APPEND, row -> row.getInt(1),
+                            History.parameters(steps, bodies, server, steps.size()));
             if (appended.isEmpty()) {
                 return false;
             }
@@ -292,6 +299,11 @@ final class LogWriter implements AutoCloseable {
             }
         }
         return true;
+    }
+
+    private static List<Integer> appendOne(Sql sql, String server, Step step) throws SQLException {
+        return sql.query(APPEND_ONE, row -> row.getInt(1), step.ownership().domain(), step.ownership().owner(),
+                step.head(), step.snapshot(), body(step), server);
     }
 
     @Override

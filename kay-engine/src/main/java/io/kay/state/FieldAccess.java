@@ -80,7 +80,7 @@ public final class FieldAccess {
             case STRING -> tails.getString(chunk, row, offset);
             case DECIMAL -> tails.getDecimal(chunk, row, offset);
             case BYTES -> tails.content(chunk, row, field);
-            case EXTERNAL -> tails.isPresent(tails.ref(chunk, row, offset));
+            case EXTERNAL -> tails.companions.get(chunk, row, offset) != null;
             case ALARM -> chunk.get(RowAccess.LONG, at) == RowAlarm.UNSET ? null
                     : RowAlarm.instant(chunk.get(RowAccess.LONG, at));
             default -> field.kind().hasTail() ? StateReader.growing(field, tails.content(chunk, row, field))

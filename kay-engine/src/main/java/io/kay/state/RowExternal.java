@@ -34,13 +34,13 @@ public final class RowExternal<T> implements External<T> {
     @SuppressWarnings("unchecked") // only set puts objects there
     public Optional<T> get() {
         check();
-        return Optional.ofNullable((T) tails.companion(chunk, row, offset));
+        return Optional.ofNullable((T) tails.companions.get(chunk, row, offset));
     }
 
     @Override
     public boolean isPresent() {
         check();
-        return tails.companion(chunk, row, offset) != null;
+        return tails.companions.get(chunk, row, offset) != null;
     }
 
     @Override

@@ -41,14 +41,14 @@ public final class RowView {
         Set<String> written = new HashSet<>();
         for (StateField field : layout.growing()) {
             if (field.kind().hasTail()) {
-                contents.put(field, tails.beginning(chunk, row, field));
+                contents.put(field, beginning(tails, chunk, row, field));
                 if (tails.isChanged(chunk, row, field)) {
                     written.add(field.name());
                 }
             } else {
                 MemorySegment.ofArray(bytes)
                         .set(RowAccess.INT, field.offset(),
-                                tails.isPresent(tails.ref(chunk, row, field.offset())) ? 1 : 0);
+                                tails.companions.get(chunk, row, field.offset()) != null ? 1 : 0);
             }
         }
         return new RowView(layout, bytes, contents, written);
@@ -65,7 +65,7 @@ public final class RowView {
         Map<StateField, Beginning> contents = new HashMap<>();
         for (StateField field : layout.growing()) {
             if (field.kind().hasTail()) {
-                contents.put(field, tails.beginningBefore(chunk, row, field));
+                contents.put(field, beginningBefore(tails, chunk, row, field));
             } else {
                 MemorySegment.ofArray(bytes)
                         .set(RowAccess.INT, field.offset(),
@@ -89,5 +89,39 @@ public final class RowView {
     /** Approximate memory it takes, in bytes. */
     public long bytes() {
         return row.length + contents.values().stream().mapToLong(content -> content.first().length).sum();
+    }
+
+    private static Beginning beginning(Elements pages, StateField field) {
+        return new Beginning(pages.beginning(StateReader.shownBytes(field)), pages.flatBytes());
+    }
+
+    /** The first bytes of the current content of a growing value. */
+    static Beginning beginning(Tails tails, MemorySegment chunk, long row, StateField field) {
+        if (tails.isPacked(chunk, row, field)) {
+            return StateReader.shown(field, tails.content(chunk, row, field));
+        }
+        if (tails.hasPages(chunk, row, field)) {
+            return beginning(tails.elements(chunk, row, field), field);
+        }
+        int ref = tails.ref(chunk, row, field.offset());
+        int size = tails.size(chunk, row, field.offset()) * field.elementBytes();
+        byte[] first = new byte[Math.min(size, StateReader.shownBytes(field))];
+        if (first.length > 0) {
+            MemorySegment.copy(tails.chunk(ref), RowAccess.BYTE, tails.offset(ref), first, 0, first.length);
+        }
+        return new Beginning(first, size);
+    }
+
+    /** The first bytes of a growing value as it was before the last handler call, if that was on this row. */
+    private static Beginning beginningBefore(Tails tails, MemorySegment chunk, long row, StateField field) {
+        TailUndo.Image undo = tails.lastUndo(chunk, row, field);
+        if (undo != null && Pages.width(field) != 1) {
+            Elements earlier = undo.before(tails.elements(chunk, row, field));
+            if (earlier.isPaged()) {
+                return beginning(earlier, field);
+            }
+        }
+        return undo == null ? beginning(tails, chunk, row, field)
+                : new Beginning(tails.rewound(chunk, row, field, undo, StateReader.shownBytes(field)), undo.used());
     }
 }

@@ -43,14 +43,15 @@ public final class StateReader {
     public static SequencedMap<String, Object> excerpt(StateLayout layout, MemorySegment chunk, long row,
             Tails tails) {
         return withCompanions(layout, chunk, row, tails, excerpt(layout.fields(),
-                MemorySegment.ofArray(layout.copy(chunk, row)), 0, field -> tails.beginning(chunk, row, field)));
+                MemorySegment.ofArray(layout.copy(chunk, row)), 0,
+                field -> RowView.beginning(tails, chunk, row, field)));
     }
 
     private static SequencedMap<String, Object> withCompanions(StateLayout layout, MemorySegment chunk, long row,
             Tails tails, SequencedMap<String, Object> state) {
         for (StateField field : layout.growing()) {
             if (field.kind() == FieldKind.EXTERNAL) {
-                state.put(field.name(), tails.isPresent(tails.ref(chunk, row, field.offset())));
+                state.put(field.name(), tails.companions.get(chunk, row, field.offset()) != null);
             }
         }
         return state;

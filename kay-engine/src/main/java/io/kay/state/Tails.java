@@ -3,7 +3,6 @@ package io.kay.state;
 import java.lang.foreign.MemorySegment;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +45,7 @@ public abstract class Tails {
     /** Set in the word of {@link Pages} with a width, whose size counts bytes. */
     private static final long PAGED = 1L << 62;
 
+    final Companions companions;
     private final StateLayout layout;
     private final StateField[] growing;
     private final @Nullable TailUndo[] undos;
@@ -54,14 +54,6 @@ public abstract class Tails {
     private @Nullable RecentTexts recentTexts;
     /** Kept states of instances whose handler threw, by instance id. */
     private final Map<Long, List<StateBefore>> kept = new HashMap<>();
-    /** Companions that a handler call has set or removed: the call and the previous object, by field offset. */
-    private final long[] companionCalls;
-    private final @Nullable Object[] companionsWere;
-    /** Whether {@link #leave} has to let go of previous objects. */
-    private boolean companionsChanged;
-    /** Created with the first companion. */
-    private @Nullable Externals externals;
-    private int firstExternal = 1;
     /** Number of the current handler call, 0 if none is running. */
     private long call;
     private long calls;
@@ -82,10 +74,8 @@ public abstract class Tails {
         for (int i = 0; i < growing.length; i++) {
             growing[i] = layout.growing().get(i);
         }
-        int fields = layout.stride() / Integer.BYTES;
-        this.undos = new TailUndo[fields];
-        this.companionCalls = new long[fields];
-        this.companionsWere = new Object[fields];
+        this.undos = new TailUndo[layout.stride() / Integer.BYTES];
+        this.companions = new Companions(layout);
     }
 
     /** The layout of the rows. */
@@ -326,11 +316,7 @@ public abstract class Tails {
     /** No handler is running: all views are rejected. */
     public final void leave() {
         call = 0;
-        if (companionsChanged) {
-            companionsChanged = false;
-            Arrays.fill(companionsWere, null);
-            Arrays.fill(companionCalls, 0);
-        }
+        companions.leave();
     }
 
     /** Tells whether the handlers that follow are expected to write nothing, so that nobody has touched their rows. */
@@ -644,7 +630,6 @@ public abstract class Tails {
      */
     public final StateBefore keepBefore(byte[] before, MemorySegment chunk, long row) {
         Map<Integer, TailUndo> taken = new HashMap<>();
-        Map<Integer, Object> companions = new HashMap<>();
         for (StateField field : growing) {
             int index = field.offset() / Integer.BYTES;
             TailUndo undo = undos[index];
@@ -652,42 +637,21 @@ public abstract class Tails {
                 taken.put(field.offset(), undo);
                 undos[index] = null;
             }
-            if (field.kind() == FieldKind.EXTERNAL) {
-                putPresent(companionBefore(chunk, row, field.offset()), field, companions);
-            }
         }
-        return keep(new StateBefore(layout, StateReader.id(chunk, row), before, taken, companions));
+        return keep(new StateBefore(layout, StateReader.id(chunk, row), before, taken,
+                companions.allBefore(calls, chunk, row)));
     }
 
     /** The current state of an instance as an image, valid for as long as its growing values do not change. */
     public final StateBefore.Image image(MemorySegment chunk, long row) {
         return new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), Map.of(),
-                companions(chunk, row)).image();
+                companions.all(chunk, row)).image();
     }
 
     /** Keeps the current state of an instance. */
     public final StateBefore keep(MemorySegment chunk, long row) {
         return keep(new StateBefore(layout, StateReader.id(chunk, row), layout.copy(chunk, row), new HashMap<>(),
-                companions(chunk, row)));
-    }
-
-    private Map<Integer, Object> companions(MemorySegment chunk, long row) {
-        if (externals == null) {
-            return Map.of();
-        }
-        Map<Integer, Object> companions = new HashMap<>();
-        for (StateField field : growing) {
-            if (field.kind() == FieldKind.EXTERNAL) {
-                putPresent(companion(chunk, row, field.offset()), field, companions);
-            }
-        }
-        return companions;
-    }
-
-    private static void putPresent(@Nullable Object companion, StateField field, Map<Integer, Object> companions) {
-        if (companion != null) {
-            companions.put(field.offset(), companion);
-        }
+                companions.all(chunk, row)));
     }
 
     private StateBefore keep(StateBefore state) {
@@ -695,7 +659,7 @@ public abstract class Tails {
             openEnd(field.offset(), null); // the new state has not been told of the counts
         }
         kept.computeIfAbsent(state.id(), _ -> new ArrayList<>()).add(state);
-        state.companions().forEach(companion -> externals().abandoned().retain(state.id(), companion));
+        state.companions().forEach(companion -> companions.externals().abandoned().retain(state.id(), companion));
         return state;
     }
 
@@ -703,7 +667,7 @@ public abstract class Tails {
     public final void forget(StateBefore state) {
         kept.computeIfPresent(state.id(), (_, states) -> {
             if (states.remove(state)) {
-                state.companions().forEach(companion -> externals().abandoned().release(state.id(), companion));
+                state.companions().forEach(companion -> companions.externals().abandoned().release(state.id(), companion));
             }
             return states.isEmpty() ? null : states;
         });
@@ -781,42 +745,6 @@ public abstract class Tails {
         }
     }
 
-    // Beginnings of values, for display
-
-    private static RowView.Beginning beginning(Elements pages, StateField field) {
-        return new RowView.Beginning(pages.beginning(StateReader.shownBytes(field)), pages.flatBytes());
-    }
-
-    /** The first bytes of the current content of a growing value. */
-    final RowView.Beginning beginning(MemorySegment chunk, long row, StateField field) {
-        if (isPacked(chunk, row, field)) {
-            return StateReader.shown(field, content(chunk, row, field));
-        }
-        if (hasPages(chunk, row, field)) {
-            return beginning(elements(chunk, row, field), field);
-        }
-        int ref = ref(chunk, row, field.offset());
-        int size = size(chunk, row, field.offset()) * field.elementBytes();
-        byte[] first = new byte[Math.min(size, StateReader.shownBytes(field))];
-        if (first.length > 0) {
-            MemorySegment.copy(chunk(ref), RowAccess.BYTE, offset(ref), first, 0, first.length);
-        }
-        return new RowView.Beginning(first, size);
-    }
-
-    /** The first bytes of a growing value as it was before the last handler call, if that was on this row. */
-    final RowView.Beginning beginningBefore(MemorySegment chunk, long row, StateField field) {
-        TailUndo.Image undo = lastUndo(chunk, row, field);
-        if (undo != null && Pages.width(field) != 1) {
-            Elements earlier = undo.before(elements(chunk, row, field));
-            if (earlier.isPaged()) {
-                return beginning(earlier, field);
-            }
-        }
-        return undo == null ? beginning(chunk, row, field)
-                : new RowView.Beginning(rewound(chunk, row, field, undo, StateReader.shownBytes(field)), undo.used());
-    }
-
     /** All of a growing value before the current or last handler call. */
     final byte[] contentBefore(MemorySegment chunk, long row, StateField field) {
         TailUndo.Image undo = lastUndo(chunk, row, field);
@@ -829,7 +757,7 @@ public abstract class Tails {
         return of == null || !of.isOf(calls, chunk, row) ? null : of.image();
     }
 
-    private byte[] rewound(MemorySegment chunk, long row, StateField field, TailUndo.Image undo, int mostBytes) {
+    final byte[] rewound(MemorySegment chunk, long row, StateField field, TailUndo.Image undo, int mostBytes) {
         byte[] first = new byte[Math.min(undo.used(), mostBytes)];
         int inPlace = Math.min(first.length, undo.savedFrom());
         if (inPlace > 0) {
@@ -859,12 +787,7 @@ public abstract class Tails {
 
     /** Whether the current handler call has set or removed a companion. */
     public final boolean hasChangedCompanions() {
-        for (int i = 0; companionsChanged && i < companionCalls.length; i++) {
-            if (companionCalls[i] == calls) {
-                return true;
-            }
-        }
-        return false;
+        return companions.areChangedBy(calls);
     }
 
     // Values with a setter
@@ -979,7 +902,7 @@ public abstract class Tails {
         setString(chunk, row, offset, text);
     }
 
-    private boolean isPacked(MemorySegment chunk, long row, StateField field) {
+    final boolean isPacked(MemorySegment chunk, long row, StateField field) {
         return field.packsDecimals() && DecimalWords.isPacked(word(chunk, row, field.offset()));
     }
 
@@ -1013,79 +936,38 @@ public abstract class Tails {
 
     // Companions on the heap
 
-    final Externals externals() {
-        if (externals == null) {
-            externals = new Externals(firstExternal);
-        }
-        return externals;
-    }
-
-    /** The companion in a field; null if there is none. */
-    final @Nullable Object companion(MemorySegment chunk, long row, int offset) {
-        return externals == null ? null : externals.get(ref(chunk, row, offset));
-    }
-
     /** Replaces the companion in a field, or removes it. The previous one is abandoned. */
     final void companion(MemorySegment chunk, long row, int offset, @Nullable Object object) {
         beforeRowWrite(chunk, row);
-        int field = offset / Integer.BYTES;
-        long id = StateReader.id(chunk, row);
-        int handle = ref(chunk, row, offset);
-        Object previous = externals().get(handle);
-        if (companionCalls[field] != calls) {
-            companionCalls[field] = calls;
-            companionsWere[field] = previous;
-            companionsChanged = true;
-        }
-        if (object == null) {
-            ref(chunk, row, offset, 0);
-            externals().remove(id, handle);
-        } else if (previous == null) {
-            ref(chunk, row, offset, externals().add(id, object));
-        } else {
-            externals().replace(id, handle, object);
-        }
+        companions.set(calls, chunk, row, offset, object);
     }
 
     /** The companion in a field before the current handler call, which is on this row. */
     final @Nullable Object companionBefore(MemorySegment chunk, long row, int offset) {
-        int field = offset / Integer.BYTES;
-        return companionCalls[field] == calls ? companionsWere[field] : companion(chunk, row, offset);
+        return companions.before(calls, chunk, row, offset);
     }
 
     /** Gives an instance its earlier companions again, by offset of the field. */
-    final void restoreCompanions(MemorySegment chunk, long row, Map<Integer, Object> companions) {
-        if (externals == null) {
-            return;
+    final void restoreCompanions(MemorySegment chunk, long row, Map<Integer, Object> earlier) {
+        if (companions.areUsed()) {
+            beforeRowWrite(chunk, row);
+            companions.restore(calls, chunk, row, earlier);
         }
-        for (StateField field : layout.fields()) {
-            if (field.kind() == FieldKind.EXTERNAL) {
-                companion(chunk, row, field.offset(), companions.get(field.offset()));
-            }
-        }
-        long id = StateReader.id(chunk, row);
-        // Last, as the loop abandons a companion that a handler has moved to another field.
-        companions.values().forEach(companion -> externals().abandoned().reclaim(id, companion));
-    }
-
-    /** Whether a handle in a row refers to a companion; after a restart, none does. */
-    final boolean isPresent(int handle) {
-        return externals != null && externals.get(handle) != null;
     }
 
     /** All handles given out so far are below this limit. */
     public final int externalLimit() {
-        return externals == null ? firstExternal : externals.limit();
+        return companions.limit();
     }
 
     /** Handles below this limit belong to companions of an earlier process. Call before there are any companions. */
     public final void externalLimit(int limit) {
-        firstExternal = limit;
+        companions.limit(limit);
     }
 
     /** Whether {@link #pollAbandoned} may have a companion to return. */
     public final boolean hasAbandoned() {
-        return externals != null && !externals.abandoned().isEmpty();
+        return companions.hasAbandoned();
     }
 
     /**
@@ -1093,12 +975,12 @@ public abstract class Tails {
      * between two turns.
      */
     public final @Nullable AutoCloseable pollAbandoned() {
-        return externals().abandoned().poll();
+        return companions.externals().abandoned().poll();
     }
 
     /** Hands over the companions of all instances when the system stops; the caller must close them. */
     public final List<AutoCloseable> takeExternals() {
-        return externals().takeAll();
+        return companions.externals().takeAll();
     }
 
     /** Abandons the companions of a dying instance. */
@@ -1106,10 +988,6 @@ public abstract class Tails {
         if (!kept.isEmpty()) {
             List.copyOf(kept(chunk, row)).forEach(this::forget); // nothing rolls a dead instance back
         }
-        for (StateField field : growing) {
-            if (field.kind() == FieldKind.EXTERNAL) {
-                externals().remove(StateReader.id(chunk, row), ref(chunk, row, field.offset()));
-            }
-        }
+        companions.abandon(chunk, row);
     }
 }

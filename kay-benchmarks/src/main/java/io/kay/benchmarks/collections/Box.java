@@ -24,7 +24,7 @@ class Box {
 
     enum Kind {
         NUMBERS("List<Long>"), LINES("List<Line>"), NAMES("Set<String>"), VOTERS("Set<Long>"),
-        PRICES("Map<Long, Long>"), SCORES("Map<String, Long>");
+        SEATS("Set<Integer>"), PRICES("Map<Long, Long>"), SCORES("Map<String, Long>");
 
         final String declaration;
 
@@ -32,7 +32,7 @@ class Box {
 
         boolean isList() { return this == NUMBERS || this == LINES; }
 
-        boolean isSet() { return this == NAMES || this == VOTERS; }
+        boolean isSet() { return this == NAMES || this == VOTERS || this == SEATS; }
     }
 
     enum Use { ADD, REMOVE, ADD_FIRST, REMOVE_LAST, REPLACE, READ }
@@ -48,6 +48,7 @@ class Box {
     private List<Line> lines = new ArrayList<>();
     private Set<String> names = new HashSet<>();
     private Set<Long> voters = new HashSet<>();
+    private Set<Integer> seats = new HashSet<>();
     private Map<Long, Long> prices = new TreeMap<>();
     private Map<String, Long> scores = new TreeMap<>();
 
@@ -55,14 +56,27 @@ class Box {
         return new SplittableRandom(number).nextLong();
     }
 
+    /** The factor is odd, so no two numbers share a seat. */
+    private static int seat(long number) {
+        return (int) number * 0x9E3779B9;
+    }
+
     private static String name(long number) {
         return "u" + Long.toHexString(scrambled(number));
     }
 
     /** Adds elements one by one. */
-    public void grow(Kind kind, int size) {
-        for (int number = 0; number < size; number++) {
+    public void grow(Kind kind, int from, int to) {
+        for (int number = from; number < to; number++) {
             var _ = use(kind, Use.ADD, number);
+        }
+    }
+
+    /** Removes elements at random, or the first of a list, and adds each again. */
+    public void churn(Kind kind, int size, int from, int to) {
+        for (int step = from; step < to; step++) {
+            int number = Math.floorMod(scrambled(step), size);
+            var _ = use(kind, Use.REMOVE, number) + use(kind, Use.ADD, number);
         }
     }
 
@@ -74,6 +88,7 @@ class Box {
             case LINES -> lines = all.map(number -> new Line(name(number), number)).toList();
             case NAMES -> names = all.map(Box::name).collect(Collectors.toSet());
             case VOTERS -> voters = all.map(Box::scrambled).collect(Collectors.toSet());
+            case SEATS -> seats = all.map(Box::seat).collect(Collectors.toSet());
             case PRICES -> prices = new TreeMap<>(all.collect(Collectors.toMap(Box::scrambled, number -> number)));
             case SCORES -> scores = new TreeMap<>(all.collect(Collectors.toMap(Box::name, number -> number)));
         }
@@ -89,6 +104,7 @@ class Box {
             case LINES -> useList(lines, use, new Line(use == Use.REPLACE ? name + number : name, start), number);
             case NAMES -> useSet(names, use, name);
             case VOTERS -> useSet(voters, use, bits);
+            case SEATS -> useSet(seats, use, seat(number));
             case PRICES -> useMap(prices, use, bits, start);
             case SCORES -> useMap(scores, use, name, start);
         };

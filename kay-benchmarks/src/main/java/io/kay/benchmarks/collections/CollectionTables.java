@@ -12,10 +12,12 @@ import io.kay.benchmarks.harness.Scale;
 import io.kay.benchmarks.kay.Kay;
 import io.kay.engine.Engine;
 
-/** The cases {@code operations}, {@code memory, assigned}, {@code memory, grown} and {@code chat}. */
+/** The cases {@code operations}, {@code chat}, and {@code memory, assigned}, {@code grown} and {@code churned}. */
 public final class CollectionTables {
 
     private static final Scale SCALE = new Scale(1_000_000, 500, 12, 8);
+    /** So many elements change in one call. A million would outlast its timeout. */
+    private static final int STEP = 100;
 
     private CollectionTables() {}
 
@@ -36,11 +38,11 @@ public final class CollectionTables {
                 text.append(OperationCost.rows(kind, sizes, scale));
             }
         }
-        for (String way : List.of("assigned", "grown")) {
+        for (String way : List.of("assigned", "grown", "churned")) {
             if (options.cases().matcher("memory, " + way).find()) {
                 text.append("\n| collection | bytes for an element, ").append(way).append(" |\n| --- | ---: |\n");
                 kinds.forEach(kind -> text.append(sizes.stream()
-                        .map(size -> memory(kind, size, Math.ceilDiv(scale.count() / 4, size), way.equals("grown")))
+                        .map(size -> memory(kind, size, Math.ceilDiv(scale.count() / 4, size), way))
                         .collect(Collectors.joining(" / ", "| `" + kind.declaration + "` | ", " |\n"))));
             }
         }
@@ -50,19 +52,29 @@ public final class CollectionTables {
         return text.toString();
     }
 
-    private static String memory(Box.Kind kind, int size, int instances, boolean grown) {
+    private static String memory(Box.Kind kind, int size, int instances, String way) {
         try (Engine system = Kay.builder(Box.class).workers(1).partitions(1).start()) {
             Actors<Box> boxes = system.actors(Box.class);
             for (long key = 0; key < instances; key++) {
-                if (grown) {
-                    boxes.of(key).grow(kind, size);
-                } else {
-                    boxes.of(key).assign(kind, size);
-                }
+                fill(boxes.of(key), kind, size, way);
             }
-            boxes.of(0L).grow(kind, 0); // the counters show the end of the turn before
+            boxes.of(0L).grow(kind, 0, 0); // the counters show the end of the turn before
             double bytes = (double) system.inspector().type(boxes.name()).orElseThrow().counters().storeBytes();
             return String.format(Locale.ROOT, "%.1f", bytes / instances / size);
+        }
+    }
+
+    private static void fill(Box box, Box.Kind kind, int size, String way) {
+        if (!way.equals("grown")) {
+            box.assign(kind, size);
+        }
+        for (int from = 0; from < size && !way.equals("assigned"); from += STEP) {
+            int to = Math.min(size, from + STEP);
+            if (way.equals("grown")) {
+                box.grow(kind, from, to);
+            } else {
+                box.churn(kind, size, from, to);
+            }
         }
     }
 }

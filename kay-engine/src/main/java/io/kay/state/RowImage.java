@@ -45,6 +45,11 @@ public final class RowImage {
         return new RowImage(layout, row, layout.withTails().map(field -> Elements.flat(field, next.next())).toList());
     }
 
+    /** As {@link #of}, but pages stay pages, so that a state which is relative to them fits the restored row. */
+    public static RowImage exact(StateLayout layout, byte[] row, List<byte[]> stored) {
+        return new RowImage(layout, row, stored);
+    }
+
     /** Restores the state into the row of its instance. An image has no companions, so it gives up its own. */
     public void restore(MemorySegment chunk, long at, Tails tails) {
         Iterator<byte[]> next = contents.iterator();

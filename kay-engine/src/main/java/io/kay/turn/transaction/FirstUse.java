@@ -13,6 +13,8 @@ import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.plain.PlainDefinition;
 import io.kay.route.BirthPair;
+import io.kay.state.InstanceBytes;
+import io.kay.state.RowAccess;
 import io.kay.state.RowImage;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
@@ -117,9 +119,10 @@ public final class FirstUse {
         List<byte[]> contents = layout.fields()
                 .stream()
                 .filter(StateField::hasTail)
-                .map(field -> store.tails().content(chunk, store.offset(row), field))
+                .map(field -> InstanceBytes.value(chunk, store.offset(row), field, store.tails()))
+                .map(value -> value.toArray(RowAccess.BYTE))
                 .toList();
-        return new Birth(id, RowImage.of(layout, layout.copy(chunk, store.offset(row)), contents), close());
+        return new Birth(id, RowImage.exact(layout, layout.copy(chunk, store.offset(row)), contents), close());
     }
 
     /** The call has thrown. A message that waits for a retry needs its recipient. */

@@ -124,6 +124,25 @@ class OneRunTest {
         }
     }
 
+    @ActorType
+    public static class Hall {
+        private static final String ROW = "A row of seats with a long name, as an initial value must be a constant. ";
+        private static final String BLOCK = ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW;
+
+        @Key private int number;
+        @Unique private String name;
+        private List<String> seats = new ArrayList<>(List.of("box", BLOCK, BLOCK, BLOCK, BLOCK, BLOCK, BLOCK));
+
+        public void open(String wanted) {
+            name = wanted;
+            seats.removeFirst();
+        }
+
+        public List<String> seats() {
+            return seats;
+        }
+    }
+
     private static void everywhere(ActorTestKitBuilder.Scenario scenario) {
         ActorTestKit.of(Client.class, Diary.class, Badge.class).seeds(1, scenario);
         ActorTestKit.of(Client.class, Diary.class, Badge.class).machines(3).seeds(2, scenario);
@@ -198,6 +217,16 @@ class OneRunTest {
             assertThat(Query.from(diaries).count().join()).isEqualTo(2);
             assertThat(IntStream.range(0, 6).map(number -> clients.of(number).tokens().size()).sum()).isOne();
             assertThat(kay.deadLetters()).isEmpty();
+        });
+    }
+
+    @Test
+    void aFirstUseKeepsItsChangeOfALargeInitialCollection() {
+        ActorTestKit.of(Hall.class).seeds(1, kay -> {
+            Hall hall = kay.actors(Hall.class).of(1);
+            hall.open("Odeon");
+
+            assertThat(hall.seats()).hasSize(6).containsOnly(Hall.BLOCK);
         });
     }
 }

@@ -33,7 +33,8 @@ import java.lang.annotation.Target;
  * <p>In these cases the asker gets a {@code RefusedException} with the text alone, which is status 422:
  * <ul>
  * <li>An upgrade has removed the record, or the record cannot be converted. A start is never refused for that.
- * <li>The asker's machine lacks the class, or has another version of it.
+ * <li>The asker's machine lacks the class, or has a version of it to which the record cannot be converted, as when
+ *     it holds a constant that is new or renamed.
  * <li>The record has to be stored or sent, but has a null in it, or lacks this annotation where the compiler could not
  *     see that. An error is logged. {@code World.refuse} throws instead.
  * </ul>

@@ -26,6 +26,8 @@ import io.kay.route.PayloadConverter;
  * <pre>
  * | text | if it has a record: | name of its class: text | declared schema: text | payload: [byte] |
  * </pre>
+ *
+ * <p>The former names of a renamed class follow as texts, for an asker of an earlier version. Readers may ignore them.
  */
 public final class EncodedRefusal {
 
@@ -80,13 +82,15 @@ public final class EncodedRefusal {
         byte[] payload = new byte[bound];
         int end = codec.write(reason, EncodedMessage.open(payload), 0);
         byte[] bytes = new byte[Block.stringBound(text) + Block.stringBound(name)
-                + Block.stringBound(codec.declaredSchema()) + Integer.BYTES + end];
+                + Block.stringBound(codec.declaredSchema()) + Integer.BYTES + end
+                + codec.formerNames().stream().mapToInt(Block::stringBound).sum()];
         Block block = EncodedMessage.open(bytes);
         block.seek(0);
         block.putString(text);
         block.putString(name);
         block.putString(codec.declaredSchema());
         block.putBytes(Arrays.copyOf(payload, end));
+        codec.formerNames().forEach(block::putString);
         return Arrays.copyOf(bytes, block.cursor());
     }
 
@@ -116,12 +120,15 @@ public final class EncodedRefusal {
     private static RefusedException typed(Block block, Class<?> asked, @Nullable PayloadConverter converter,
             RefusedException plain) {
         Class<?> type = RefusalCodecs.named(block.nextString(), asked.getClassLoader());
+        String schema = block.nextString();
+        byte[] payload = block.nextBytes();
+        while (type == null && block.cursor() < block.capacity()) {
+            type = RefusalCodecs.named(block.nextString(), asked.getClassLoader());
+        }
         if (type == null) {
             return plain;
         }
         MessageCodec<Object> codec = RefusalCodecs.of(type);
-        String schema = block.nextString();
-        byte[] payload = block.nextBytes();
         if (!schema.equals(codec.declaredSchema())) {
             if (converter == null) {
                 return plain;

@@ -24,7 +24,7 @@ final class PlanTranslation {
     private interface Cell {
 
         @Nullable
-        Object of(List<@Nullable Object> theirs);
+        Object of(List<?> theirs);
     }
 
     private final FieldTranslation fields;
@@ -55,7 +55,7 @@ final class PlanTranslation {
     }
 
     /** Adds a tuple of the other version to a sink of this one. */
-    void add(List<@Nullable Object> theirs, Sink sink) {
+    void add(List<?> theirs, Sink sink) {
         // Without keys there is a group even if no row matches.
         if (!groups() || !Objects.equals(theirs.get(keys.size()), 0L)) {
             List<@Nullable Object> tuple = new ArrayList<>(cells.size());

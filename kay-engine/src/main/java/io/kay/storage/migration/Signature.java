@@ -1,5 +1,6 @@
 package io.kay.storage.migration;
 
+import java.lang.reflect.Method;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.StoredName;
 import io.kay.message.MessageCodec;
 import io.kay.message.QuestionCodec;
 
@@ -30,8 +32,30 @@ public record Signature(String name, List<String> formerNames, MessageCodec.Kind
                 Objects.requireNonNullElse(codec.requestIdName(), ""), codec.schema(),
                 question == null ? "" : question.answerSchema(),
                 ValueShape.describe(withoutKey(codec.declaredSchema()), Backfills.of(codec.type())),
-                question == null || question.answersNothing() ? ""
+                question == null || isVoid(question) ? ""
                         : ValueShape.describe(question.declaredAnswerSchema(), Backfills.ofAnswer(codec.type())));
+    }
+
+    /** The record of a plain class's {@code void} method declares a boolean, so only the method can tell. */
+    private static boolean isVoid(QuestionCodec<?, ?> question) {
+        Class<?> call = question.type();
+        if (question.name().equals(call.getName()) || !question.answerSchema().equals("boolean")) {
+            return question.answersNothing();
+        }
+        Method[] methods;
+        try {
+            String actor = call.getName().substring(0, call.getName().indexOf(StoredName.PLAIN + "$"));
+            methods = Class.forName(actor, false, call.getClassLoader()).getMethods();
+        } catch (ClassNotFoundException | LinkageError _) { // then another type of answer is refused
+            return false;
+        }
+        List<Class<?>> results = Stream.of(methods)
+                .filter(method -> method.getName().equalsIgnoreCase(call.getSimpleName())
+                        && method.getParameterCount() == call.getRecordComponents().length)
+                .<Class<?>>map(Method::getReturnType)
+                .distinct()
+                .toList();
+        return results.equals(List.of(void.class));
     }
 
     /** Describes a class of which only the schemas are known. */

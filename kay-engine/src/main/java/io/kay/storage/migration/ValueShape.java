@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.annotation.Formerly;
-import io.kay.form.Form;
 import io.kay.guard.UserCode;
 import io.kay.link.InconvertibleException;
 import io.kay.message.Block;
@@ -85,9 +84,9 @@ final class ValueShape {
             }
         } else if (schema instanceof Schema.Enumeration) {
             backfills.formerConstants(path).forEach((former, now) -> addName(path, former, now));
-        } else if (schema instanceof Schema.Named named
-                && backfills.newConverter(path, named.stored(), named) instanceof Form form) {
-            Stream.<Class<?>>of(form.type(), form.converter())
+        } else if (schema instanceof Schema.Named named) {
+            Stream.ofNullable(backfills.newConverter(path, named.stored(), named))
+                    .flatMap(form -> Stream.<Class<?>>of(form.type(), form.converter()))
                     .flatMap(type -> Stream.ofNullable(type.getAnnotation(Formerly.class)))
                     .flatMap(former -> Stream.of(former.value()))
                     .forEach(name -> addName(path, "$" + name.substring(name.lastIndexOf('.') + 1), named.name()));

@@ -77,8 +77,8 @@
  *
  * <h2>While versions differ</h2>
  *
- * <p>A version cannot read a message if it lacks the class or its handler, or has other components, enum constants or
- * answers in it. Stored messages are converted at a start, but the old version does not know the result.
+ * <p>Messages and answers are converted between versions, by the {@code @Formerly} and {@code @Backfill} of both. A version
+ * cannot read a message if it lacks the class or its handler, or if the conversion would lose or invent a value.
  *
  * <ul>
  * <li>If a thread sends, asks or sets a timer with such a message, it gets an {@link io.kay.UnknownMessageException},

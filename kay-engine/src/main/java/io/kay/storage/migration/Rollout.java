@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.kay.message.schema.Schema;
 import io.kay.plain.MigrationMethod;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -24,6 +25,7 @@ public final class Rollout {
 
     private static final String MEANWHILE = "While both versions run, ";
     private static final String NONE_FAILS = MEANWHILE + "no call fails";
+    private static final String LATER = "query it only after the rollout";
     private static final String CAN = "The rollout can be undone";
     private static final String ONLY = CAN + " only ";
     private static final String CANNOT = "The rollout cannot be undone: ";
@@ -90,6 +92,7 @@ public final class Rollout {
         String name = type.name();
         if (!migrations.isEmpty()) {
             migrations.forEach(each -> lines.add(CANNOT + "nothing reverses the migration " + name + "." + each.name()));
+            query(name, "may fail if it uses a field that only one version has, or whose type has changed", LATER);
             return;
         }
         LayoutMigration forth = new LayoutMigration(name, old.layout(), type.definition().layout(),
@@ -97,6 +100,7 @@ public final class Rollout {
         if (forth.isIdentity()) {
             return;
         }
+        queries(type, forth);
         // The old version knows none of the annotations of this one.
         LayoutMigration back =
                 new LayoutMigration(name, type.definition().layout(), old.layout(), Backfills.of(Object.class));
@@ -117,8 +121,29 @@ public final class Rollout {
                 lines.add(CANNOT + "the old version does not know that " + name + "." + change);
             } else if (change.contains(" and is now ") || change.contains(" may now ")) {
                 lines.add(ONLY + "while all values fit their old type: " + name + "." + change);
+                query(name, "may fail on a value that only one version can have: " + change,
+                        "store such values only after the rollout");
             }
         }
+    }
+
+    /** A query takes no zero for the value of a field that an old pod lacks. */
+    private void queries(RegisteredType<?> type, LayoutMigration forth) {
+        FieldHints hints = new FieldHints(type.type());
+        for (StateField field : type.definition().layout().fields()) {
+            if (!forth.sources().containsKey(field.name()) && !field.name().contains("#")
+                    && !FieldSchemas.isCollection(field) && !(FieldSchemas.of(field) instanceof Schema.Text)
+                    && !hints.hasInitial(field.name())
+                    && Stream.iterate(field.name(), path -> !path.isEmpty(), Backfills::parent)
+                            .noneMatch(hints::isNullable)) {
+                query(type.name(), "fails if it uses the new field " + field.name(),
+                        "make it @Nullable, give it a @Backfill, or " + LATER);
+            }
+        }
+    }
+
+    private void query(String type, String failure, String remedy) {
+        lines.add(MEANWHILE + "a query of " + type + " " + failure + ". Remedy: " + remedy);
     }
 
     private static boolean remembersRequests(List<StateField> fields) {

@@ -1,9 +1,11 @@
 package io.kay.storage.migration;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 import io.kay.message.MessageCodec;
@@ -29,6 +31,8 @@ public final class StoredCalls {
     private static final String FORMER = "former-call ";
     /** A request that outlives more changes of its call is compared by its id and class only. */
     private static final int MAX_VERSIONS = 8;
+    /** Keeps reflection out of the snapshots for which a moving domain waits. */
+    private static final Map<MessageCodec<?>, Signature> DESCRIBED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private StoredCalls() {}
 
@@ -63,7 +67,7 @@ public final class StoredCalls {
                 .stream()
                 .map(MessageType::codec)
                 .filter(codec -> !OnlineMigration.Call.class.isAssignableFrom(codec.type()) && !isOfParking(codec.name()))
-                .map(Signature::of)
+                .map(codec -> DESCRIBED.computeIfAbsent(codec, Signature::of))
                 .toList();
     }
 

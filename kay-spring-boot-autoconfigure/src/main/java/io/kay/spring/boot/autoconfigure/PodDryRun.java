@@ -30,7 +30,7 @@ final class PodDryRun {
             for (String line : builders.get().store(store).domain(identity).dryRun()) {
                 if (Rollout.isItsLine(line)) {
                     rollout.add(line);
-                } else {
+                } else if (!line.endsWith(": 0 instances unchanged")) {
                     report.add("Domain " + domain + ": " + line);
                 }
             }

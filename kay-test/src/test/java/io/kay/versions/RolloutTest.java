@@ -1,0 +1,138 @@
+package io.kay.versions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.SnapshotSettings;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Formerly;
+import io.kay.annotation.Key;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.link.DomainIdentity;
+import io.kay.migration.Migration;
+import io.kay.storage.migration.Rollout;
+import io.kay.upgrade.Backfill;
+
+/** What the dry run says about the rolling update of a cluster. */
+@FromTier(Tier.CI)
+class RolloutTest {
+
+    private static final String FIRST = "io.kay.versions.RolloutTest.First";
+
+    enum Few { IRON }
+
+    enum More { IRON, GOLD }
+
+    @ActorType(name = "Member")
+    static class First {
+        @Key private int number;
+        private int points;
+
+        public void earn(int more) { points += more; }
+
+        public Few tier() { return Few.IRON; }
+
+        public void spend(int less) { points -= less; }
+
+        public void clear() { points = 0; }
+    }
+
+    @ActorType(name = "Member")
+    @Formerly(FIRST)
+    static class Grown {
+        @Key private int number;
+        private int points;
+        private int visits;
+        private @Nullable Integer age;
+        private String city;
+        private List<String> tags;
+        @Backfill("0") private int level;
+
+        public void earn(int more, @Backfill("shop") String source) { points += more; }
+
+        public More tier() { return More.GOLD; }
+
+        public void spend(int less, int fee) { points -= less + fee; }
+
+        public void visit() { visits++; }
+    }
+
+    @ActorType(name = "Member")
+    static class Renamed {
+        @Key private int number;
+        @Formerly("points") private int score;
+
+        public int score() { return score; }
+    }
+
+    @ActorType(name = "Member")
+    static class Widened {
+        @Key private int number;
+        private long points;
+
+        public long points() { return points; }
+    }
+
+    @ActorType(name = "Member")
+    static class Migrated {
+        @Key private int number;
+        private int points;
+
+        @Migration(1)
+        void doublePoints() { points *= 2; }
+
+        public int points() { return points; }
+    }
+
+    @TempDir private Path directory;
+
+    private ActorSystemBuilder builder(Class<?> version) {
+        return new ActorSystemBuilder().actorType(version)
+                .workers(1)
+                .partitions(1)
+                .domain(new DomainIdentity(0, 1, 1, Map.of()))
+                .snapshots(SnapshotSettings.in(directory));
+    }
+
+    private List<String> dryRun(Class<?> from, Class<?> to) {
+        builder(from).start().close();
+        return builder(to).dryRun().stream().filter(Rollout::isItsLine).toList();
+    }
+
+    @Test
+    void anEqualVersionHasNoObstacle() {
+        assertThat(dryRun(Migrated.class, Migrated.class)).containsExactly("While both versions run, no call fails",
+                "The rollout can be undone");
+    }
+
+    @Test
+    void eachFailingCallIsListedWithItsDirectionAndRemedy() {
+        assertLinesMatch(List.of(
+                ".*Earn fails from a new pod to an old one if source differs from its @Backfill.*Remedy: .*after.*",
+                ".*Spend fails from a new pod to an old one because .* fee. Remedy: .*@Backfill.*",
+                ".*Spend fails from an old pod to a new one because .* fee. Remedy: .*@Backfill.*",
+                ".*Tier fails from an old pod to a new one if the answer .*GOLD.*Remedy: .*after.*",
+                ".*Visit fails from a new pod to an old one because it is new. Remedy: .*after.*",
+                ".*Clear fails from an old pod to a new one because it is gone. Remedy: .*@Formerly",
+                ".*a query of Member fails if it uses the new field visits. Remedy: .*",
+                "The rollout can be undone only .*discard-messages=.*Visit",
+                "The rollout can be undone only .*discard-fields=.*Member.visits.*"), dryRun(First.class, Grown.class));
+    }
+
+    @Test
+    void aRenameAWiderTypeAndAMigrationCannotBeUndone() {
+        assertThat(dryRun(First.class, Renamed.class).getLast()).contains("cannot be undone", "Member.points");
+        assertThat(dryRun(First.class, Widened.class).getLast()).contains("cannot be undone", "types in Member");
+        assertThat(dryRun(First.class, Migrated.class).getLast()).contains("cannot be undone", "Member.doublePoints");
+    }
+}

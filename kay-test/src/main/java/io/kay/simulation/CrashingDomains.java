@@ -127,7 +127,17 @@ public final class CrashingDomains implements AutoCloseable {
         }
 
         public void resume(int machine) {
+            resume(machine, build());
+        }
+
+        /** Resumes as the only domain of a machine, with messages that may differ from those of the others. */
+        public void resumeWithOwnBuild(int machine) {
             Engine built = build();
+            simulation.network().replaceBuild(machine, built.endpoint().messages());
+            resume(machine, built);
+        }
+
+        private void resume(int machine, Engine built) {
             simulation.network().resume(machine, built.endpoint(), built.streams());
             built.start();
         }

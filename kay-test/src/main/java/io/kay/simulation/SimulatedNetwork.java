@@ -14,6 +14,7 @@ import io.kay.door.outside.LocalEndpoint;
 import io.kay.link.DomainStreams;
 import io.kay.link.Location;
 import io.kay.link.Topology;
+import io.kay.message.MessageTypes;
 
 /**
  * Connects simulated machines. Each frame between them is sent and received in a step of its own, so others come between.
@@ -102,6 +103,18 @@ public final class SimulatedNetwork implements StepSource {
         systems.freeze(gate.domain(), isFrozen(machine));
     }
 
+    /** Lets a machine without domains start again with another version of the application. */
+    void replaceBuild(int machine, MessageTypes messages) {
+        for (int other = 0; other < machines.size(); other++) {
+            disconnect(machine, other);
+            SteppedConnection near = connection(machine, other);
+            while (near != null && near.arriving() > 0) { // no domain of the new build may get these frames
+                near.receive();
+            }
+        }
+        machines.get(machine).replaceBuild(messages);
+    }
+
     private void meetOthers(LocalEndpoint gate, SteppedLinks links) {
         gates.remove(gate.domain());
         gates.values().forEach(other -> {
@@ -116,7 +129,7 @@ public final class SimulatedNetwork implements StepSource {
             int epoch = before == null ? 0 : before.epoch() + (before.machine().equals(machine.machine()) ? 0 : 1);
             locations.put(domain, new Location(machine.machine(), epoch, incarnation));
         }));
-        Topology topology = new Topology(++version, List.of(), locations);
+        Topology topology = new Topology(++version, machines.stream().map(SteppedLinks::identity).toList(), locations);
         machines.forEach(machine -> machine.update(topology));
     }
 

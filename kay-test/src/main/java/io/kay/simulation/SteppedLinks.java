@@ -1,7 +1,9 @@
 package io.kay.simulation;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -13,9 +15,12 @@ import io.kay.link.DomainCalls;
 import io.kay.link.DomainStreams;
 import io.kay.link.Domains;
 import io.kay.link.Exchange;
+import io.kay.link.Machine;
 import io.kay.link.PeerMessages;
 import io.kay.link.Topology;
 import io.kay.message.MessageTypes;
+import io.kay.storage.migration.Signature;
+import io.kay.storage.migration.Versions;
 
 /**
  * The links of a simulated machine: the streams are those of {@code Links}, but frames travel through memory, and only
@@ -24,7 +29,9 @@ import io.kay.message.MessageTypes;
 public final class SteppedLinks {
 
     private final Domains domains;
-    private final PeerMessages messages;
+    private MessageTypes messages;
+    /** Whether its messages may differ from those of other machines. */
+    private boolean hasOwnBuild;
     private final Transit transit;
     private final Map<String, SteppedConnection> connections = new HashMap<>();
     private final Map<String, Domains> peers = new HashMap<>();
@@ -42,7 +49,7 @@ public final class SteppedLinks {
     /** Links whose frames go through a transit, which may plant faults. */
     public SteppedLinks(String machine, MessageTypes messages, Transit transit) {
         this.domains = new Domains(machine);
-        this.messages = PeerMessages.same(messages);
+        this.messages = messages;
         this.transit = transit;
     }
 
@@ -150,7 +157,40 @@ public final class SteppedLinks {
     }
 
     private Exchange newExchange(SteppedLinks peer, Runnable wake) {
-        return new Exchange(peer.machine(), domains, messages, wake);
+        if (!hasOwnBuild && !peer.hasOwnBuild) {
+            return new Exchange(peer.machine(), domains, PeerMessages.same(messages), wake);
+        }
+        PeerMessages theirs = Versions.translating(equalIn(peer.messages), messages, Versions.describe(peer.messages));
+        domains.hasOtherBuild(peer.identity(), theirs);
+        return new Exchange(peer.machine(), domains, theirs, wake);
+    }
+
+    /** What real links learn by comparing their greetings. */
+    private PeerMessages equalIn(MessageTypes other) {
+        List<Signature> own = Versions.parse(Versions.describe(messages));
+        List<Signature> theirs = Versions.parse(Versions.describe(other));
+        short[] tags = new short[theirs.size()];
+        for (int tag = 0; tag < tags.length; tag++) {
+            tags[tag] = own.stream()
+                    .filter(theirs.get(tag)::isSameAs)
+                    .map(same -> (short) own.indexOf(same))
+                    .findFirst()
+                    .orElse(PeerMessages.UNKNOWN);
+        }
+        Map<String, String> keys = new HashMap<>(other.keys());
+        keys.entrySet().removeAll(messages.keys().entrySet());
+        return PeerMessages.of(tags, theirs.stream().map(Signature::name).toList()).withKeys(keys);
+    }
+
+    /** Becomes a new process with these messages. Its connections must have ended. */
+    void replaceBuild(MessageTypes own) {
+        messages = own;
+        hasOwnBuild = true;
+    }
+
+    /** Its entry in a topology. Nothing connects to the address. */
+    Machine identity() {
+        return new Machine(machine(), 1, InetSocketAddress.createUnresolved(machine(), 0));
     }
 
     /** This machine's end of the connection with another one, null if there was none yet. */

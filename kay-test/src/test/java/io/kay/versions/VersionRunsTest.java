@@ -1,0 +1,21 @@
+package io.kay.versions;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
+class VersionRunsTest {
+
+    @Test
+    void twoVersionsUnderstandEachOtherOrFailWithoutEffect(@TempDir Path classes) throws IOException {
+        Release.compileBoth(classes);
+        Seeds.of(VersionRunsTest.class, 1, 2, 200).forEach(seed -> VersionRun.run(classes, seed));
+    }
+}

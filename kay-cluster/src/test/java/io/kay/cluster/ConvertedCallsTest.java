@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-
 import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.AfterAll;
@@ -223,6 +222,8 @@ class ConvertedCallsTest {
             old | other text               | tier is a text that is none of
             new | new number in the answer | only one version has orders in the answer
             new | former void              | gives no answer
+            old | other unit               | a migration may have changed its unit
+            new | other unit               | a migration may have changed its unit
             """)
     void whatWouldLoseOrInventAValueFailsWithoutEffect(String version, String call, String reason) {
         Club club = version.equals("old") ? old : updated;

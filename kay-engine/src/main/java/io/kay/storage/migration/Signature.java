@@ -28,28 +28,35 @@ public record Signature(String name, List<String> formerNames, MessageCodec.Kind
     /** Describes a class of this build, by reflection. */
     public static Signature of(MessageCodec<?> codec) {
         QuestionCodec<?, ?> question = codec instanceof QuestionCodec<?, ?> asked ? asked : null;
+        Class<?> actor = plainClassOf(codec.type());
+        String migrations = actor == null ? "" : ValueShape.ofMigrations(new FieldHints(actor).migrations());
         return new Signature(codec.name(), codec.formerNames(), codec.kind(), codec.essential(),
                 Objects.requireNonNullElse(codec.requestIdName(), ""), codec.schema(),
                 question == null ? "" : question.answerSchema(),
-                ValueShape.describe(withoutKey(codec.declaredSchema()), Backfills.of(codec.type())),
+                ValueShape.describe(withoutKey(codec.declaredSchema()), Backfills.of(codec.type())) + migrations,
                 question == null || isVoid(question) ? ""
-                        : ValueShape.describe(question.declaredAnswerSchema(), Backfills.ofAnswer(codec.type())));
+                        : ValueShape.describe(question.declaredAnswerSchema(), Backfills.ofAnswer(codec.type()))
+                                + migrations);
+    }
+
+    /** The class whose method a record stands for; null for any other message. */
+    private static @Nullable Class<?> plainClassOf(Class<?> call) {
+        int end = call.getName().indexOf(StoredName.PLAIN + "$");
+        try {
+            return end < 0 ? null : Class.forName(call.getName().substring(0, end), false, call.getClassLoader());
+        } catch (ClassNotFoundException _) {
+            return null;
+        }
     }
 
     /** The record of a plain class's {@code void} method declares a boolean, so only the method can tell. */
     private static boolean isVoid(QuestionCodec<?, ?> question) {
         Class<?> call = question.type();
-        if (question.name().equals(call.getName()) || !question.answerSchema().equals("boolean")) {
+        Class<?> actor = question.answerSchema().equals("boolean") ? plainClassOf(call) : null;
+        if (actor == null) {
             return question.answersNothing();
         }
-        Method[] methods;
-        try {
-            String actor = call.getName().substring(0, call.getName().indexOf(StoredName.PLAIN + "$"));
-            methods = Class.forName(actor, false, call.getClassLoader()).getMethods();
-        } catch (ClassNotFoundException | LinkageError _) { // then another type of answer is refused
-            return false;
-        }
-        List<Class<?>> results = Stream.of(methods)
+        List<Class<?>> results = Stream.of(actor.getMethods())
                 .filter(method -> method.getName().equalsIgnoreCase(call.getSimpleName())
                         && method.getParameterCount() == call.getRecordComponents().length)
                 .<Class<?>>map(Method::getReturnType)

@@ -32,6 +32,8 @@ final class ValueShape {
     private static final String REPLACEMENT = "replacement ";
     /** The present name of a constant or of a converted class, by a former one. */
     private static final String RENAMED = "renamed ";
+    /** The highest number of the migrations of the class that has the method. */
+    private static final String MIGRATIONS = "migrations";
 
     final Schema root;
     private final IdentityHashMap<Schema, String> paths = new IdentityHashMap<>();
@@ -73,6 +75,17 @@ final class ValueShape {
         StringBuilder text = new StringBuilder(declaredSchema);
         shape.hints.forEach((name, value) -> text.append(';').append(name).append('=').append(value));
         return text.toString();
+    }
+
+    /** The hint that follows the text for a method of a plain class. */
+    static String ofMigrations(int highest) {
+        return ";" + MIGRATIONS + "=" + highest;
+    }
+
+    /** Whether it is known that one of two versions has a migration that the other lacks. */
+    boolean hasOtherMigrationsThan(ValueShape other) {
+        String own = hints.get(MIGRATIONS);
+        return own != null && !own.equals(other.hints.getOrDefault(MIGRATIONS, own));
     }
 
     private void addHints(String path, Schema schema, Backfills backfills) {

@@ -191,6 +191,16 @@ public final class VersionRules {
         return former.size() == 1 ? known.indexOf(former.getFirst()) : -1;
     }
 
+    /** Whether a number gains or loses its fraction together with a migration, as when cents become euros. */
+    private boolean mayChangeUnit(Schema from, Schema to) {
+        return writer.hasOtherMigrationsThan(reader) && isWhole(from) != isWhole(to)
+                && (Scalars.mayBecome(from, to) || Scalars.mayBecome(to, from));
+    }
+
+    private static boolean isWhole(Schema number) {
+        return number instanceof Schema.Fixed fixed && Conversions.isWhole(fixed.kind());
+    }
+
     /** Whether both versions have the component that either of them takes for the request id, with one type. */
     private boolean keepsRequestId(String ofWriter, String ofReader) {
         if (ofWriter.isEmpty() && ofReader.isEmpty()) {
@@ -331,6 +341,9 @@ public final class VersionRules {
     private Step scalar(Schema from, Schema to) {
         if (from.equals(to)) {
             return copy(from);
+        } else if (mayChangeUnit(from, to)) {
+            return never(name(writer, from) + " is a whole number in only one version, and a migration may have"
+                    + " changed its unit", NEW_METHOD);
         } else if (Scalars.mayBecome(from, to)) {
             return (in, at, out) -> out.writeBytes(Scalars.encode(to, Scalars.convert(read(from, in, at), from, to)));
         } else if (!Scalars.mayBecome(to, from)) {

@@ -204,7 +204,8 @@ final class ValueConverter {
                 Predicate<String> removed = each -> !is.constants().contains(renamed.getOrDefault(each, each));
                 if (removed.test(was.constants().get(ordinal))) {
                     throw new SnapshotException(name + " has one of the removed constants "
-                            + was.constants().stream().filter(removed).toList());
+                            + was.constants().stream().filter(removed).toList()
+                            + "; if one was renamed, give its successor a @Formerly");
                 }
             }
         }

@@ -90,8 +90,9 @@ final class JsonUpgrade {
         StoredType from = was.present();
         ValueType to = type.present();
         if (from.isElementOf(to)) {
-            return stored.isNull() && type instanceof ValueType.Option ? stored
-                    : single(stored, was, ((ValueType.Sequence) to).element(), path);
+            ValueType element = ((ValueType.Sequence) to).element();
+            require(from.becomes(element.present()), from, element.present(), path);
+            return stored.isNull() && type instanceof ValueType.Option ? stored : single(stored, was, element, path);
         }
         require(from.becomes(to), from, to, path);
         if (lacksValue(stored, was, type)) {

@@ -1,6 +1,5 @@
 package io.kay.turn.transaction;
 
-import java.lang.annotation.Target;
 import java.lang.foreign.MemorySegment;
 import java.util.Objects;
 

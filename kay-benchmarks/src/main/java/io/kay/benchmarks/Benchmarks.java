@@ -33,6 +33,7 @@ import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.memory.AllocationTable;
 import io.kay.benchmarks.memory.BacklogTable;
 import io.kay.benchmarks.memory.MemoryTable;
+import io.kay.benchmarks.migrations.MigrationRate;
 import io.kay.benchmarks.models.AgentModels;
 import io.kay.benchmarks.mvc.MvcTable;
 import io.kay.benchmarks.orders.OrderTable;
@@ -68,6 +69,7 @@ public final class Benchmarks {
     private static final String ENDURANCE = "endurance";
     private static final String EVENTS = "events";
     private static final String HISTORY = "history";
+    private static final String MIGRATIONS = "migrations";
     private static final String TABLES = "tables";
     private static final String IMPORTS = "imports";
     private static final String JMH = "jmh";
@@ -116,7 +118,7 @@ public final class Benchmarks {
                                 + SNAPSHOT + ", or " + MOVE + ", or " + ENDURANCE + ", or " + PODS + ", or " + EVENTS
                                 + ", or " + LISTS + ", or " + LOOKUPS + ", or " + SEATS + ", or " + TRANSACTIONS
                                 + ", or " + ORDERS + ", or " + HISTORY + ", or " + TABLES
-                                + ", or " + COLLECTIONS + ", or " + IMPORTS + ", or "
+                                + ", or " + COLLECTIONS + ", or " + MIGRATIONS + ", or " + IMPORTS + ", or "
                                 + MODELS + ", or "
                                 + JMH + " and its own options"));
     }
@@ -137,6 +139,8 @@ public final class Benchmarks {
                 System.out.println(HistoryCost.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(COLLECTIONS)) {
                 System.out.println(CollectionTables.measure(Arrays.asList(arguments).subList(1, arguments.length)));
+            } else if (arguments.length > 0 && arguments[0].equals(MIGRATIONS)) {
+                System.out.println(MigrationRate.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(TABLES)) {
                 System.out.println(TableRate.measure(Arrays.asList(arguments).subList(1, arguments.length)));
             } else if (arguments.length > 0 && arguments[0].equals(LISTS)) {

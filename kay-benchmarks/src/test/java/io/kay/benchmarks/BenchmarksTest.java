@@ -32,6 +32,7 @@ import io.kay.benchmarks.history.HistoryCost;
 import io.kay.benchmarks.imports.ImportTable;
 import io.kay.benchmarks.lists.ListTable;
 import io.kay.benchmarks.lookups.LookupTable;
+import io.kay.benchmarks.migrations.MigrationRate;
 import io.kay.benchmarks.seats.SeatTable;
 import io.kay.benchmarks.snapshot.SnapshotFigures;
 import io.kay.benchmarks.stores.PodTable;
@@ -200,5 +201,12 @@ class BenchmarksTest {
         assertThat(CollectionTables.measure(List.of("--count=2000", "--rounds=20", "--warmups=1", "--repeats=1")))
                 .contains("| `Set<String>` | `remove`, undone |", "an element, grown |", "| 16 | a table |")
                 .doesNotContain("NaN", "Infinity");
+    }
+
+    @Test
+    void migrationsAreMeasuredAndReachEachInstance() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        assertThat(MigrationRate.measure(List.of("--count=100"))).contains("| 1,000 |", "is away", "`UPDATE`");
     }
 }

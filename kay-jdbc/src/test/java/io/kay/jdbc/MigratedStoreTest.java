@@ -27,6 +27,8 @@ class MigratedStoreTest extends StoreFixture {
         @Key private long number;
         protected long sum;
 
+        public long sum() { return sum; }
+
         public long add(long amount) { return sum += amount; }
     }
 
@@ -49,6 +51,8 @@ class MigratedStoreTest extends StoreFixture {
         assertThatThrownBy(() -> single(InCents.class)).hasMessageContaining("migration 1 (toCents) has failed");
         assertThat(old.add(3L - Integer.MAX_VALUE)).isEqualTo(3);
 
+        // Each start deposes its predecessor, which takes no last snapshot. The first one writes nothing after migrating.
+        assertThat(single(InCents.class).sum()).isEqualTo(300);
         assertThat(single(InCents.class).add(1)).isEqualTo(301);
         assertThat(single(InCents.class).add(1)).isEqualTo(302);
 

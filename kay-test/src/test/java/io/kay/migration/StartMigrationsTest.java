@@ -367,6 +367,11 @@ class StartMigrationsTest {
             assertThatThrownBy(() -> all.of("eve").rename("Lee")).isInstanceOf(RefusedException.class);
             all.of("eve").rename("Ann Lee");
         });
+        run(Guarded.class, all -> { // without the migration, the rule has its first name again
+            assertThatThrownBy(() -> all.of("dan").rename("Lee")).isInstanceOf(RefusedException.class);
+            assertThatThrownBy(() -> all.of("ann").rename("Ann Lee")).isInstanceOf(RefusedException.class);
+            all.of("dan").rename("Bob Fox");
+        });
     }
 
     @ActorType(name = "Customer")

@@ -30,6 +30,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.jdbc.JdbcStore;
 import io.kay.jdbc.JdbcStoreSettings;
+import io.kay.spring.boot.autoconfigure.DryRunException;
 import io.kay.storage.file.Disk;
 import io.kay.storage.start.StateLocation;
 import io.kay.wallets.first.Wallet;
@@ -80,6 +81,15 @@ class PodUpgradeTests {
                     .forEach(number -> old.getBean(ActorSystem.class).findOrSpawn(new Wallet.Open(number)).join());
 
             assertThatThrownBy(() -> start("second")).hasStackTraceContaining("discard-fields=Wallet.balance");
+            assertThatThrownBy(() -> start("second", "kay.snapshot.dry-run=true"))
+                    .hasStackTraceContaining("discard-fields=Wallet.balance");
+            assertThatThrownBy(
+                    () -> start("second", "kay.snapshot.dry-run=true", "kay.snapshot.discard-fields=Wallet.balance"))
+                    .rootCause()
+                    .isInstanceOf(DryRunException.class)
+                    .hasMessageContainingAll("Domain 0: Wallet: ", "Domain 1: Wallet: ", "While both versions run, ")
+                    .message()
+                    .containsOnlyOnce("undone only without the values that this version drops");
             assertBalances(old);
         }
         start("second", "kay.snapshot.discard-fields=Wallet.balance").close();

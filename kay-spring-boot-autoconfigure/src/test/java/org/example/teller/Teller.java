@@ -14,6 +14,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import io.kay.Actors;
 import io.kay.RefusedException;
 import io.kay.annotation.RequestId;
+import io.kay.upgrade.Backfill;
 
 /** A service whose methods run what a test gives them. */
 class Teller {
@@ -56,6 +57,12 @@ class Teller {
     Slip book(UUID account, @RequestId String request, long cents) {
         accounts.of(account).book(cents);
         return new Slip(accounts.of(account).book(cents), List.of("twice"));
+    }
+
+    /** Has the name of the other method, and so its requests, as if it were its next version. */
+    @Transactional("kay")
+    Slip book(UUID account, @RequestId String request, long cents, @Backfill("EUR") String currency) {
+        return new Slip(accounts.of(account).book(cents), List.of(currency));
     }
 
     @Transactional

@@ -260,6 +260,14 @@ class TransactionalTests {
     }
 
     @Test
+    void aNewParameterThatHasItsBackfillLeavesARequestTheSame() {
+        assertThat(teller.book(number, "old", 5)).isEqualTo(teller.book(number, "old", 5, "EUR"));
+        assertThat(teller.book(number, "new", 1, "EUR")).isEqualTo(teller.book(number, "new", 1));
+        assertThatThrownBy(() -> teller.book(number, "old", 5, "USD")).isInstanceOf(RequestConflictException.class);
+        assertThat(ann.balance()).isEqualTo(11);
+    }
+
+    @Test
     void anUnqualifiedAnnotationIsNeverKaysAndSaysSo(CapturedOutput log) {
         assertThatThrownBy(() -> teller.unqualified(this::refusedTransfer)).hasMessage("Too little");
 

@@ -135,6 +135,14 @@ class LambdaRequestsTest {
     }
 
     @Test
+    void aReceiptEndsWithTheHashOfItsContentWithoutAdditions() {
+        order.content(7, "x", null).run(() -> ann.book(1));
+        KeyAddress<Receipt> receipt = new KeyAddress<>(Receipt.class, RequestHash.digest("5:ordera"));
+        assertThat(kay.ask(receipt, new Receipt.Read())).hasSize(5).endsWith(-928423146438340841L);
+        order.content(7, "x").run(this::never);
+    }
+
+    @Test
     void answersAndContentKeepTheirStoredTexts() {
         Bill bill = new Bill(5, new BigDecimal("1.50"), List.of("a"),
                 Map.of(Tier.CI, Optional.of(LocalDateTime.of(2030, 1, 2, 3, 4))));

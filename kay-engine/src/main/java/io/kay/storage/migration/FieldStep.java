@@ -109,8 +109,9 @@ final class FieldStep {
 
     /** Counts what a packed value loses. Its conversion cannot do that, as it may run several times. */
     void countDropped(MemorySegment stored) {
-        if (packed != null && stored.byteSize() > 0) {
-            var _ = findings.about(path, () -> packed.convert(subject, stored, Tails.MAX_BYTES, findings.fields()));
+        SchemaMigration parts = packed;
+        if (parts != null && stored.byteSize() > 0) {
+            var _ = findings.about(path, () -> parts.convert(subject, stored, Tails.MAX_BYTES, findings.fields()));
         }
     }
 

@@ -151,7 +151,7 @@ public final class InstanceConversion {
         for (StateField field : now.fields()) {
             if (field.isBoundedList() && isLarge(stored, source(field))) { // the migration would count one piece
                 long size = Elements.of(oldTails.get(source(field)), stored.values().get(source(field))).count();
-                throw migration.naming(id, migration.tooLong(field, size));
+                throw migration.naming(type, id, migration.tooLong(field, size));
             }
         }
         return migration.convert(id, beginning(stored));

@@ -1,7 +1,6 @@
 package io.kay.storage.migration;
 
 import java.util.Locale;
-import java.util.UUID;
 
 import io.kay.form.ValueType;
 import io.kay.message.schema.Schema;

@@ -23,7 +23,8 @@ abstract class Crate implements Actor<Crate> {
 
     @Spawn
     void fill(Fill fill) {
-        for (int i = 0; i < BYTES / Long.BYTES - 8; i++) {
+        // The pages of a long list need some room too, and the next size of block is half as large again.
+        for (int i = 0; i < BYTES / Long.BYTES / 8 * 7; i++) {
             content().add(fill.number());
         }
     }

@@ -38,7 +38,7 @@ class RequestRunsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"a refusal is not kept, turn.request.Requests, rememberRefusal, ONE_OUTCOME",
+    @CsvSource({"a refusal is not kept, turn.request.Requests#rememberRefusal, remember, ONE_OUTCOME",
             "a kept refusal undoes nothing, turn.request.Requests, undo, ONE_EFFECT",
             "each start numbers its asks from zero, engine.Past, ofStart, OWN_ANSWER"})
     @FromTier(Tier.SOAK)

@@ -214,8 +214,10 @@ public final class KeptValues {
             case ValueType.Mapping map -> join("{", true, ((Map<?, ?>) value).entrySet()
                     .stream()
                     .map(each -> part(write(map.key(), each.getKey())) + part(write(map.value(), each.getValue()))));
-            case ValueType.Composite composite -> join("{", true, 
-                    composite.components().stream().map(each -> component(composite, each, composite.get(value, each))));
+            case ValueType.Composite composite -> join("{", true,
+                    composite.components()
+                            .stream()
+                            .map(each -> component(composite, each, composite.get(value, each))));
         };
         depth--;
         return text;
@@ -274,7 +276,8 @@ public final class KeptValues {
             }
             case ValueType.Composite composite -> {
                 Map<String, String> fields = pairs(text);
-                yield composite.create(composite.components().stream().map(each -> read(composite, each, fields)).toList());
+                yield composite
+                        .create(composite.components().stream().map(each -> read(composite, each, fields)).toList());
             }
             default -> type.type().isEnum() ? constant(type.type(), after("=", text))
                     : Objects.requireNonNull(PARSERS.get(boxed(type))).apply(after("=", text));

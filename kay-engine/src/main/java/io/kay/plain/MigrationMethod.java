@@ -23,7 +23,8 @@ public record MigrationMethod(Class<?> actor, Method method, int number, boolean
                 for (Method method : type.getDeclaredMethods()) {
                     Migration mark = method.getAnnotation(Migration.class);
                     if (mark != null && !method.isBridge()) {
-                        found.putIfAbsent(mark.value(), new MigrationMethod(actor, method, mark.value(), mark.online()));
+                        found.putIfAbsent(mark.value(),
+                                new MigrationMethod(actor, method, mark.value(), mark.online()));
                     }
                 }
             }

@@ -260,7 +260,8 @@ final class FieldTranslation {
                 .findFirst()
                 .map(keys -> keys(keys, lenient))
                 .orElse(any -> any);
-        ValueReader element = element(parts.stream().filter(each -> each.part() == FieldPath.Part.VALUES).toList(), lenient);
+        ValueReader element =
+                element(parts.stream().filter(each -> each.part() == FieldPath.Part.VALUES).toList(), lenient);
         return all -> {
             if (all instanceof Map<?, ?> map) {
                 Map<@Nullable Object, @Nullable Object> entries =

@@ -667,7 +667,8 @@ public abstract class Tails {
     public final void forget(StateBefore state) {
         kept.computeIfPresent(state.id(), (_, states) -> {
             if (states.remove(state)) {
-                state.companions().forEach(companion -> companions.externals().abandoned().release(state.id(), companion));
+                state.companions()
+                        .forEach(companion -> companions.externals().abandoned().release(state.id(), companion));
             }
             return states.isEmpty() ? null : states;
         });

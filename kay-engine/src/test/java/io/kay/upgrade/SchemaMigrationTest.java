@@ -96,7 +96,8 @@ class SchemaMigrationTest {
     @Test
     void aRemovedConstantIsRefusedWhereItIsUsed() {
         assertThatThrownBy(() -> convert(narrow(new Line((short) 1, Size.M)), Wide.class))
-                .hasMessage("size has one of the removed constants [M]; if one was renamed, give its successor a @Formerly");
+                .hasMessage(
+                        "size has one of the removed constants [M]; if one was renamed, give its successor a @Formerly");
     }
 
     record Addressed(KeyAddress<Parcels.First> box, int n) implements Message<Nobody> {}

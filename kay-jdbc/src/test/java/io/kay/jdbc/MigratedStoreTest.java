@@ -37,7 +37,8 @@ class MigratedStoreTest extends StoreFixture {
 
     @ActorType(name = "Jar")
     static class InCents extends Jar {
-        @Migration(1) void toCents() { sum = Math.toIntExact(sum * 100); }
+        @Migration(1)
+        void toCents() { sum = Math.toIntExact(sum * 100); }
     }
 
     private Jar single(Class<? extends Jar> release) {

@@ -38,8 +38,10 @@ record MigrationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
             report(method, actor.type(), mistake(method, actor, code));
             int number = code.number(method);
             if (previous == null ? number < 1 : number != code.number(previous) + 1) {
-                report(method, actor.type(), "the migrations of a class count from 1 without gaps, so that a missing one"
-                        + " is noticed; change " + number + " to " + (previous == null ? 1 : code.number(previous) + 1));
+                report(method, actor.type(),
+                        "the migrations of a class count from 1 without gaps, so that a missing one"
+                                + " is noticed; change " + number + " to "
+                                + (previous == null ? 1 : code.number(previous) + 1));
             }
             previous = method;
             for (VariableElement parameter : method.getParameters()) {
@@ -76,7 +78,8 @@ record MigrationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
             return "generated code cannot reach it; make an inherited migration protected, and none of its types private";
         } else if (!method.getTypeParameters().isEmpty() || !method.getThrownTypes().isEmpty()) {
             return "a migration has no type parameters and no throws clause; remove them";
-        } else if (code.all().stream().filter(each -> each.getSimpleName().equals(method.getSimpleName())).count() > 1) {
+        } else if (code.all().stream().filter(each -> each.getSimpleName().equals(method.getSimpleName())).count()
+                > 1) {
             return "another migration has this name, which is stored; rename the newer one";
         } else if (method.getParameters().stream().anyMatch(each -> mirrors.is(each.asType(), Names.WORLD))) {
             return "the parameters of a migration are stored fields; declare a field: private World world";

@@ -59,25 +59,26 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
 
     /** The members of the generated class. */
     String members() {
-        return atStart().isEmpty() ? "" : PlainModel.join(atStart(), "", this::declarations) + """
+        return atStart().isEmpty() ? ""
+                : PlainModel.join(atStart(), "", this::declarations) + """
 
-                final java.lang.Object migrate$(int number, java.lang.Object[] former, io.kay.World world) {
-                    io.kay.plain.FieldUse use = switch (number) {
-                %s        default -> throw new java.lang.IllegalArgumentException("No migration " + number);
-                    };
-                    Instance$ it = template$.copy$();
-                    try {
-                        loadAll$(it, world, use);
-                        java.lang.Object result = it.migrate$(number, former);
-                        storeAll$(it, use);
-                        return result;
-                    } finally {
-                        scope$.end();
-                        it.row$ = null;
-                    }
-                }
-                """.formatted(PlainModel.join(atStart(), "",
-                method -> "        case %1$s -> MIGRATION$%1$s;\n".formatted(number(method))));
+                        final java.lang.Object migrate$(int number, java.lang.Object[] former, io.kay.World world) {
+                            io.kay.plain.FieldUse use = switch (number) {
+                        %s        default -> throw new java.lang.IllegalArgumentException("No migration " + number);
+                            };
+                            Instance$ it = template$.copy$();
+                            try {
+                                loadAll$(it, world, use);
+                                java.lang.Object result = it.migrate$(number, former);
+                                storeAll$(it, use);
+                                return result;
+                            } finally {
+                                scope$.end();
+                                it.row$ = null;
+                            }
+                        }
+                        """.formatted(PlainModel.join(atStart(), "",
+                        method -> "        case %1$s -> MIGRATION$%1$s;\n".formatted(number(method))));
     }
 
     private String declarations(ExecutableElement method) {
@@ -85,7 +86,8 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
         for (VariableElement parameter : method.getParameters()) {
             TypeMirror type = actor.members().signature(method).getParameterTypes().get(components.size());
             components.add("@java.lang.SuppressWarnings(\"all\") " // see CallCode.isAsWritten
-                    + PlainModel.annotations(parameter, "Backfill", "Formerly", "Hidden") + Nullness.mark(parameter, type)
+                    + PlainModel.annotations(parameter, "Backfill", "Formerly", "Hidden")
+                    + Nullness.mark(parameter, type)
                     + Nullness.withInnerMarks(type) + " " + parameter.getSimpleName());
         }
         return """

@@ -95,7 +95,7 @@ final class PlainWriter {
                 %8$s}
                 """
                 .formatted(actor.name(), bits(PlainField::holdsObject), name.simpleName(),
-                        actor.parameters(actor.constructor()), 
+                        actor.parameters(actor.constructor()),
                         migrations.unlessBlank() + "new Instance$(" + PlainModel.arguments(actor.constructor()) + ")",
                         join(fields, "", FieldCode::clear).indent(4),
                         join(numbers, "", "    own$%s = it.copy$();\n"::formatted),

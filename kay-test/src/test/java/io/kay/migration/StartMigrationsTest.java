@@ -115,7 +115,8 @@ class StartMigrationsTest {
             throw new IllegalStateException("as the test wants");
         }
 
-        @Override public String show() { return name + " " + credit; }
+        @Override
+        public String show() { return name + " " + credit; }
     }
 
     @ActorType(name = "Customer")
@@ -127,14 +128,17 @@ class StartMigrationsTest {
         @Index private String last;
         private BigDecimal credit;
 
-        @Migration(2) void inEuros(long credit) { this.credit = BigDecimal.valueOf(credit, 2); }
+        @Migration(2)
+        void inEuros(long credit) { this.credit = BigDecimal.valueOf(credit, 2); }
 
-        @Migration(1) void splitName(String name) {
+        @Migration(1)
+        void splitName(String name) {
             first = name.substring(0, name.indexOf(' '));
             last = name.substring(name.indexOf(' ') + 1);
         }
 
-        @Override public String show() { return last + ", " + first + " " + credit; }
+        @Override
+        public String show() { return last + ", " + first + " " + credit; }
     }
 
     @Test
@@ -151,7 +155,8 @@ class StartMigrationsTest {
     @Test
     void onlyADryRunShowsValuesAndItChangesNothing() {
         storeCustomers("Ann Lee");
-        assertThat(builder(Split.class).dryRun().toString()).contains("Customer: migration 1 (splitName) ran on 1 instances",
+        assertThat(builder(Split.class).dryRun().toString()).contains(
+                "Customer: migration 1 (splitName) ran on 1 instances",
                 " before: {login=ann, name=Ann Lee, credit=350}",
                 " after: {login=ann, first=Ann, last=Lee, credit=3.50}");
         assertAnn(First.class, "Ann Lee 350");
@@ -175,16 +180,19 @@ class StartMigrationsTest {
         private String display;
         private BigDecimal credit;
 
-        @Migration(1) Names splitName(String name) { return new Names(name.substring(0, 3), name.substring(4)); }
+        @Migration(1)
+        Names splitName(String name) { return new Names(name.substring(0, 3), name.substring(4)); }
 
-        @Migration(2) void inEuros(long credit) { this.credit = BigDecimal.valueOf(credit, 2); }
+        @Migration(2)
+        void inEuros(long credit) { this.credit = BigDecimal.valueOf(credit, 2); }
 
         @Migration(3)
         void join(String first, String last, BigDecimal credit, @Backfill("Dr") String title, @Nullable Long age) {
             display = title + " " + last + " " + first + " " + credit + " " + age;
         }
 
-        @Override public String show() { return display; }
+        @Override
+        public String show() { return display; }
     }
 
     @ParameterizedTest
@@ -200,7 +208,8 @@ class StartMigrationsTest {
     @ActorType(name = "Customer")
     @Formerly("io.kay.migration.StartMigrationsTest.First")
     static class Doubled extends Customer {
-        @Migration(1) void twice() { credit *= 2; }
+        @Migration(1)
+        void twice() { credit *= 2; }
     }
 
     @Test
@@ -220,19 +229,23 @@ class StartMigrationsTest {
 
     @ActorType(name = "Customer")
     static class Inserted extends Customer {
-        @Migration(1) void bonus() { credit++; }
+        @Migration(1)
+        void bonus() { credit++; }
 
-        @Migration(2) void twice() { credit *= 2; }
+        @Migration(2)
+        void twice() { credit *= 2; }
     }
 
     @ActorType(name = "Customer")
     static class Renamed extends Customer {
-        @Migration(1) @Formerly("twice") void redouble() { credit *= 2; }
+        @Migration(1) @Formerly("twice")
+        void redouble() { credit *= 2; }
     }
 
     @ActorType(name = "Customer")
     static class Pruned extends Customer {
-        @Migration(2) void bonus() { credit++; }
+        @Migration(2)
+        void bonus() { credit++; }
     }
 
     @Test
@@ -247,26 +260,31 @@ class StartMigrationsTest {
 
     @ActorType(name = "Customer")
     static class Misspelt extends Customer {
-        @Migration(1) void fix(String nmae) { name = nmae; }
+        @Migration(1)
+        void fix(String nmae) { name = nmae; }
     }
 
     @ActorType(name = "Customer")
     static class Mistyped extends Customer {
-        @Migration(1) void fix(String credit) { name = credit; }
+        @Migration(1)
+        void fix(String credit) { name = credit; }
     }
 
     @ActorType(name = "Customer")
     static class Sending extends Customer {
         private World world;
 
-        @Migration(1) void tell() { world.send(Sending.class, "bob", bob -> bob.set("Bob", 1)); }
+        @Migration(1)
+        void tell() { world.send(Sending.class, "bob", bob -> bob.set("Bob", 1)); }
     }
 
     @ActorType(name = "Customer")
     static class Overtaking extends Customer {
-        @Migration(value = 1, online = true) void bonus() { credit++; }
+        @Migration(value = 1, online = true)
+        void bonus() { credit++; }
 
-        @Migration(2) void twice() { credit *= 2; }
+        @Migration(2)
+        void twice() { credit *= 2; }
     }
 
     @Test
@@ -280,12 +298,14 @@ class StartMigrationsTest {
 
     @ActorType(name = "Customer")
     static class Failing extends Customer {
-        @Migration(value = 1, online = true) void bonus() { throw new IllegalStateException("as the test wants"); }
+        @Migration(value = 1, online = true)
+        void bonus() { throw new IllegalStateException("as the test wants"); }
     }
 
     @ActorType(name = "Customer")
     static class Mended extends Customer {
-        @Migration(value = 1, online = true) void bonus() { credit++; }
+        @Migration(value = 1, online = true)
+        void bonus() { credit++; }
     }
 
     @Test
@@ -339,7 +359,8 @@ class StartMigrationsTest {
 
         public void rename(String to) { name = to; }
 
-        @Override public String show() { return name; }
+        @Override
+        public String show() { return name; }
     }
 
     @ActorType(name = "Customer")
@@ -347,11 +368,13 @@ class StartMigrationsTest {
         @Unique private String name;
         private long credit;
 
-        @Migration(1) void shorten() { name = name.substring(4); }
+        @Migration(1)
+        void shorten() { name = name.substring(4); }
 
         public void rename(String to) { name = to; }
 
-        @Override public String show() { return name; }
+        @Override
+        public String show() { return name; }
     }
 
     @Test
@@ -360,7 +383,8 @@ class StartMigrationsTest {
             all.of("ann").rename("Ann Lee");
             all.of("bob").rename("Bob Lee");
         });
-        assertRefused(Shortened.class, "Customer.name is unique", idOf(Guarded.class, "ann"), idOf(Guarded.class, "bob"));
+        assertRefused(Shortened.class, "Customer.name is unique", idOf(Guarded.class, "ann"),
+                idOf(Guarded.class, "bob"));
         run(Guarded.class, all -> all.of("bob").rename("Bob Fox"));
         run(Shortened.class, all -> {
             assertThat(Query.from(all).where(Condition.of("name", Operator.IN, "Lee")).ids().join()).hasSize(1);
@@ -379,9 +403,11 @@ class StartMigrationsTest {
         private long credit;
         private int hash;
 
-        @Migration(1) void hash(@Hidden String name) { hash = Integer.parseInt(name) % 7; }
+        @Migration(1)
+        void hash(@Hidden String name) { hash = Integer.parseInt(name) % 7; }
 
-        @Override public String show() { return ""; }
+        @Override
+        public String show() { return ""; }
     }
 
     @Test
@@ -400,9 +426,11 @@ class StartMigrationsTest {
         private List<String> name;
         private List<Long> credit;
 
-        @Migration(1) void list(String name, long credit) { this.name.addAll(List.of(name.split(" "))); }
+        @Migration(1)
+        void list(String name, long credit) { this.name.addAll(List.of(name.split(" "))); }
 
-        @Override public String show() { return name + " " + credit; }
+        @Override
+        public String show() { return name + " " + credit; }
     }
 
     @Test
@@ -449,14 +477,16 @@ class StartMigrationsTest {
         @Index private List<Long> numbers;
         private Alarm reminder;
 
-        @Migration(1) void mergeLevels(String level) {
+        @Migration(1)
+        void mergeLevels(String level) {
             if (level.equals("MIDDLE")) {
                 this.level = Fewer.HIGH;
             }
         }
 
         @Migration(2)
-        void reshape(LocalDateTime placed, List<Line> lines, Map<Integer, Currency> currencies, Map<Level, int[]> scores,
+        void reshape(LocalDateTime placed, List<Line> lines, Map<Integer, Currency> currencies,
+                Map<Level, int[]> scores,
                 Optional<Names> names, KeyAddress<Rich> friend, List<Long> numbers) {
             this.placed = placed.toInstant(ZoneOffset.UTC);
             text = lines + " " + currencies.get(7) + scores.get(Level.HIGH)[1] + names + friend.key();
@@ -465,9 +495,11 @@ class StartMigrationsTest {
             reminder.at(world.now().plusSeconds(3600));
         }
 
-        @OnAlarm("reminder") void remind() {}
+        @OnAlarm("reminder")
+        void remind() {}
 
-        @Override public String show() { return level + " " + placed + text + numbers.getLast() + reminder.isSet(); }
+        @Override
+        public String show() { return level + " " + placed + text + numbers.getLast() + reminder.isSet(); }
     }
 
     @Test

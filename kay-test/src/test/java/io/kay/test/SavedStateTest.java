@@ -39,7 +39,8 @@ class SavedStateTest {
             bonus.after(Duration.ofHours(2));
         }
 
-        @OnAlarm("bonus") void reward() { points += 5; }
+        @OnAlarm("bonus")
+        void reward() { points += 5; }
     }
 
     @ActorType(name = "Member")
@@ -51,12 +52,14 @@ class SavedStateTest {
         private BigDecimal points;
         private Alarm bonus;
 
-        @Migration(1) void splitName(String name) {
+        @Migration(1)
+        void splitName(String name) {
             given += name.substring(0, name.indexOf(' '));
             family += name.substring(name.indexOf(' ') + 1);
         }
 
-        @OnAlarm("bonus") void reward() { points = points.add(BigDecimal.TEN); }
+        @OnAlarm("bonus")
+        void reward() { points = points.add(BigDecimal.TEN); }
 
         public String show() { return family + ", " + given + ": " + points + " at " + world.now(); }
     }
@@ -110,7 +113,8 @@ class SavedStateTest {
         ActorTestKitBuilder kit = ActorTestKit.of(First.class);
         Path text = Files.writeString(folder.resolve("notes.txt"), "no zip");
 
-        assertThatThrownBy(() -> kit.savedState(folder.resolve("gone.zip"))).hasMessageContaining("gone.zip cannot be read");
+        assertThatThrownBy(() -> kit.savedState(folder.resolve("gone.zip")))
+                .hasMessageContaining("gone.zip cannot be read");
         assertThatThrownBy(() -> kit.savedState(text)).hasMessageContaining("notes.txt is no saved state");
         try (ActorTestKit kay = kit.inOrder()) {
             assertThatThrownBy(() -> kay.saveState(text)).hasMessageContaining("saveState needs commits");

@@ -52,7 +52,11 @@ class LosslessChangesTest {
 
     enum Level { IRON, GOLD, SILVER }
 
-    enum Rank { @Formerly({"SILVER", "gold", "GOLD"}) BEST, @Formerly("") IRON }
+    enum Rank {
+        @Formerly({"SILVER", "gold", "GOLD"})
+        BEST, @Formerly("")
+        IRON
+    }
 
     @TempDir private Path directory;
 
@@ -89,7 +93,8 @@ class LosslessChangesTest {
     record Simple(long cents, int count, @Nullable Long none, String text, Level constant, Level renamed,
             @MaxLength(8) String loose, String tight, Map<Level, Integer> keyed, List<Level> many) {}
 
-    record Wider(BigDecimal cents, BigInteger count, @Nullable BigDecimal none, Rank text, String constant, Rank renamed,
+    record Wider(BigDecimal cents, BigInteger count, @Nullable BigDecimal none, Rank text, String constant,
+            Rank renamed,
             String loose, @MaxLength(3) String tight, Map<Rank, BigDecimal> keyed, Set<Rank> many) {}
 
     @ActorType(name = "Box")
@@ -110,7 +115,8 @@ class LosslessChangesTest {
         assertThat(assertBecomes(WiderBox.class,
                 new Wider(BigDecimal.valueOf(Long.MIN_VALUE), BigInteger.ZERO, null, Rank.BEST, "GOLD", Rank.BEST,
                         "Ωmega", "ann", Map.of(Rank.BEST, BigDecimal.valueOf(7)), Set.of(Rank.BEST, Rank.IRON))))
-                .contains("Box: field.cents was long and is now BigDecimal", "Box: field.text was String and is now Rank",
+                .contains("Box: field.cents was long and is now BigDecimal",
+                        "Box: field.text was String and is now Rank",
                         "Box.field.many: 1 duplicate dropped", "Box.elements.many: 1 duplicate dropped",
                         "Box.packed.many: 1 duplicate dropped");
     }
@@ -164,11 +170,15 @@ class LosslessChangesTest {
     }
 
     record Checked(String code, String level, int count) {
-        Checked { Objects.checkIndex(0, code.length()); }
+        Checked {
+            Objects.checkIndex(0, code.length());
+        }
     }
 
     record Rechecked(String code, Rank level, List<Integer> count) {
-        Rechecked { Objects.checkIndex(0, code.length()); }
+        Rechecked {
+            Objects.checkIndex(0, code.length());
+        }
     }
 
     @ActorType(name = "Box")
@@ -314,7 +324,10 @@ class LosslessChangesTest {
         run(Wide.class, box -> assertThat(box.show()).isEqualTo("[%d, true, %d, BEST, 2, g]", count, count));
     }
 
-    enum Medal { IRON, @Formerly("GOLD") FIRST, SILVER }
+    enum Medal {
+        IRON, @Formerly("GOLD")
+        FIRST, SILVER
+    }
 
     @ActorType(name = "Box")
     static class Holder {

@@ -28,7 +28,8 @@ class StoredMigrationsTest {
         @Unique private String title;
         private List<String> entries;
 
-        @Migration(1) void mark() { entries.replaceAll(entry -> entry + "!"); }
+        @Migration(1)
+        void mark() { entries.replaceAll(entry -> entry + "!"); }
 
         public void write(String entry) { entries.add(entry); }
 

@@ -42,12 +42,15 @@ class PlantedVersionFaultsTest {
         A_CALL_LOSES_NO_PARAMETER("what both know|is converted|is a conflict", RULES, "mayLose", "never"),
         A_NEW_CONSTANT_BECOMES_THE_FIRST("something new is refused", RULES, "constant", "firstForUnknown"),
         A_NEW_CONSTANT_FAILS_ALL_CALLS("what both know|is converted|is a conflict", RULES, "constant", "noneIfGrown"),
-        A_FAILED_CALL_TAKES_EFFECT("each effect is there once", "storage.migration.Versions$Way", "requirePossible", ""),
-        A_REFUSAL_IS_NOT_CONVERTED("a refusal is converted", "storage.migration.KeptRefusals#convertSent", "convert", "unchanged"),
+        A_FAILED_CALL_TAKES_EFFECT("each effect is there once", "storage.migration.Versions$Way", "requirePossible",
+                ""),
+        A_REFUSAL_IS_NOT_CONVERTED("a refusal is converted", "storage.migration.KeptRefusals#convertSent", "convert",
+                "unchanged"),
         A_REPETITION_IS_A_CONFLICT("RequestConflictException", "turn.request.Requests", "differs", ""),
         ANOTHER_CALL_IS_A_REPETITION("another call is a conflict", "turn.request.FormerContent", "mayHave", ""),
         A_KEPT_ANSWER_IS_NOT_CONVERTED("what both know", "storage.migration.StoredMessages#<init>", "add", ""),
-        A_LAMBDA_KNOWS_ONLY_ITS_VERSION("RequestConflictException", "turn.transaction.Receipts", "ofEarlierContent", "none");
+        A_LAMBDA_KNOWS_ONLY_ITS_VERSION("RequestConflictException", "turn.transaction.Receipts", "ofEarlierContent",
+                "none");
 
         private final String finding;
         private final String caller;

@@ -39,8 +39,9 @@ class RepeatedRequestsTest {
     record Details(Optional<String> wish, @Nullable String note, Map<String, BigDecimal> prices, Map<UUID, Long> counts,
             Instant due, List<Character> marks, boolean urgent) {}
 
-    private static final Details DETAILS = new Details(Optional.of("größer €"), "x", Map.of("a", new BigDecimal("1.50")),
-            Map.of(), Instant.ofEpochSecond(5, 6), List.of('a'), true);
+    private static final Details DETAILS =
+            new Details(Optional.of("größer €"), "x", Map.of("a", new BigDecimal("1.50")),
+                    Map.of(), Instant.ofEpochSecond(5, 6), List.of('a'), true);
 
     @ActorType(name = "Till")
     static class Before {

@@ -211,7 +211,8 @@ final class VersionRun implements AutoCloseable {
         if (outcomes.containsKey(order)) {
             boolean bySource = updated.size() == MACHINES && random.nextBoolean();
             Order other = new Order(order.id(), order.way(), order.from(), order.to(),
-                    order.points() + (bySource ? 0 : 1), order.tier(), bySource ? "mail" : order.source(), order.note());
+                    order.points() + (bySource ? 0 : 1), order.tier(), bySource ? "mail" : order.source(),
+                    order.note());
             assertThat(await(release(client).place(system(client), other))).as("another call is a conflict: %s", other)
                     .isInstanceOf(RequestConflictException.class);
         }

@@ -38,7 +38,8 @@ public final class MigrationRate {
     }
 
     private static String row(String what, int count, long nanos) {
-        return String.format(Locale.ROOT, "| %s | %,d | %.1f | %,.0f |%n", what, count, nanos / 1e9, count * 1e9 / nanos);
+        return String.format(Locale.ROOT, "| %s | %,d | %.1f | %,.0f |%n", what, count, nanos / 1e9,
+                count * 1e9 / nanos);
     }
 
     private static ResidentJvm jvm() throws IOException {

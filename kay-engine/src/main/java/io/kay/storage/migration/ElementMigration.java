@@ -138,7 +138,8 @@ final class ElementMigration {
         return new ValuePieces(before, stored).convert(now, this::convertPiece, bytes -> {
             if (bytes > Tails.MAX_BYTES) {
                 throw new SnapshotException(now.name() + " would take " + bytes + " bytes once it is converted; at"
-                        + " most " + Tails.MAX_BYTES + " are possible. Have the instance shorten it before the upgrade");
+                        + " most " + Tails.MAX_BYTES
+                        + " are possible. Have the instance shorten it before the upgrade");
             }
             return memory.apply(bytes);
         });
@@ -152,7 +153,8 @@ final class ElementMigration {
         }
         BitSet duplicates = duplicates(elements);
         return duplicates.isEmpty() ? memory.apply(converted.byteSize()).copyFrom(converted)
-                : elements.select(IntStream.range(0, elements.count()).filter(i -> !duplicates.get(i)).toArray(), memory);
+                : elements.select(IntStream.range(0, elements.count()).filter(i -> !duplicates.get(i)).toArray(),
+                        memory);
     }
 
     private BitSet duplicates(ValuePieces elements) {
@@ -205,7 +207,8 @@ final class ElementMigration {
         if (!oldKey.equals(newKey)) {
             String text = (String) Scalars.convert("a key of " + now.name(), key(before, stored).toString(), oldKey,
                     newKey, renamedKeys);
-            key = now.kind() == FieldKind.TEXT_MAP ? TextBytes.encode(text) : ValueCodec.LONG.encode(Long.valueOf(text));
+            key = now.kind() == FieldKind.TEXT_MAP ? TextBytes.encode(text)
+                    : ValueCodec.LONG.encode(Long.valueOf(text));
         }
         return new SlottedPage.Entry(key,
                 components.convert(FieldBytes.ofElement(before, stored.value()), size).toElement(now));

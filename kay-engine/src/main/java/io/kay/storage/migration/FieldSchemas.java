@@ -89,7 +89,8 @@ final class FieldSchemas {
         return switch (field.form()) {
             case FieldForms.Packed packed -> packed.schema();
             case FieldForms.Converted form ->
-                form.name() + "<" + (rest == null ? stored : "(first " + stored + ", rest " + describe(rest) + ")") + ">";
+                form.name() + "<" + (rest == null ? stored : "(first " + stored + ", rest " + describe(rest) + ")")
+                        + ">";
             case null, default -> stored;
         };
     }

@@ -94,7 +94,8 @@ final class FieldStep {
 
     /** Whether a field that was never set may be refused, or get bytes other than zeros. */
     boolean changesBlank() {
-        return now.isPacked() ? before.offset() == SingleElement.NO_OFFSET : !before.constants().equals(now.constants());
+        return now.isPacked() ? before.offset() == SingleElement.NO_OFFSET
+                : !before.constants().equals(now.constants());
     }
 
     /** Whether a stored text or constant may get another name. */

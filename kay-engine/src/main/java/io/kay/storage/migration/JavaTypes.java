@@ -24,7 +24,8 @@ final class JavaTypes {
     /** A current type. An enum or a record has the name of its class. */
     static String of(Schema schema, ValueType declared) {
         return (schema instanceof Schema.Enumeration || schema instanceof Schema.Composite)
-                && !(declared instanceof ValueType.Unsupported) ? declared.present().type().getSimpleName() : of(schema);
+                && !(declared instanceof ValueType.Unsupported) ? declared.present().type().getSimpleName()
+                        : of(schema);
     }
 
     static String of(Schema schema) {

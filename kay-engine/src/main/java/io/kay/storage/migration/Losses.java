@@ -153,7 +153,8 @@ public final class Losses {
                 .forEach((path, count) -> lines.add(owner.nameOf(path) + ": " + values(count) + " dropped")));
         owners.forEach((owner, fields) -> fields.sums(FieldChanges::duplicates)
                 .forEach((path, count) -> lines
-                        .add(owner.nameOf(path) + ": " + count + (count == 1 ? " duplicate" : " duplicates") + " dropped")));
+                        .add(owner.nameOf(path) + ": " + count + (count == 1 ? " duplicate" : " duplicates")
+                                + " dropped")));
         return lines;
     }
 

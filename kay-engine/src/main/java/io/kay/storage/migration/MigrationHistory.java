@@ -95,7 +95,8 @@ public final class MigrationHistory {
         int next = last(type) + 1;
         if (!due.isEmpty() && due.getFirst().number() > next) {
             throw new SnapshotException(type.name() + " begins with " + due.getFirst() + ", but its stored instances"
-                    + " have not had migration " + next + ". Start a version that has that one first. If there never was"
+                    + " have not had migration " + next
+                    + ". Start a version that has that one first. If there never was"
                     + " one, count from " + next);
         }
         List<String> report = new ArrayList<>();
@@ -128,9 +129,11 @@ public final class MigrationHistory {
         String setting = type + "." + name;
         if (inCluster && !isGivenUp(setting)) {
             throw new SnapshotException(finding + "Nothing was changed. Run a version that has it. To go on with the"
-                    + " migrated values, as when you undo a rollout, add " + setting + " to kay.snapshot.discard-fields");
+                    + " migrated values, as when you undo a rollout, add " + setting
+                    + " to kay.snapshot.discard-fields");
         }
-        String line = finding + "It is not undone, and will not run again, even for instances that this version creates";
+        String line =
+                finding + "It is not undone, and will not run again, even for instances that this version creates";
         LOG.warn(line);
         return line;
     }
@@ -153,7 +156,8 @@ public final class MigrationHistory {
             String method = type.name() + "." + applied.name;
             long left = lacksOnline(type, number, applied) ? unmigrated(stores, number) : 0;
             if (left > 0 && !isGivenUp(method)) {
-                throw new SnapshotException(method + " has yet to migrate " + left + " instances, but this version lacks"
+                throw new SnapshotException(method + " has yet to migrate " + left
+                        + " instances, but this version lacks"
                         + " that online migration. Nothing was changed. Keep the method until it has finished. To give it"
                         + " up, as when you undo a rollout, add " + method + " to kay.snapshot.discard-fields; if it"
                         + " returns, it runs for all instances again");

@@ -49,8 +49,9 @@ public final class Rollout {
                     .stream()
                     .filter(old -> old.name().equals(type.name()))
                     .findFirst()
-                    .ifPresentOrElse(old -> rollout.state(old, type, history.due(type)), () -> rollout.lines.add(ONLY + "until a "
-                            + type.name() + " exists, or with kay.snapshot.discard-types=" + type.name()));
+                    .ifPresentOrElse(old -> rollout.state(old, type, history.due(type)),
+                            () -> rollout.lines.add(ONLY + "until a "
+                                    + type.name() + " exists, or with kay.snapshot.discard-types=" + type.name()));
         }
         if (!messages.losses().isEmpty()) {
             rollout.lines.add(ONLY + "without the values that this version drops");
@@ -91,7 +92,8 @@ public final class Rollout {
     private void state(Manifest.Type old, RegisteredType<?> type, List<MigrationMethod> migrations) {
         String name = type.name();
         if (!migrations.isEmpty()) {
-            migrations.forEach(each -> lines.add(CANNOT + "nothing reverses the migration " + name + "." + each.name()));
+            migrations
+                    .forEach(each -> lines.add(CANNOT + "nothing reverses the migration " + name + "." + each.name()));
             query(name, "may fail if it uses a field that only one version has, or whose type has changed", LATER);
             return;
         }

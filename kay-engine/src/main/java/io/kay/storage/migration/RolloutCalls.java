@@ -96,7 +96,8 @@ final class RolloutCalls {
             if (handles && HandlerLists.lacksHandler(before, type.name(), old.name())) {
                 fails(mine, TO_OLD, "because it is new in " + type.name(), "send it there only after the rollout");
             } else if (!handles && HandlerLists.hasHandler(before, type.name(), old.name())) {
-                fails(old, TO_NEW, "because it is gone from " + type.name(), "keep it until no running version sends it");
+                fails(old, TO_NEW, "because it is gone from " + type.name(),
+                        "keep it until no running version sends it");
             }
         }
     }

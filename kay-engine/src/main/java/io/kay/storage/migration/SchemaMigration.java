@@ -274,7 +274,8 @@ public final class SchemaMigration {
 
     private void comparePresent(String path, String declared, Schema from, Schema to) {
         String name = path.isEmpty() ? "the value" : path;
-        String change = name + " was " + JavaTypes.of(from) + " and is now " + JavaTypes.of(to, backfills.type(declared));
+        String change =
+                name + " was " + JavaTypes.of(from) + " and is now " + JavaTypes.of(to, backfills.type(declared));
         Form converter = backfills.newConverter(declared, from, to);
         if (!Conversions.mayBecome(from, to, converter)) {
             findings.problems().add(change + Conversions.refusal(from, to));

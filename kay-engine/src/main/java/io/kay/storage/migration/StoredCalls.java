@@ -66,7 +66,8 @@ public final class StoredCalls {
                 .all()
                 .stream()
                 .map(MessageType::codec)
-                .filter(codec -> !OnlineMigration.Call.class.isAssignableFrom(codec.type()) && !isOfParking(codec.name()))
+                .filter(codec -> !OnlineMigration.Call.class.isAssignableFrom(codec.type())
+                        && !isOfParking(codec.name()))
                 .map(codec -> DESCRIBED.computeIfAbsent(codec, Signature::of))
                 .toList();
     }
@@ -100,8 +101,8 @@ public final class StoredCalls {
                                 .flatMap(name -> schemas.getOrDefault(name, List.of()).stream())
                                 .filter(schema -> !schema.equals(codec.schema()))
                                 .distinct()
-                                .limit(MAX_VERSIONS)
-                                .<FormerCalls.Former>map(schema -> new FormerCall(codec, schema))
+                                .limit(MAX_VERSIONS).<FormerCalls
+                                        .Former>map(schema -> new FormerCall(codec, schema))
                                 .toList());
             }
         }

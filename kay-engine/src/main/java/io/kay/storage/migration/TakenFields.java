@@ -124,7 +124,10 @@ final class TakenFields {
     }
 
     static Set<String> names(StateLayout layout) {
-        return layout.fields().stream().map(TakenFields::outermost).collect(Collectors.toCollection(LinkedHashSet::new));
+        return layout.fields()
+                .stream()
+                .map(TakenFields::outermost)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private Conversion conversion(Set<String> names, StateLayout to) {

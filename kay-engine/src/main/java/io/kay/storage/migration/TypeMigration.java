@@ -141,7 +141,8 @@ public final class TypeMigration {
     private void requireUnique(MigratedUniques values, InstanceStore store, int row) {
         long other = values.add(store, row);
         if (other != 0) {
-            throw new SnapshotException(values.rule.label() + " is unique, but " + report().name(store.id(row)) + " and "
+            throw new SnapshotException(values.rule.label() + " is unique, but " + report().name(store.id(row))
+                    + " and "
                     + report().name(other) + " have the same value after " + steps.getLast().method
                     + ". The start is refused, and nothing was changed. Correct the method, or one of the instances");
         }

@@ -170,7 +170,8 @@ final class ValueConverter {
     private void dropDuplicates(SchemaMigration.Distinct set, Schema element, long[] starts) {
         int size = starts.length - 1;
         BitSet duplicates =
-                Duplicates.among(size, set.element(), i -> StoredTrees.of(element, new Block(target.asSlice(starts[i]))));
+                Duplicates.among(size, set.element(),
+                        i -> StoredTrees.of(element, new Block(target.asSlice(starts[i]))));
         written = starts[0];
         for (int i = duplicates.nextClearBit(0); i < size; i = duplicates.nextClearBit(i + 1)) {
             MemorySegment.copy(target, starts[i], target, written, starts[i + 1] - starts[i]);

@@ -476,7 +476,8 @@ public final class VersionRules {
             return onlyInOne(writer, component);
         }
         Obstacle matters = sometimes(name(writer, component)
-                + (backfilled ? " differs from its @Backfill" : " is present") + ", and only one version has it", LATER);
+                + (backfilled ? " differs from its @Backfill" : " is present") + ", and only one version has it",
+                LATER);
         return (in, at, _) -> {
             if (!mayLose(component, bytes(copy(component), in, at))) {
                 throw matters.failure();

@@ -204,14 +204,16 @@ final class StoredType {
     }
 
     private boolean changesKindTo(Class<?> type) {
-        return type == BigDecimal.class ? isWhole() : type == String.class ? is(Enum.class) : type.isEnum() && is(String.class);
+        return type == BigDecimal.class ? isWhole()
+                : type == String.class ? is(Enum.class) : type.isEnum() && is(String.class);
     }
 
     /** Whether its value becomes the only element of a list, set or array. */
     boolean isElementOf(ValueType type) {
-        return isKnown() && type instanceof ValueType.Sequence all && all.element().type() != Byte.class && (is(byte[].class)
-                ? all.element().present().type() == byte[].class
-                : !unnamed().isSequence() && !unnamed().is(Map.class));
+        return isKnown() && type instanceof ValueType.Sequence all && all.element().type() != Byte.class
+                && (is(byte[].class)
+                        ? all.element().present().type() == byte[].class
+                        : !unnamed().isSequence() && !unnamed().is(Map.class));
     }
 
     /** Whether a null was an absent value. Of other types it cannot be told, as events have always carried any null. */

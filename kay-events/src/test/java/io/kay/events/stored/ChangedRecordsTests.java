@@ -177,7 +177,10 @@ class ChangedRecordsTests {
     @Refusal
     record Counted(Counter value) {}
 
-    enum Label { LARGE, @Formerly({"SMALL", "7"}) S }
+    enum Label {
+        LARGE, @Formerly({"SMALL", "7"})
+        S
+    }
 
     @Refusal
     record Relabelled(Label value) {}

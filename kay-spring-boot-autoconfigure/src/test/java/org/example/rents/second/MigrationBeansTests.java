@@ -44,7 +44,8 @@ class MigrationBeansTests {
             this.tariff = tariff;
         }
 
-        @Migration(1) void raise() { rent = tariff.raise().applyAsLong(rent); }
+        @Migration(1)
+        void raise() { rent = tariff.raise().applyAsLong(rent); }
 
         public String show() { return rent + " " + (market != null); }
     }
@@ -57,7 +58,8 @@ class MigrationBeansTests {
 
         Doubled(Market market) { system = market.system(); }
 
-        @Migration(1) void twice() { rent *= 2; }
+        @Migration(1)
+        void twice() { rent *= 2; }
 
         public String show() { return rent + " " + (system != null); }
     }

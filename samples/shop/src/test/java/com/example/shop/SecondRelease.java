@@ -60,7 +60,8 @@ final class SecondRelease {
     }
 
     private static String wallet(String tiers, String component, String argument, String members) throws IOException {
-        String wallet = replace(source("Wallet"), "long paid, long balance", "long paid, long balance, Tier tier" + component);
+        String wallet =
+                replace(source("Wallet"), "long paid, long balance", "long paid, long balance, Tier tier" + component);
         return withMembers(replace(wallet, "lines, total, balance", "lines, total, balance, Tier.BASIC" + argument),
                 "public enum Tier { " + tiers + " } private boolean older; " + members);
     }

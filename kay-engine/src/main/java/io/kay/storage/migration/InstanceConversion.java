@@ -29,7 +29,6 @@ public final class InstanceConversion {
     /** The source of a field that is new or the rest of a form, or whose stored value lies in the row. */
     private static final int NO_TAIL = -1;
 
-    private final String type;
     private final LayoutMigration migration;
     private final StateLayout now;
     private final List<StateField> oldTails;
@@ -41,8 +40,7 @@ public final class InstanceConversion {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Rollback(byte[] row, Map<StateField, MemorySegment> values) {}
 
-    public InstanceConversion(String type, LayoutMigration migration, StateLayout old, StateLayout now) {
-        this.type = type;
+    public InstanceConversion(LayoutMigration migration, StateLayout old, StateLayout now) {
         this.migration = migration;
         this.now = now;
         this.oldTails = old.fields().stream().filter(StateField::hasTail).toList();
@@ -151,7 +149,7 @@ public final class InstanceConversion {
         for (StateField field : now.fields()) {
             if (field.isBoundedList() && isLarge(stored, source(field))) { // the migration would count one piece
                 long size = Elements.of(oldTails.get(source(field)), stored.values().get(source(field))).count();
-                throw migration.naming(type, id, migration.tooLong(field, size));
+                throw migration.naming(id, migration.tooLong(field, size));
             }
         }
         return migration.convert(id, beginning(stored));

@@ -128,7 +128,7 @@ public final class LayoutMigration {
                 element.countDropped(Objects.requireNonNull(values.get(element.before.name())));
             });
         } catch (SnapshotException e) {
-            throw naming(type, StateReader.id(MemorySegment.ofArray(stored.row()), 0), e);
+            throw naming(StateReader.id(MemorySegment.ofArray(stored.row()), 0), e);
         }
     }
 
@@ -226,7 +226,7 @@ public final class LayoutMigration {
             marks.set(row.bytes());
             return RowImage.of(now, row.bytes(), converted);
         } catch (SnapshotException e) {
-            throw naming(type, id, e);
+            throw naming(id, e);
         }
     }
 
@@ -237,15 +237,15 @@ public final class LayoutMigration {
             return element == null ? memory.apply(stored.byteSize()).copyFrom(stored)
                     : findings.about(field.name(), () -> element.convert(stored, memory));
         } catch (SnapshotException e) {
-            throw naming(type, id, e);
+            throw naming(id, e);
         }
     }
 
     /** Names the instance by its id, as keys stay out of logs. */
-    SnapshotException naming(String actor, long id, SnapshotException refusal) {
+    SnapshotException naming(long id, SnapshotException refusal) {
         String sketch = sketchOfMisfits();
-        SnapshotException named = new SnapshotException(actor + " " + new Id<>(id) + ": " + refusal.getMessage()
-                + (sketch.isEmpty() ? "" : ". Or set the new value in a method of " + actor + ":" + sketch));
+        SnapshotException named = new SnapshotException(type + " " + new Id<>(id) + ": " + refusal.getMessage()
+                + (sketch.isEmpty() ? "" : ". Or set the new value in a method of " + type + ":" + sketch));
         named.setStackTrace(refusal.getStackTrace()); // as a cause, it would be all that many tools show
         return named;
     }

@@ -35,7 +35,6 @@ import io.kay.store.InstanceStore;
  */
 final class TakenFields {
 
-    private final RegisteredType<?> type;
     private final StateLayout old;
     private final StateLayout now;
     private final Comparison comparison;
@@ -90,7 +89,6 @@ final class TakenFields {
     /** @param refilled the taken fields whose successors start empty in any case */
     TakenFields(RegisteredType<?> type, StateLayout old, Set<String> taken, Set<String> refilled,
             Comparison comparison) {
-        this.type = type;
         this.old = old;
         this.now = type.definition().layout();
         this.comparison = comparison;
@@ -133,7 +131,7 @@ final class TakenFields {
     private Conversion conversion(Set<String> names, StateLayout to) {
         Part from = Part.of(old, names);
         LayoutMigration layout = comparison.of(from.layout, to);
-        return new Conversion(from, layout, new InstanceConversion(type.name(), layout, from.layout, to));
+        return new Conversion(from, layout, new InstanceConversion(layout, from.layout, to));
     }
 
     private Conversion without(Set<String> left) {

@@ -110,7 +110,7 @@ final class FailedCalls {
                 from.ask(t.key, new Till.Order(1, false)).join();
                 return failure(from.ask(t.key, new Till.Order(1, true)));
             });
-            case "the other machine does not know the question" -> with(t -> {
+            case "the other machine does not know the question, or cannot convert it" -> with(t -> {
                 t.wire.forget(Till.Pay.class);
                 return failure(t.far.ask(t.key, PAY));
             });
@@ -139,6 +139,12 @@ final class FailedCalls {
                     throw new IllegalStateException("On purpose");
                 }));
             }
+            case "its answer has a value that this version lacks" -> with(t -> failure(t.behindHandler(false, () -> {
+                CompletableFuture<Long> answer = t.far.ask(t.key, PAY);
+                t.wire.awaitCarried();
+                t.wire.forget(Till.Pay.class);
+                return answer;
+            })));
             case "the system stopped before the answer" -> stopped(true);
             case "the other machine failed before the answer" -> with(t -> t.behindHandler(false, () -> {
                 CompletableFuture<Long> answer = t.far.ask(t.key, PAY);

@@ -52,6 +52,7 @@ final class Release {
     }
 
     @ActorType(name = "Customer")
+    @SuppressWarnings("UnusedVariable") // the next release reads its fields
     static class First {
         @Key private long number;
         private String name = "";

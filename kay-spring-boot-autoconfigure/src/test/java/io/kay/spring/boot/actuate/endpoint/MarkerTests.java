@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.example.badges.before.Pass;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ class MarkerTests {
             List.of("parked", "parked/types/Safe", "parked/classes/Crack", "parked/{id}", "repair");
     private static final List<String> STREAMS = List.of("types/Safe/instances/{id}/events",
             "types/Safe/keys/" + TEXT + "/events", "types/Safe/column/-/events");
+    private static final String MIGRATIONS = "migrations";
     private static final String WATCH = "types/Safe/instances/{id}/watch?events=2&seconds=60";
     private static final List<String> WITHOUT_VALUES =
             List.of("access", "pages", "types", "types/Safe", "types/Safe/conditions", "rates", "memory", "flow",
@@ -165,12 +167,30 @@ class MarkerTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void soItDoesInFailedMigrations(boolean shown, @TempDir Path directory) {
+        String storage = "kay.storage=file:" + directory;
+        try (RunningCity city = new RunningCity("kay.packages=org.example.badges.before", storage,
+                "spring.main.web-application-type=none")) {
+            assertThat(city.system().actors(Pass.class).of(TEXT).holder()).isEqualTo(TEXT);
+        }
+        try (RunningCity city = new RunningCity("kay.packages=org.example.badges.after", storage,
+                "management.endpoint.kay.show-values=" + (shown ? "always" : "never"))) {
+            EndpointClient kay = new EndpointClient(city);
+
+            String answer = await().forever().until(() -> kay.text(MIGRATIONS), text -> text.contains("FAILING"));
+
+            assertThat(MARKER.matcher(answer).find()).as(answer).isEqualTo(shown);
+        }
+    }
+
     /** Those of a cluster pass on the answers of the others, and a snapshot is an entry of the list of snapshots. */
     @Test
     void noRouteIsLeftOut() {
         List<String[]> paths = Stream
                 .of(WITH_VALUES, RANKINGS, PARKED, STREAMS, WITHOUT_VALUES,
-                        List.of(WATCH, "types/Safe/" + REVEALING.getFirst()))
+                        List.of(WATCH, MIGRATIONS, "types/Safe/" + REVEALING.getFirst()))
                 .flatMap(List::stream)
                 .map(path -> path.replaceAll("\\?.*", "").split("/", -1))
                 .toList();

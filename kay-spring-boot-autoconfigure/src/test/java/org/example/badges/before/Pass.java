@@ -1,0 +1,14 @@
+package org.example.badges.before;
+
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+
+@ActorType
+public class Pass {
+
+    @Key private String holder;
+
+    public String holder() {
+        return holder;
+    }
+}

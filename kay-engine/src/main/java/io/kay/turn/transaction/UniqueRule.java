@@ -100,6 +100,11 @@ public record UniqueRule(String name, String label, List<String> members, List<U
         return digests(StateReader.fields(store.layout(), store.chunk(row), store.offset(row), store.tails()));
     }
 
+    /** Whether a value is absent, which would exempt the instance in a database too. */
+    boolean hasNull(Function<StateField, ?> values) {
+        return parts.stream().anyMatch(part -> values.apply(part.field()) == null);
+    }
+
     boolean areIdentical(Function<StateField, ?> one, Function<StateField, ?> other) {
         return parts.stream().allMatch(part -> Objects.deepEquals(one.apply(part.field()), other.apply(part.field())));
     }

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
+import io.kay.guard.UserCode;
 import io.kay.lifecycle.LogLimit;
 import io.kay.state.StateField;
 import io.kay.state.StateReader;
@@ -105,6 +106,12 @@ final class UniqueValues {
         // A text of an exempt instance is checked too, as another field may end the exemption.
         if (!dies && (has.isEmpty() || !has.equals(had))) {
             rule.requireFlawless(before, after);
+        }
+        if (!dies && has.isEmpty() && !rule.hasNull(after) && site.domain.rules.isFirstExemption(rule)) {
+            UserCode.log(() -> LOG.warn("{} is unique, but {} is not checked, as a handler has left a text of the rule"
+                    + " blank or its values zero. Unlike a database, kay lets any number of instances share those."
+                    + " Refuse such values, as by @NotBlank, or mark the field @Nullable and use null for none."
+                    + " This is logged once for each rule", rule.label(), new Id<>(owner)));
         }
         if (!has.equals(had)) {
             changes.add(new Change(rule, owner, had, has));

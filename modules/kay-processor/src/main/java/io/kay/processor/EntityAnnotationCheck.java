@@ -63,6 +63,7 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
             Map.entry("(One|Many)To(One|Many)|Join.*|DBRef|DocumentReference|Reference|Cascade|OnDelete",
                     "a value is stored as a copy and nothing cascades, so refer to another actor by its key or Id"),
             Map.entry("Order(By|Column)|SQLOrder|Sort.*", "a List keeps its order, so sort it in the handler"),
+            Map.entry("Enumerated", "constants are stored by name, and a query sorts them as they are declared"),
             Map.entry("Convert|Type|ColumnTransformer|ValueConverter", "use @ConvertedBy instead"),
             Map.entry("ColumnDefault", "give the field an initializer"),
             Map.entry("Check|Immutable", REFUSE),

@@ -326,7 +326,8 @@ class WarningsTest {
         for (String name : List.of("jakarta.persistence.Entity", "jakarta.persistence.Column",
                 "jakarta.persistence.GeneratedValue", "jakarta.persistence.PrePersist", "javax.persistence.Version",
                 "org.hibernate.annotations.NaturalId", "org.springframework.data.annotation.CreatedDate",
-                "jakarta.validation.Constraint", "jakarta.validation.constraints.NotBlank")) {
+                "jakarta.persistence.Enumerated", "jakarta.validation.Constraint",
+                "jakarta.validation.constraints.NotBlank")) {
             String simple = name.replaceAll(".*\\.", "");
             files.add(Files.writeString(directory.resolve(simple + ".java"), """
                     package %s; import static java.lang.annotation.ElementType.*;
@@ -344,6 +345,7 @@ class WarningsTest {
                     @Column(unique = false) private List<Line> lines;                // remove it
                     @javax.persistence.Version private long version;                 // count the version
                     @org.hibernate.annotations.NaturalId private String code;        // @Key or @Unique
+                    @Enumerated private java.time.DayOfWeek day;                     // sorts them as they are declared
                     @PrePersist void born() {}                                       // Cart.born … @Spawn
                     @NotBlank private String name;                                   // Cart.name … the parameter
                     @Iban private String account;                                    // Cart.account: @Iban

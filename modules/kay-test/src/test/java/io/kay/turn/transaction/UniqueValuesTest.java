@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -291,6 +294,50 @@ class UniqueValuesTest {
             Query<Ticket> both = where(tickets, "row", "A", "B").where(Condition.of("number", Operator.IN, 0, 9));
             assertThat(both.explain().join()).isEqualTo(new Explanation(true, 1, 1));
         });
+    }
+
+    private static List<String> exemptionsLoggedBy(Consumer<ActorTestKit> calls) {
+        PrintStream console = System.err;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true, UTF_8));
+        try {
+            ActorTestKit.of(Ticket.class, Badge.class, Purse.class).seeds(1, calls::accept);
+        } finally {
+            System.setErr(console);
+        }
+        return log.toString(UTF_8)
+                .lines()
+                .filter(line -> line.contains("WARN") && line.contains("is not checked"))
+                .map(line -> line.replaceFirst(".* - (.*) is unique.*", "$1"))
+                .toList();
+    }
+
+    @Test
+    void theLogSaysOnceThatABlankOrZeroIsNotChecked() {
+        assertThat(exemptionsLoggedBy(kay -> {
+            for (int i = 1; i <= 3; i++) {
+                kay.actors(Ticket.class).of(new Ticket.Code("cats", i)).seat("A", i, " ");
+                Badge badge = kay.actors(Badge.class).of(i);
+                badge.nick("");
+                badge.weight(i);
+                badge.weight(0);
+            }
+        })).containsExactly("Ticket[code.show, guest, row] ignoring case", "Badge.nick ignoring case", "Badge.weight");
+    }
+
+    @Test
+    void theLogSaysNothingOfNullOrOfADeath() {
+        assertThat(exemptionsLoggedBy(kay -> {
+            Badge badge = kay.actors(Badge.class).of(1);
+            badge.rank(0);
+            badge.rank(null);
+            badge.nick("ann");
+            badge.nick(null);
+            badge.phone(1L);
+            badge.phone(null);
+            badge.weight(1);
+            badge.end();
+        })).isEmpty();
     }
 
     private static ActorSystemBuilder version(Path folder, Class<?> type) {

@@ -72,8 +72,8 @@
         <test.totals-only>true</test.totals-only>
         <!-- Only against a test that hangs. -->
         <test.timeout>10 m</test.timeout>
-        <!-- Most test processes end before the JIT's second tier has paid for itself. -->
-        <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
+        <!-- Most test processes end before the JIT's second tier has paid for itself. The serial collector takes the least CPU. -->
+        <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
         <!-- `mvn -pl demo-app -am spring-boot:run` visits every module; only demo-app sets this to false. -->
         <spring-boot.run.skip>true</spring-boot.run.skip>
 

@@ -22,7 +22,7 @@ import io.kay.release.Installation;
  * build in a repository of their own, which comes before the user's.
  *
  * <p>Two things differ from the page. Each port is replaced by a free one, and {@link LocalPostgres} carries out the
- * two commands of Docker. To save time, the JVMs also leave out the JIT's second tier.
+ * two commands of Docker. To save time, the JVMs also leave out the JIT's second tier and use the serial collector.
  */
 final class Reader implements AutoCloseable {
 
@@ -122,7 +122,7 @@ final class Reader implements AutoCloseable {
                 "MAVEN_ARGS", "--batch-mode --no-transfer-progress -Dmaven.repo.local=" + repository
                         + " -Dmaven.repo.local.tail=" + property("maven.repository"),
                 "GRADLE_OPTS", "-Dorg.gradle.daemon=false -Dmaven.repo.local=" + repository,
-                "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1",
+                "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC",
                 "SERVER_PORT", freePortFor("8080"));
     }
 

@@ -89,7 +89,7 @@ class FreeTextTest {
 
     /** The large lists are converted piece by piece. */
     @Test
-    @FromTier(Tier.CI)
+    @FromTier(Tier.SOAK)
     void aRecordGainsRenamesAndLosesItsTexts() throws Exception {
         run("int n", "i", "fill", 5, 70_000);
         run("long n, @io.kay.upgrade.Backfill(\"new\") String text", "i, \"new\"", "intact", 5, 70_000);

@@ -21,14 +21,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Kills the shop while customers buy, and compares its books with what it has told them. */
 @Timeout(1200)
-@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
+@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.CrashTests.*")
 class CrashTests {
 
     private static final boolean SOAK = "soak".equals(System.getProperty("test.tier"));
@@ -72,7 +71,6 @@ class CrashTests {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.CrashTests.*")
     void withTheJournalKillsLoseNoMoneyAndNoStock() throws IOException {
         // Nor has the journal transactions, so this is the shop whose actors only send messages.
         shop.replace(withoutEvents("Wallet"), withoutEvents("Payments"), withoutEvents("Mailer"),

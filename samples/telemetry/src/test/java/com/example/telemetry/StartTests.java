@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -31,7 +31,7 @@ import io.kay.engine.Engine;
 
 /** Half a million devices, clients that do not wait until the application is ready, and a restart. */
 @Timeout(300)
-@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
+@EnabledIfSystemProperty(named = "test.share", matches = "all|.*telemetry.StartTests.*")
 class StartTests {
 
     private static final int DEVICES = 500_000;

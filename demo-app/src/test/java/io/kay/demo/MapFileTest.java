@@ -22,7 +22,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class MapFileTest {
 
     @TempDir private Path folder;
@@ -70,7 +70,6 @@ class MapFileTest {
     @ParameterizedTest
     @CsvSource({"city.cars,-1", "city.cars,5000001", "city.buses,-5", "city.ticks-per-second,0", "city.time-lapse,NaN",
             "city.time-lapse,0", "city.max-users,0"})
-    @FromTier(Tier.SOAK)
     void aSettingOutOfRangeIsExplained(String name, String value, CapturedOutput output) {
         assertThatException().isThrownBy(() -> start("--" + name + "=" + value));
 

@@ -8,7 +8,7 @@ import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
 /** Runs seeds, a third each with 1, 2 and 4 workers: {@link GrowingRun} says what is done with each. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class GrowingRunsTest {
 
     private static final Seeds SEEDS = Seeds.of(GrowingRunsTest.class, 200, 200, 10_000);

@@ -35,7 +35,7 @@ import io.kay.panic.Hoard.Spoil;
 import io.kay.panic.Hoard.Sum;
 
 /** Instances that hold much are looked at, and panic, at the cost of what is shown. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class LargeStateTest {
 
     private static final int COINS = 100_000;

@@ -35,7 +35,7 @@ import io.kay.fixtures.Tier;
 
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"city.cars=100000", "city.buses=10", "city.ticks-per-second=5", "kay.ask.timeout=3m"})
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class CarStreamTest {
 
     @Autowired private MeterRegistry meters;
@@ -53,7 +53,6 @@ class CarStreamTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void allCarsAreStreamedOnceEach() throws IOException {
         try (BufferedReader lines = lines()) {
             List<String> ids = lines.lines().map(line -> JsonPath.<String>read(line, "$.id")).toList();
@@ -67,7 +66,6 @@ class CarStreamTest {
      * words by none of its workers, and only as much of it as fits into the buffers on the way.
      */
     @Test
-    @FromTier(Tier.SOAK)
     void clientsThatDoNotReadTakeNothingFromTheCity() throws IOException {
         int readers = 25;
         long ticks = 25;

@@ -19,7 +19,7 @@ import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 import io.kay.spring.boot.health.KayHealthIndicator;
 
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class MemoryViewTests extends InBrowser {
 
     @Test

@@ -27,7 +27,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Collections that are larger than the heap grow and shrink, and so are packed several times. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class CollectionHeapTest {
 
     private static final int SIZE = 2400;

@@ -21,7 +21,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
 /** Wide, generic and interlinked classes work as values, or are refused before anything runs. */
-@FromTier(Tier.CI)
+@FromTier(Tier.SOAK)
 class ValueShapesTest {
 
     @TempDir Path temp;

@@ -15,7 +15,6 @@ import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -28,7 +27,7 @@ import org.testcontainers.DockerClientFactory;
  * Its sources run on today's kay, unless {@code shop.dogwood} gives the class path of a build of that release.
  */
 @Timeout(900)
-@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
+@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.ChangeOfStyleTests.*")
 class ChangeOfStyleTests {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;
@@ -75,7 +74,7 @@ class ChangeOfStyleTests {
 
     @Test
     @EnabledOnOs(OS.LINUX) // for its many loopback addresses
-    @EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.ChangeOfStyleTests.*")
+    @EnabledIfSystemProperty(named = "test.share", matches = "all") // too long for a share
     void bothStylesServeTogetherInARollingUpdate() throws Exception {
         assumeTrue(DockerClientFactory.instance().isDockerAvailable(), "needs Docker");
         try (Database database = new Database()) {

@@ -8,6 +8,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actor;
 import io.kay.ActorSystem;
@@ -48,16 +50,28 @@ class GeneratedVersionTest {
         assertThat(requireNonNull(written).value()).isEqualTo(GeneratedVersion.CURRENT);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"135ccb18", "97edbc40"})
     @SuppressWarnings("unchecked") // the messages are not on the class path
-    void codeOf135ccb18Runs() throws Exception {
-        try (URLClassLoader library = library("135ccb18");
+    void releasedCodeRuns(String commit) throws Exception {
+        try (URLClassLoader library = library(commit);
                 ActorSystem system =
                         new ActorSystemBuilder().workers(1).actorType(library.loadClass("library.Tally")).start()) {
             Id<Object> tally = system.spawn((Spawning<Object>) message(library, "Start", 40));
             system.send(tally, (Message<Object>) message(library, "Add", 2));
 
             assertThat(system.ask(tally, (Question<Object, Integer>) message(library, "Read")).join()).isEqualTo(42);
+        }
+    }
+
+    /** The jar has the source of {@code library.Shelf}, with absent values and collections that grow into pages. */
+    @Test
+    void aPlainClassOf97edbc40Runs() throws Exception {
+        try (URLClassLoader library = library("97edbc40");
+                ActorSystem system =
+                        new ActorSystemBuilder().workers(1).actorType(library.loadClass("library.Shelf")).start()) {
+            assertThat(library.loadClass("library.Visit").getMethod("run", ActorSystem.class).invoke(null, system))
+                    .isEqualTo("null null 0 0 0, then 999 2027-01-01 1000 500 Book[title=b999, price=9.99]");
         }
     }
 

@@ -78,7 +78,7 @@ class DocumentationTest {
     void releasesGoByTheirNamesExceptOnThePageAboutUpgrading() {
         assertThat(files()).filteredOn(file -> !file.endsWith("upgrading.md"))
                 .allSatisfy(file -> assertThat(file).content()
-                        .doesNotContain("e19960f7", "135ccb18", "72ba3d1d", "2ee4a7f3", "e5226ad6"));
+                        .doesNotContain("e19960f7", "135ccb18", "72ba3d1d", "2ee4a7f3", "e5226ad6", "97edbc40"));
     }
 
     @ParameterizedTest

@@ -46,7 +46,7 @@ import io.kay.fixtures.Tier;
 class ReleasedApiTest {
 
     private static final Path RELEASED = Path.of("src/test/released");
-    private static final String LAST_RELEASE = "e5226ad6";
+    private static final String LAST_RELEASE = "97edbc40";
 
     /** The types that the release under comparison has offered. */
     private final Set<String> offered = new HashSet<>();

@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.CrashingDomains.Domain;
@@ -23,8 +25,12 @@ final class StoredDomains implements AutoCloseable {
     private final CrashingDomains domains;
 
     StoredDomains(Class<?> type) throws IOException {
+        this(builder -> builder.actorType(type));
+    }
+
+    StoredDomains(Consumer<ActorSystemBuilder> application) throws IOException {
         domains = new CrashingDomains(simulation, 2,
-                builder -> builder.actorType(type).partitions(1).failurePolicy(FailurePolicy.UNDO));
+                application.andThen(builder -> builder.partitions(1).failurePolicy(FailurePolicy.UNDO)));
     }
 
     Domain get(int index) {

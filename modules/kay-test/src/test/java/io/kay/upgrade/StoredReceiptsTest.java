@@ -1,0 +1,102 @@
+package io.kay.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+import io.kay.Actors;
+import io.kay.Fate;
+import io.kay.RefusedException;
+import io.kay.RequestConflictException;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.Spawn;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.transaction.Transactions;
+import io.kay.value.GeneratedKey;
+
+/** Opens the instances of {@code KayGeneratedKey} and {@code KayRequest} that Fir has stored before a crash. */
+@FromTier(Tier.CI)
+class StoredReceiptsTest {
+
+    private static final Bill BILL = new Bill(7, new BigDecimal("1.50"), List.of("pear", "Zoë"));
+
+    record Bill(long cents, BigDecimal tax, List<String> lines) {}
+
+    @ActorType
+    public static class Ticket {
+        @Key @GeneratedKey private long number;
+        private String subject;
+
+        @Spawn
+        public void open(String subject) { this.subject = subject; }
+
+        public String subject() { return subject; }
+
+        public Fate close() { return Fate.DIE; }
+    }
+
+    @AutoClose private final StoredDomains domains =
+            new StoredDomains(builder -> builder.actorType(Ticket.class).transactionRequestIds());
+
+    StoredReceiptsTest() throws IOException {}
+
+    private Actors<Ticket> tickets() {
+        return domains.get(0).engine().actors(Ticket.class);
+    }
+
+    private long open(String request, String subject) {
+        return tickets().create(Long.class, request, ticket -> ticket.open(subject));
+    }
+
+    private Transactions.Request order(String id, int count) {
+        return Transactions.of(domains.get(0).engine()).request("order", id).content("pear", count);
+    }
+
+    @Test
+    void aRepeatedRequestGetsItsKeyAndANewOneNoFormerKey() throws IOException {
+        domains.open("receipts-1.zip");
+
+        assertThat(open("a", "kept")).isOne();
+        assertThat(open("b", "closed")).isEqualTo(2);
+        assertThatThrownBy(() -> open("a", "other")).isInstanceOf(RequestConflictException.class);
+        assertThat(open("c", "new")).isGreaterThan(2);
+        assertThat(tickets().of(1L).subject()).isEqualTo("kept");
+    }
+
+    @Test
+    void aRepeatedTransactionGetsItsOutcomeUntilItsTimeIsOver() throws IOException {
+        Bill other = new Bill(0, BigDecimal.ZERO, List.of());
+        domains.open("receipts-1.zip");
+
+        assertThat(order("paid", 3).get(Bill.class, () -> other)).isEqualTo(BILL);
+        assertThatThrownBy(() -> order("paid", 4).run(() -> {})).isInstanceOf(RequestConflictException.class);
+        assertThatThrownBy(() -> order("refused", 9).run(() -> {})).isInstanceOf(RefusedException.class)
+                .hasMessage("Sold out");
+
+        domains.advance(Duration.ofHours(25));
+        assertThat(order("paid", 3).get(Bill.class, () -> other)).isEqualTo(other);
+    }
+
+    /** How the file was made, with the jars of Fir. */
+    @Test
+    @EnabledIfSystemProperty(named = "kay.stored.write", matches = ".+")
+    void write() throws IOException {
+        assertThat(open("a", "kept")).isOne();
+        tickets().of(open("b", "closed")).close();
+        assertThat(order("paid", 3).get(Bill.class, () -> BILL)).isEqualTo(BILL);
+        assertThatThrownBy(() -> order("refused", 9).run(() -> {
+            throw new RefusedException("Sold out");
+        })).hasMessage("Sold out");
+        domains.write();
+    }
+}

@@ -38,13 +38,17 @@ import io.kay.guard.Durations;
  *
  * <p>Each worker stops after the message that it is handling, so no backlog delays a snapshot. The pause hardly depends
  * on the number of instances, as kay only notes what must be written. Afterwards, each worker copies a chunk of its
- * instances (4 MiB) between two turns, or before a handler writes to it. One thread for each core writes the copies,
- * and up to sixteen files are flushed at a time, which keeps the disk busy.
+ * instances (4 MiB) between two turns when the snapshot asks for one. Until then, a handler that writes to the chunk
+ * keeps the bytes that it replaces, so the snapshot still gets the state at the cut.
  *
- * <p>The copies normally take the memory of about twenty chunks. If handlers write to everything faster than the disk
- * accepts it, they can take as much as the state. Where {@code kay.memory-limit} allows no more copies, handlers wait
- * until earlier ones are written. The last snapshot of a stop or a move writes the chunks themselves, and needs no
- * copies.
+ * <p>While handlers run, a snapshot writes, uploads and removes a megabyte at a time, and rests between these steps. A
+ * process has one such snapshot at a time. It rests less if changes come faster than it advances. It hurries on an idle
+ * system, and when a start, a stop, a move or a commit waits for it. Then up to sixteen files are flushed at a time.
+ *
+ * <p>A chunk is copied at once if a quarter of it has been replaced, or if a broadcast is about to write it. If that
+ * happens faster than the disk accepts the copies, they can take as much memory as the state. Where
+ * {@code kay.memory-limit} allows no more, handlers wait until earlier ones are written. The last snapshot of a stop or a
+ * move writes the chunks themselves, and needs no copies.
  *
  * <p>A long handler delays the snapshot, but no other handler. After 10 ms the other workers are released, and they are
  * called again when it has returned. If another long handler runs by then, they wait twice as long each time. In the

@@ -72,7 +72,8 @@
  * <li>At each start with stored state, and in an empty directory as the first commit. The start and all
  *     acknowledgements wait for it. Unchanged chunks are linked.
  * <li>When the log is larger than both the state and 64 MiB, or than the free space that a snapshot would leave.
- *     Acknowledgements go on until the log has four times the larger of the state and 64 MiB.
+ *     Acknowledgements go on until the log has four times the larger of the state and 64 MiB. From half of that on,
+ *     the snapshot hurries.
  * <li>When one commit would exceed 256 MiB or an eighth of the heap. Acknowledgements wait.
  * <li>When a write or flush has failed, the log's current file was removed, or the heap had no room for a commit.
  *     Acknowledgements wait, and new messages from outside get a {@link io.kay.commits.CommitException}.

@@ -28,6 +28,7 @@ import io.kay.guard.Durations;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
+import io.kay.persistence.Pacer;
 import io.kay.persistence.SnapshotJob;
 import io.kay.reply.SystemFuture;
 import io.kay.route.Routing;
@@ -45,6 +46,8 @@ final class ThreadedExecution implements Execution {
     /** Maximum number of files written to disk at once. */
     private static final int CHUNK_WRITERS = 16;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(1);
+    /** All systems of a process share its cores and its disk. */
+    private static final Pacer PACER = new Pacer();
 
     private final Collection<ActorTypeDefinition<?>> types;
     /** Volatile: any thread may be the first to ask. Two that ask at once both wait for the same request. */
@@ -179,6 +182,11 @@ final class ThreadedExecution implements Execution {
     @Override
     public void retry(Timers timers, Runnable action) {
         timers.after(RETRY_INTERVAL, action);
+    }
+
+    @Override
+    public Pacer pacer() {
+        return PACER;
     }
 
     @Override

@@ -26,6 +26,7 @@ import io.kay.index.IndexView;
 import io.kay.inspect.TypeView.Counters;
 import io.kay.inspect.diagnosis.InstanceProbe;
 import io.kay.lifecycle.LifeCycle;
+import io.kay.persistence.SnapshotProgress;
 import io.kay.persistence.Snapshots;
 import io.kay.turn.Watch;
 
@@ -218,6 +219,18 @@ public final class Inspector {
                 .map(snapshots -> new PersistenceView(snapshots.settings().directory(), snapshots.last(),
                         snapshots.failure(), snapshots.isUnderWay(), snapshots.taken(), snapshots.failures(),
                         shown.get().journal()));
+    }
+
+    /** {@return how far the current snapshot is, or the removal of what an earlier one has replaced; else empty} */
+    @Internal
+    public Optional<SnapshotProgress> snapshotProgress() {
+        return shown.get().snapshots().flatMap(Snapshots::progress);
+    }
+
+    /** {@return the part of the last snapshot's age that snapshots have spent in rests} */
+    @Internal
+    public Duration snapshotRests() {
+        return shown.get().snapshots().map(Snapshots::rested).orElse(Duration.ZERO);
     }
 
     /** {@return the figures of the commits, empty if the system makes none} */

@@ -25,6 +25,7 @@ import io.kay.KayException;
 import io.kay.SnapshotException;
 import io.kay.guard.Invariants;
 import io.kay.message.Moment;
+import io.kay.remote.Pace;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.SnapshotDirectory;
 
@@ -451,7 +452,7 @@ public final class Journal implements AutoCloseable {
                 appending.unlock();
             }
             ends.headMap(file).clear();
-            JournalContents.remove(disk, directory, file);
+            JournalContents.remove(disk, directory, file, Pace.FULL_SPEED);
         } finally {
             syncing.unlock();
         }

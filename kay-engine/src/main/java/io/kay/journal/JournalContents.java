@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.JournalException;
 import io.kay.JournalSync;
+import io.kay.remote.Pace;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.LogFile;
 import io.kay.storage.file.SnapshotDirectory;
@@ -265,13 +266,13 @@ public final class JournalContents implements AutoCloseable {
      * @param directory where the files are
      * @param below the number of the first file to keep
      */
-    public static void remove(SnapshotDirectory directory, long below) {
-        remove(directory.disk(), directory.path(), below);
+    public static void remove(SnapshotDirectory directory, long below, Pace pace) {
+        remove(directory.disk(), directory.path(), below, pace);
     }
 
-    static void remove(Disk disk, Path directory, long below) {
+    static void remove(Disk disk, Path directory, long below, Pace pace) {
         try {
-            JournalFiles.removeBelow(disk, directory, below);
+            JournalFiles.removeBelow(disk, directory, below, pace);
         } catch (IOException e) {
             LOG.warn("Old journal files could not be removed from {}", directory, e);
         }

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalException;
 import io.kay.JournalSettings;
 import io.kay.SnapshotException;
+import io.kay.remote.Pace;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.LogFile;
 import io.kay.storage.file.SnapshotDirectory;
@@ -217,11 +218,11 @@ final class JournalFiles {
     }
 
     /** Removes the files with numbers below a limit. */
-    static void removeBelow(Disk disk, Path directory, long number) throws IOException {
+    static void removeBelow(Disk disk, Path directory, long number, Pace pace) throws IOException {
         disk.deleteAll(LogFile.list(disk, directory)
                 .stream()
                 .filter(file -> SnapshotDirectory.journalNumber(file).getAsLong() < number && !Files.isDirectory(file))
-                .toList());
+                .toList(), pace);
     }
 
     /** The journal files in a directory, by number. */

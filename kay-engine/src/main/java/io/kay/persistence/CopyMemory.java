@@ -2,6 +2,7 @@ package io.kay.persistence;
 
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -27,6 +28,8 @@ final class CopyMemory {
     private int copies;
     /** A copy may lie on the heap while this is positive. */
     private long heapLeft;
+    /** The owners that wait for memory. */
+    private final AtomicInteger waiting = new AtomicInteger();
 
     /**
      * Memory for the copies of one snapshot.
@@ -66,7 +69,12 @@ final class CopyMemory {
                         throw e;
                     }
                     long pause = storage.sharesWithCopies() ? Math.min(left, POLL_NANOS) : left;
-                    left -= pause - released.awaitNanos(pause);
+                    waiting.incrementAndGet();
+                    try {
+                        left -= pause - released.awaitNanos(pause);
+                    } finally {
+                        waiting.decrementAndGet();
+                    }
                 }
             }
         } catch (InterruptedException e) {
@@ -75,6 +83,11 @@ final class CopyMemory {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Whether an owner waits for memory. */
+    boolean isAwaited() {
+        return waiting.get() > 0;
     }
 
     private MemorySegment onHeap(long bytes) {

@@ -2,6 +2,7 @@ package io.kay.persistence;
 
 import java.util.function.Consumer;
 
+import io.kay.remote.Pace;
 import io.kay.storage.commit.Committer;
 import io.kay.storage.snapshot.SnapshotWriter;
 
@@ -26,7 +27,7 @@ interface SnapshotCommits {
     }
 
     /** All files of the snapshot are written. */
-    default void written(String name) {}
+    default void written(String name, Pace pace) {}
 
     /** The snapshot is the newest one. */
     default void complete(long number) {}
@@ -52,8 +53,8 @@ interface SnapshotCommits {
         }
 
         @Override
-        public void written(String name) {
-            committer.uploadSnapshot(name);
+        public void written(String name, Pace pace) {
+            committer.uploadSnapshot(name, pace);
         }
 
         @Override

@@ -3,6 +3,8 @@ package io.kay.persistence;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.guard.UserCode;
 import io.kay.storage.commit.Committer;
 import io.kay.storage.file.Disk;
@@ -13,6 +15,11 @@ public interface SnapshotExecution {
     /** Makes the calls to the file system. */
     default Disk disk() {
         return Disk.REAL;
+    }
+
+    /** What paces the snapshots; null if they never rest, as in a simulation. */
+    default @Nullable Pacer pacer() {
+        return null;
     }
 
     /** Takes a system's snapshots, one after another. */

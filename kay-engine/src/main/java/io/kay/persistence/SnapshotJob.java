@@ -3,16 +3,18 @@ package io.kay.persistence;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,6 +23,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.inbox.BlockPool;
+import io.kay.persistence.SnapshotPace.Urgency;
 import io.kay.storage.image.AtCut;
 import io.kay.storage.image.Cut;
 import io.kay.storage.image.EngineImage;
@@ -35,17 +38,16 @@ import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
 /**
- * One snapshot, from the cut to the last byte. Partition owners copy their chunks between turns, or just before they
- * write to one. The job's thread has the copies written to files. So no handler waits for the disk.
+ * One snapshot, from the cut to the last byte. Partition owners copy their chunks between turns, when the job's thread
+ * asks for one, and that thread has the copies written to files. So no handler waits for the disk.
  *
  * <p>The last snapshot of a system borrows the chunks instead, as memory for copies takes as long to get as writing them.
  * Only essential messages are still handled then. One that writes to a borrowed chunk waits until that is saved.
  */
 public final class SnapshotJob implements ChunkSink {
 
-    /** Maximum copies under way per partition, without those made because a handler is about to write. */
-    private static final int REQUESTS = 2;
-
+    /** The copies that are asked for at a time in a hurry. More full ones wait only if writes have forced them. */
+    private static final int WINDOW = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
     private static final long TELL_NANOS = 5_000_000_000L;
 
@@ -53,7 +55,7 @@ public final class SnapshotJob implements ChunkSink {
     private final Partitions partitions;
     private final ChunkStorage storage;
     private final CopyMemory copies;
-    private final CopyPace pace = new CopyPace();
+    private final SnapshotPace pace;
     private final BlockPool blocks;
     private final ImageWriter.Sections sections;
     private final List<AtCut> atCut;
@@ -77,9 +79,14 @@ public final class SnapshotJob implements ChunkSink {
     private volatile boolean over;
     private @Nullable EngineImage image;
     private final Set<ChunkPart> missing = new HashSet<>();
-    /** The partitions to ask for a copy when the pace allows it, once for each entry. */
-    private final List<Partition> toAsk = new ArrayList<>();
-    private long handledBefore;
+    private long missingBytes;
+    private long changedBytes;
+    /** The partitions that may have more chunks. Each stands twice, so that its owner need not wait for the next request. */
+    private final Queue<Partition> toAsk = new ArrayDeque<>();
+    private int asked;
+    /** The contents among the events, and their size. */
+    private final AtomicInteger unwritten = new AtomicInteger();
+    private final AtomicLong unwrittenBytes = new AtomicLong();
     private Duration pause = Duration.ZERO;
     private long messages;
     private long instances;
@@ -106,7 +113,8 @@ public final class SnapshotJob implements ChunkSink {
      */
     SnapshotJob(Cut cut, Partitions partitions, ChunkStorage storage, BlockPool blocks, ImageWriter.Sections sections,
             SnapshotWriter writer, long number, String name, Instant time, List<AtCut> atCut, Duration patience,
-            boolean isLast, @Nullable KeptStores kept) {
+            boolean isLast, @Nullable KeptStores kept, SnapshotPace pace) {
+        this.pace = pace;
         this.kept = kept;
         this.cut = cut;
         this.partitions = partitions;
@@ -165,6 +173,8 @@ public final class SnapshotJob implements ChunkSink {
     }
 
     private void add(Content content) {
+        unwritten.incrementAndGet();
+        unwrittenBytes.addAndGet(content.part().used());
         events.add(content);
         if (over) { // volatile, pairs with the write in end: at least one of both finds the content
             releaseUnwritten();
@@ -206,7 +216,6 @@ public final class SnapshotJob implements ChunkSink {
             for (Partition partition : partitions.all()) {
                 instances += partition.store().count();
             }
-            handledBefore = handled();
             for (AtCut action : atCut) {
                 action.cut(number);
             }
@@ -232,26 +241,26 @@ public final class SnapshotJob implements ChunkSink {
         for (ChunkPart part : image().parts()) {
             if (part.saved() == null) {
                 missing.add(part);
+                missingBytes += part.used();
             } else if (part.isFull()) { // the small chunks of a kept store have come with the common file
                 writer.link(part);
             }
         }
+        changedBytes = missingBytes;
+        pace.expect(changedBytes);
     }
 
-    /** Has the owners copy the chunks to which nothing writes, and writes all copies. */
+    /** Has the owners copy their chunks, and writes all copies. At leisure, each is written before the next is made. */
     public void copyAll() {
-        for (Partition partition : partitions.all()) {
-            for (int i = 0; i < REQUESTS; i++) {
-                toAsk.add(partition);
-            }
-        }
+        toAsk.addAll(partitions.all());
+        toAsk.addAll(partitions.all());
         try {
             while (!missing.isEmpty()) {
-                long rest = toAsk.isEmpty() ? 0 : askUnlessResting();
-                Event event = rest == 0 ? events.take() : events.poll(rest, TimeUnit.NANOSECONDS);
-                if (event != null) {
-                    handle(event);
+                int window = pace.isHurried() ? WINDOW : 1;
+                while (!toAsk.isEmpty() && asked + unwritten.get() < window) {
+                    ask(toAsk.remove());
                 }
+                handle(events.take());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -259,45 +268,26 @@ public final class SnapshotJob implements ChunkSink {
         }
     }
 
-    /** Returns the nanoseconds until the rest ends, or 0 if it has asked. */
-    private long askUnlessResting() {
-        long now = System.nanoTime() - started;
-        long handled = handled();
-        if (!isLast && handled != handledBefore) {
-            handledBefore = handled;
-            pace.handlersRan(now);
-        }
-        long rest = pace.restNanos(now);
-        if (rest == 0) {
-            toAsk.forEach(this::ask);
-            toAsk.clear();
-        }
-        return rest;
-    }
-
-    /** After the cut, these reads race with the owners. A late value only changes the pace. */
-    private long handled() {
-        long sum = 0;
-        for (Partition partition : partitions.all()) {
-            sum += partition.turn().counters().handled;
-        }
-        return sum;
-    }
-
     private void ask(Partition partition) {
-        partition.mailbox()
-                .executeSoon(() -> events.add(new Asked(partition, copyUnlessResting(partition))), this::fail);
+        asked++;
+        partition.mailbox().executeSoon(() -> events.add(new Asked(partition, partition.saveNext())), this::fail);
     }
 
-    /** Runs on the owner, and returns whether to ask it again. A rest may have begun since it was asked. */
-    private boolean copyUnlessResting(Partition partition) {
-        long begin = System.nanoTime() - started;
-        if (pace.restNanos(begin) > 0) {
-            return true;
+    /**
+     * How far the writes since the cut press the job. If it stays ahead of them, what they replace never fills its room,
+     * so no handler has to wait for the copy of a whole chunk.
+     */
+    Urgency urgency() {
+        boolean pileUp = unwritten.get() > WINDOW && unwrittenBytes.get() > (long) WINDOW * storage.chunkBytes();
+        if (pileUp || copies.isAwaited()) {
+            return Urgency.URGENT;
         }
-        boolean copied = partition.saveNext();
-        pace.copied(begin, System.nanoTime() - started);
-        return copied;
+        if (missingBytes == 0) {
+            return Urgency.NONE;
+        }
+        double replaced = (double) storage.replacedBytes() / missingBytes;
+        double copied = 1 - (double) missingBytes / changedBytes;
+        return replaced * SnapshotPace.LEAD > copied ? Urgency.BEHIND : Urgency.NONE;
     }
 
     /** As {@link #copyAll}, but one chunk, on this thread. Returns whether there was one. Only while nothing runs. */
@@ -330,9 +320,10 @@ public final class SnapshotJob implements ChunkSink {
     private void handle(Event event) {
         switch (event) {
             case Content content -> write(content);
-            case Asked asked -> {
-                if (asked.more()) {
-                    toAsk.add(asked.partition());
+            case Asked answer -> {
+                asked--;
+                if (answer.more()) {
+                    toAsk.add(answer.partition());
                 }
             }
             case Failed _ -> throw new SnapshotException("Snapshot " + name + " failed: " + failure, failure);
@@ -350,24 +341,33 @@ public final class SnapshotJob implements ChunkSink {
     }
 
     private void write(Content content) {
+        unwritten.decrementAndGet();
+        unwrittenBytes.addAndGet(-content.part().used());
+        missingBytes -= content.part().used();
         writer.write(content.part(), content.bytes(), content.release());
         missing.remove(content.part());
         tellProgress();
     }
 
     /** Writes the manifest and makes the snapshot the newest one. */
-    Snapshot complete(int keep, SnapshotCommits commits) {
+    Snapshot complete(boolean uploads, SnapshotCommits commits) {
         ImageWriter description = new ImageWriter(sections, image(), writer);
         manifest = description.manifest(name, time, instances, messages,
                 kept == null ? null : kept.describe(loggedCommits));
         writer.complete(manifest);
-        commits.written(name);
+        if (uploads) {
+            pace.begin(SnapshotProgress.Phase.UPLOADING);
+        }
+        commits.written(name, pace);
         atCut.forEach(action -> action.complete(number));
         Duration duration = Duration.ofNanos(System.nanoTime() - started);
-        // Another machine may wait for the domain. A later snapshot removes the one too many.
-        writer.keep(isLast && image().domain() != null && keep < Integer.MAX_VALUE ? keep + 1 : keep);
         return new Snapshot(name, time, manifest.instances(), messages, manifest.bytes(), writer.written(), pause,
                 duration);
+    }
+
+    /** Whether another machine may wait for the domain. */
+    boolean endsDomain() {
+        return isLast && image().domain() != null;
     }
 
     /** What the complete snapshot contains. */

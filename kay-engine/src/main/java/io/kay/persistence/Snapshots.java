@@ -35,6 +35,7 @@ import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
+import io.kay.remote.Pace;
 import io.kay.storage.commit.Committer;
 import io.kay.storage.file.Rollback;
 import io.kay.storage.file.SnapshotDirectory;
@@ -65,6 +66,7 @@ public final class Snapshots {
     private static final long SHORT_LOG_BYTES = 4 << 20;
     /** The first regular snapshot after a thin one waits no longer, so that frequent restarts cannot put it off for ever. */
     private static final Duration AFTER_THIN = Duration.ofMinutes(1);
+    private static final Duration REMOVE_AGAIN_AFTER = Duration.ofSeconds(5);
 
     private final LifeCycle lifeCycle;
     private final SnapshotSettings settings;
@@ -81,6 +83,8 @@ public final class Snapshots {
     private final Executor thread;
     private final Executor chunkWriters;
     private final SpareFiles spares;
+    private final Cleanup cleanup;
+    private final DomainPacing pacing;
     private long number;
     /** Set while the system is built. */
     private @Nullable Committer committer;
@@ -104,6 +108,8 @@ public final class Snapshots {
     private volatile @Nullable Snapshot last;
     private volatile @Nullable SnapshotException failure;
     private volatile boolean underWay;
+    /** Only for the thread that takes snapshots. */
+    private boolean removalIsPlanned;
     private final AtomicLong taken = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
 
@@ -112,6 +118,8 @@ public final class Snapshots {
 
         /** For the engine: whether there is a snapshot. Completed on the thread that takes it. */
         final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
+        /** Completes after the cut, or when there will be none. */
+        final CompletableFuture<Boolean> cutMade = new CompletableFuture<>();
         /** For users. Their continuations run on another thread. */
         final CompletableFuture<Snapshot> result = new CompletableFuture<>();
         /** Whether the system stops and this is its last snapshot. Guarded by the enclosing object. */
@@ -128,6 +136,7 @@ public final class Snapshots {
 
         Request(AtCut... atCut) {
             this.atCut = List.of(atCut);
+            var _ = outcome.thenAccept(cutMade::complete);
         }
     }
 
@@ -157,6 +166,8 @@ public final class Snapshots {
         this.settings = settings;
         this.directory = directory;
         this.spares = new SpareFiles(directory);
+        this.cleanup = new Cleanup(domain(), directory, sections.position());
+        this.pacing = new DomainPacing(execution.pacer(), lifeCycle, partitions, this::committer);
         this.last = restored;
         this.number = directory.newestNumber();
         this.thread = execution.snapshotThread(lifeCycle.system());
@@ -305,9 +316,25 @@ public final class Snapshots {
         return underWay;
     }
 
+    /** {@return how far the snapshot is that is being taken, or the cleanup after a start; empty if there is neither} */
+    @Internal
+    public Optional<SnapshotProgress> progress() {
+        return pacing.progress();
+    }
+
+    /** {@return by how much the last snapshot is older only because it and the next one have left time for calls} */
+    @Internal
+    public Duration rested() {
+        return pacing.rested();
+    }
+
     /** Starts the background verification of the restored snapshot and the periodic snapshots, if configured. */
     @Internal
     public void start(@Nullable SnapshotReader newest) {
+        pacing.open();
+        if (newest != null && directory.claim() != null) {
+            cleanUpBeside(); // callers have waited for the first snapshot, so it has left that
+        }
         if (newest != null && settings.verification() == SnapshotSettings.Verification.BACKGROUND) {
             timers.after(VERIFY_AFTER, () -> verifyBeside(newest));
         }
@@ -318,6 +345,27 @@ public final class Snapshots {
         }
         if (copies != null) {
             expireLater(copies);
+        }
+    }
+
+    private void cleanUpBeside() {
+        try {
+            thread.execute(() -> {
+                removalIsPlanned = false;
+                if (!ended) {
+                    pacing.remove(this::cleanUpStore);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The system has stopped; its next start removes what is left", e);
+        }
+    }
+
+    private void cleanUpStore(Pace own) {
+        cleanup.writeBackCache(own, pacing::isAwaited);
+        if (!cleanup.removeFromStore(own) && !removalIsPlanned && lifeCycle.phase() == LifeCycle.Phase.RUNNING) {
+            removalIsPlanned = true;
+            timers.after(REMOVE_AGAIN_AFTER, this::cleanUpBeside);
         }
     }
 
@@ -336,7 +384,7 @@ public final class Snapshots {
     private void expireBeside(CopyRetention retention) {
         try {
             thread.execute(() -> {
-                retention.removeExpired();
+                pacing.remove(retention::removeExpired);
                 expireLater(retention);
             });
         } catch (RejectedExecutionException e) {
@@ -372,7 +420,10 @@ public final class Snapshots {
         });
     }
 
-    /** Takes a snapshot once the current one is complete. Joins a request that already waits for that. */
+    /**
+     * Takes a snapshot once the current one is complete. Joins a request that already waits for that. While handlers
+     * run, it goes in small steps, and may take minutes.
+     */
     public CompletableFuture<Snapshot> take() {
         return request(false).result.copy();
     }
@@ -380,7 +431,9 @@ public final class Snapshots {
     /** Takes a snapshot after all that were requested before, with an action that prepares and follows its cut. */
     @Internal
     public CompletableFuture<Snapshot> take(AtCut action) {
-        return submit(new Request(action)).result;
+        Request request = new Request(action);
+        var _ = pacing.hurryUntil(request.cutMade); // other domains wait for that
+        return submit(request).result;
     }
 
     /**
@@ -391,6 +444,7 @@ public final class Snapshots {
     public CompletableFuture<Snapshot> prepareLast() {
         Request request = new Request();
         request.preparesLast = true;
+        var _ = pacing.hurryUntil(request.outcome);
         return submit(request).result;
     }
 
@@ -398,7 +452,7 @@ public final class Snapshots {
     @Internal
     public CompletableFuture<?> shortenLog() {
         return idle().thenCompose(_ -> committer != null && committer.loggedBytes() > SHORT_LOG_BYTES
-                ? request(false).outcome
+                ? pacing.hurryUntil(request(false).outcome)
                 : CompletableFuture.completedFuture(true));
     }
 
@@ -411,7 +465,7 @@ public final class Snapshots {
 
     /** Completes when the snapshots that were requested so far have ended, and fails if the system has stopped. */
     private CompletableFuture<?> idle() {
-        return CompletableFuture.completedFuture(true).thenRunAsync(() -> {}, thread);
+        return pacing.hurryUntil(CompletableFuture.completedFuture(true).thenRunAsync(() -> {}, thread));
     }
 
     private boolean allowsThin() {
@@ -483,14 +537,14 @@ public final class Snapshots {
     }
 
     private void take(Request request) {
-        boolean isLast = begins(request);
         underWay = true;
         try {
-            Snapshot taken = takeNow(request, isLast);
-            ended = isLast;
+            Snapshot taken = pacing.paced(own -> {
+                own.awaitOthers(); // first, so that further requests join this one meanwhile
+                return takeNow(request, begins(request), own);
+            });
+            ended = begins(request);
             this.taken.incrementAndGet();
-            last = taken;
-            failure = null;
             underWay = false;
             LOG.info("Snapshot {} of domain {}: {} instances, {} messages, {} bytes, of which {} were written, in {};"
                     + " no handler ran for {}", taken.name(), domain(), taken.instances(), taken.messages(),
@@ -498,6 +552,7 @@ public final class Snapshots {
             callbacks.complete(request.result, taken);
             request.outcome.complete(true);
         } catch (Throwable thrown) { // whatever it is, a caller waits for it, and the system keeps running
+            boolean isLast = begins(request);
             SnapshotException reason = thrown instanceof SnapshotException known ? known
                     : new SnapshotException("No snapshot was taken: " + thrown, thrown);
             boolean repeated = (request.forCommits && failure != null)
@@ -519,7 +574,7 @@ public final class Snapshots {
         return sections.registry().domain();
     }
 
-    private Snapshot takeNow(Request request, boolean isLast) {
+    private Snapshot takeNow(Request request, boolean isLast, SnapshotPace own) {
         boolean early = lifeCycle.phase().compareTo(LifeCycle.Phase.RUNNING) < 0;
         if ((early && !request.forCommits) || lifeCycle.isStopped() || ended) {
             throw new SnapshotException(
@@ -535,28 +590,47 @@ public final class Snapshots {
         Instant now = time.now();
         String name = SnapshotDirectory.name(now, number);
         List<AtCut> actions = Stream.concat(request.atCut.stream(), atCut.stream()).toList();
+        own.begin(SnapshotProgress.Phase.WRITING);
         SnapshotJob job = new SnapshotJob(cut, partitions, storage, sections.blocks(), sections,
-                new SnapshotWriter(directory, name, kept == null ? null : kept.earlier(), spares, chunkWriters), number,
-                name, now, actions,
-                settings.patience(), isLast, kept);
+                new SnapshotWriter(directory, name, kept == null ? null : kept.earlier(), spares, chunkWriters, own),
+                number, name, now, actions, settings.patience(), isLast, kept, own);
+        Snapshot result = save(job, request);
+        failure = null; // the state is safe, and the removal may take minutes
+        own.begin(SnapshotProgress.Phase.REMOVING);
+        int keep = settings.keep();
+        // Another machine may wait for the domain. A later snapshot removes the one too many.
+        cleanup.removeFiles(name, job.endsDomain() && keep < Integer.MAX_VALUE ? keep + 1 : keep, own);
+        if (kept == null) {
+            cleanUpStore(own);
+        }
+        if (request.preparesLast) {
+            spares.create(job.outdated());
+        }
+        last = result;
+        pacing.forgetEarlierRests();
+        return result;
+    }
+
+    /** Makes a snapshot the newest one, and releases the commits that wait for it. */
+    private Snapshot save(SnapshotJob job, Request request) {
         boolean complete = false;
+        pacing.follow(job);
         try {
             job.cut(asCommits);
+            request.cutMade.complete(true);
             job.begin();
             if (request.beforeStart) {
                 job.copyAlone();
             } else {
                 execution.copyChunks(job);
             }
-            Snapshot taken = job.complete(settings.keep(), asCommits);
+            Snapshot taken = job.complete(directory.claim() != null, asCommits);
             complete = true;
             base = directory.claim() == null ? null : job.manifest();
             asCommits.complete(number);
-            if (request.preparesLast) {
-                spares.create(job.outdated());
-            }
             return taken;
         } finally {
+            pacing.follow(null);
             job.end();
             asCommits.end();
             if (!complete) {
@@ -610,6 +684,7 @@ public final class Snapshots {
     /** Closes the directory. Nothing uses it after this. */
     @Internal
     public void close() {
+        pacing.close();
         try (directory) {
             spares.remove();
         } finally {

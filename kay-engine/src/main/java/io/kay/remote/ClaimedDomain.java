@@ -118,7 +118,7 @@ public interface ClaimedDomain extends AutoCloseable {
     void upload(Path snapshot, long position);
 
     /**
-     * {@return whether {@link #uploadThin} may be called} That needs a stored snapshot that the store's own log continues,
+     * {@return whether a thin snapshot may be uploaded} That needs a stored snapshot that the store's own log continues,
      * and that is the one which this claim has downloaded or uploaded last.
      */
     @Internal
@@ -127,15 +127,28 @@ public interface ClaimedDomain extends AutoCloseable {
     }
 
     /**
-     * As {@link #upload}, but the log stays whole, so the next owner also gets the commits before this snapshot.
+     * As {@link #upload(Path, long)}, but it may leave what the snapshot replaces to {@link #removeReplaced}.
      *
-     * @param snapshot a complete thin one in the {@link #directory}
+     * @param snapshot a complete one in the {@link #directory}
      * @param position of the last commit before its cut
+     * @param thin whether the log stays whole, so that the next owner also gets the commits before this snapshot
+     * @param pace gets a step for each piece
      */
     @Internal
-    default void uploadThin(Path snapshot, long position) {
-        throw new SnapshotException("This store takes no thin snapshots");
+    default void upload(Path snapshot, long position, boolean thin, Pace pace) {
+        if (thin) {
+            throw new SnapshotException("This store takes no thin snapshots");
+        }
+        upload(snapshot, position);
     }
+
+    /**
+     * Removes all that only snapshots before the stored one needed, whichever owner has left it. Not during an upload.
+     *
+     * @param pace gets a step for each removal
+     */
+    @Internal
+    default void removeReplaced(Pace pace) {}
 
     /**
      * Replaces the record of the ids given out. Waits while the store answers, and never throws.

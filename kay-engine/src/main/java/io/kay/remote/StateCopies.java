@@ -31,8 +31,9 @@ public interface StateCopies {
      * Deletes a copy, if it exists.
      *
      * @param name of the copy
+     * @param pace gets a step for each part of it
      */
-    void remove(String name);
+    void remove(String name, Pace pace);
 
     /**
      * {@return where an operator finds a copy, for the log}

@@ -83,6 +83,8 @@ public final class RequestTable {
     private static final int OUTCOME_HEAD = 9;
     /** A form saves nothing in a table with fewer entries. */
     private static final int FEW_ENTRIES = 3;
+    /** From here on, copying a table and compacting the copy is faster than adding each entry. */
+    private static final int MANY_ENTRIES = 16;
 
     /** Instead of the offset of an entry. */
     private static final int NONE = 0;
@@ -251,12 +253,21 @@ public final class RequestTable {
 
     /**
      * Adds the entries of a table in another store that have not expired. Each is a call of its own, so no undo data piles
-     * up.
+     * up. The buckets grow on the way, as each short entry looks for its form at the end of a chain.
      */
     public void addAll(RequestTable other) {
+        if (bytes() == 0 && other.entries() >= MANY_ENTRIES) {
+            copy(other);
+            return;
+        }
+        int compacted = 0;
         for (int from = other.nextLive(NONE); from != NONE; from = other.nextLive(from)) {
             Log source = other.log();
             tails.enter();
+            if (isCrowded() && entries() > 2 * compacted) { // in a full memory, a compacted table may stay crowded
+                var _ = compact();
+                compacted = entries();
+            }
             if (source.isShort(from)) {
                 long expiry = source.getLong(from + EXPIRY);
                 if (!addShort(source.request(from), expiry, source.outcome(from))) {
@@ -270,6 +281,16 @@ public final class RequestTable {
             MemorySegment.copy(source.bytes, source.base + from + BODY, log.bytes, log.base + at + BODY,
                     source.length(from) - BODY);
         }
+    }
+
+    private void copy(RequestTable other) {
+        tails.enter();
+        tails.splice(chunk, row, field, 1, 0, 0, other.bytes());
+        Log source = other.log();
+        Log log = log();
+        MemorySegment.copy(source.bytes, source.base, log.bytes, log.base, other.bytes());
+        tails.enter();
+        var _ = compact();
     }
 
     /** When the oldest entry that has not expired will, or {@link #NOTHING_LEFT}. */

@@ -19,6 +19,8 @@ public final class ChunkPart {
     private @Nullable SavedChunk saved;
     /** Volatile: set by the owner of the chunk, read by the thread that takes snapshots. */
     private volatile boolean outdated;
+    /** Of the used bytes at the cut; only if assertions are enabled. */
+    int checksum;
 
     /**
      * One of the chunks of a store that has not been saved yet. Its name is put together when somebody needs it: a cut

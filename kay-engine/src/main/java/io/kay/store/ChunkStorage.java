@@ -75,6 +75,8 @@ public final class ChunkStorage implements AutoCloseable {
     private final AtomicLong spareBytes = new AtomicLong();
     /** Bytes of the copies for a snapshot. */
     private final AtomicLong copyBytes = new AtomicLong();
+    /** Bytes in use of what was {@linkplain #reserve reserved}. */
+    private final AtomicLong replacedBytes = new AtomicLong();
     /** Volatile: written by the thread that takes snapshots, read when a chunk is released. */
     private volatile long maxSpare;
     /** Volatile: written by the thread that is refused, read by any thread. */
@@ -161,7 +163,7 @@ public final class ChunkStorage implements AutoCloseable {
 
     /** The bytes that will not come free by themselves. */
     private long held() {
-        return Math.max(0, allocatedBytes.get() - spareBytes.get() - copyBytes.get());
+        return Math.max(0, allocatedBytes.get() - spareBytes.get() - copyBytes.get() - replacedBytes.get());
     }
 
     /** Whether so many more bytes would pass a mark. Copies do not count, as a snapshot must not fail a birth. */
@@ -278,13 +280,14 @@ public final class ChunkStorage implements AutoCloseable {
 
     /** Like {@link #allocate(long)}, for a copy of a snapshot. Give it back by {@link #releaseCopy}. */
     public MemorySegment allocateCopy(long bytes) {
+        long needed = replacedBytes.get() + bytes;
         if (share != null && sharesWithCopies()) {
             long all = machineLimit();
-            if (share.heldWithOthers() + share.budget().copyBytes() + bytes > all - all / LAST_PART) {
+            if (share.heldWithOthers() + share.budget().copyBytes() + needed > all - all / LAST_PART) {
                 throw refuse(share, bytes, "");
             }
         }
-        if (share == null && copyBytes.get() > 0 && held() + copyBytes.get() + bytes > limit() - limit() / LAST_PART) {
+        if (share == null && copyBytes.get() > 0 && held() + copyBytes.get() + needed > limit() - limit() / LAST_PART) {
             throw noRoom(bytes, allocatedBytes.get(), limit(), "");
         }
         MemorySegment copy = allocate(bytes);
@@ -296,6 +299,39 @@ public final class ChunkStorage implements AutoCloseable {
     public void releaseCopy(MemorySegment copy) {
         release(copy);
         copyBytes.addAndGet(-copy.byteSize());
+    }
+
+    /**
+     * Addresses for {@link ReplacedWords}. The operating system gives memory only to the pages that are written, so each
+     * must be {@linkplain #countReserved counted} before that.
+     */
+    MemorySegment reserve(long bytes) {
+        asked.accept(bytes);
+        return mapBlank(bytes);
+    }
+
+    /** Counts more bytes of what was reserved, unless that would leave too little for the copies that release them. */
+    boolean countReserved(long bytes) {
+        if (machineBytes() + bytes > machineLimit() / 16 * 13 || allocatedBytes() + bytes > limit() / 16 * 13) {
+            return false;
+        }
+        replacedBytes.addAndGet(bytes);
+        allocatedBytes.addAndGet(bytes);
+        return true;
+    }
+
+    void releaseReserved(MemorySegment reserved, long counted) {
+        Arena own = large.remove(reserved.address());
+        if (own != null) {
+            own.close();
+            allocatedBytes.addAndGet(-counted);
+            replacedBytes.addAndGet(-counted);
+        }
+    }
+
+    /** The bytes that are kept because writes have replaced them since the cut of a snapshot. */
+    public long replacedBytes() {
+        return replacedBytes.get();
     }
 
     /** Whether the memory of its budget has copies, of any system. They come free when they are written. */
@@ -364,9 +400,13 @@ public final class ChunkStorage implements AutoCloseable {
         return chunk;
     }
 
-    @SuppressWarnings("MustBeClosedChecker") // closed when the chunk is released
     private MemorySegment allocateLarge(long bytes) {
         requireRoom(bytes);
+        return mapBlank(bytes);
+    }
+
+    @SuppressWarnings("MustBeClosedChecker") // closed when the chunk is released
+    private MemorySegment mapBlank(long bytes) {
         Arena own = Arena.ofShared();
         try {
             MemorySegment chunk = BLANK.allocate(bytes, own);

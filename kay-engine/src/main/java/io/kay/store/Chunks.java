@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.zip.CRC32C;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +16,14 @@ import io.kay.state.RowAccess;
  * Elements of one size, numbered from 0, in chunks of up to 4 MiB. The first chunk starts small and doubles until it is
  * full-sized, so that a type with few instances takes little memory. One thread at a time.
  *
- * <p>Call {@link #touch} before writing to an element. It first copies a chunk that the current snapshot needs and has
- * not yet saved. With commits it also marks the bytes. Without either, the call costs one comparison.
+ * <p>Call {@link #touch} before writing to an element. If the current snapshot has not yet saved the chunk, that keeps
+ * the bytes for it. With commits it also marks them. Without either, the call costs one comparison.
  */
 final class Chunks {
 
     /** Guard of a chunk that may be written. */
     private static final byte OPEN = 0;
-    /** Guard of a chunk that must be copied for the current snapshot before it is written. */
+    /** Guard of a chunk that the current snapshot still needs as it was at the cut. */
     private static final byte PENDING = 1;
     /** Guard of a chunk that has not been written since it was saved. */
     private static final byte CLEAN = 2;
@@ -48,6 +49,8 @@ final class Chunks {
     private byte[] guards = new byte[0];
     /** By chunk: its part in the last snapshot; null once the chunk has been written. */
     private @Nullable ChunkPart[] parts = new ChunkPart[0];
+    /** By chunk: null unless it is pending and has been written. */
+    private @Nullable ReplacedWords[] replaced = new ReplacedWords[0];
     private ChunkSink sink = ChunkSink.NONE;
     /** The first chunk that may be pending. */
     private int nextPending;
@@ -85,16 +88,26 @@ final class Chunks {
         }
     }
 
-    /** Announces a write that is {@linkplain #mark marked} afterwards, or that commits need not contain. */
+    /**
+     * Announces writes anywhere in the chunk of an element. They are {@linkplain #mark marked} afterwards, or commits need
+     * not contain them.
+     */
     void touchUnmarked(int element) {
         if (guards[element >>> shift] != writable()) {
             open(element >>> shift);
         }
     }
 
+    /** The same for a range of bytes in that chunk. */
+    void touchUnmarked(int element, long offset, long length) {
+        if (guards[element >>> shift] != writable()) {
+            keepOrOpen(element >>> shift, offset, length);
+        }
+    }
+
     private void announce(int index, long offset, long length) {
         if (guards[index] != TRACKED) {
-            open(index);
+            keepOrOpen(index, offset, length);
         }
         if (dirty != null) {
             dirty.markBytes(table, index, offset, length);
@@ -110,9 +123,43 @@ final class Chunks {
         return guards[element >>> shift] == OPEN;
     }
 
-    /** Whether {@link #touch} will copy the chunk of an element. */
+    /** Whether a snapshot still needs the chunk of an element. */
     boolean isPending(int element) {
         return guards[element >>> shift] == PENDING;
+    }
+
+    /** Whether so many more replaced bytes would be too many for the chunk of an element, so that it is copied. */
+    boolean willCopy(int element, long length) {
+        ReplacedWords kept = replaced[element >>> shift];
+        return kept != null && !kept.hasRoomFor(length);
+    }
+
+    private void keepOrOpen(int index, long offset, long length) {
+        if (guards[index] != PENDING || !sink.isWanted() || !keep(index, offset, length)) {
+            open(index);
+        }
+    }
+
+    /** Keeps a range of a pending chunk for the snapshot. Returns false if the whole chunk must be copied instead. */
+    private boolean keep(int index, long offset, long length) {
+        ChunkPart part = Objects.requireNonNull(parts[index]);
+        if (!part.isOutdated()) {
+            part.outdate();
+        }
+        long saved = Math.min(length, part.used() - offset); // what is born behind the last element replaces nothing
+        if (saved <= 0) {
+            return true;
+        }
+        ReplacedWords kept = replaced[index];
+        if (kept == null) {
+            try {
+                kept = new ReplacedWords(storage, part.capacity());
+            } catch (OutOfMemoryError _) { // a copy can wait for memory
+                return false;
+            }
+            replaced[index] = kept;
+        }
+        return kept.keep(chunks[index], offset, saved);
     }
 
     private void open(int index) {
@@ -131,20 +178,46 @@ final class Chunks {
 
     private void copy(int index) {
         ChunkPart part = Objects.requireNonNull(parts[index]);
-        if (!sink.isWanted()) {
-            return;
-        }
         try {
-            MemorySegment copy = sink.memory(part.capacity());
-            MemorySegment.copy(chunks[index], 0, copy, 0, part.used());
-            sink.save(part, copy);
+            if (sink.isWanted()) {
+                MemorySegment copy = sink.memory(part.capacity());
+                MemorySegment.copy(chunks[index], 0, copy, 0, part.used());
+                ReplacedWords kept = replaced[index];
+                if (kept != null) {
+                    kept.rewind(copy);
+                }
+                assert checksum(copy, part) == part.checksum
+                        : Invariants.broken("a chunk is saved as it was at the cut");
+                sink.save(part, copy);
+            }
         } catch (OutOfMemoryError e) { // the snapshot fails, not the handler that is about to write
             sink.fail(e);
+        } finally {
+            forgetReplaced(index);
         }
     }
 
+    private void forgetReplaced(int index) {
+        ReplacedWords kept = replaced[index];
+        if (kept != null) {
+            replaced[index] = null;
+            kept.release();
+        }
+    }
+
+    private static int checksum(MemorySegment bytes, ChunkPart part) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.asSlice(0, part.used()).asByteBuffer());
+        return (int) crc.getValue();
+    }
+
+    private static boolean noteChecksum(MemorySegment chunk, ChunkPart part) {
+        part.checksum = checksum(chunk, part);
+        return true;
+    }
+
     /**
-     * The parts of a snapshot taken now. From now on, chunks are copied before they are written.
+     * The parts of a snapshot taken now. From now on, what writes replace is kept until its chunk is saved.
      *
      * @param name prefix of the names of the parts
      * @param count number of elements in use, starting with 0
@@ -159,6 +232,7 @@ final class Chunks {
         for (int i = 0; i < chunks.length; i++) {
             long used = Math.min(saved - ((long) i << shift), 1L << shift) * elementBytes;
             ChunkPart before = parts[i];
+            forgetReplaced(i); // of a snapshot that has failed
             if (used <= 0) {
                 guards[i] = writable();
                 parts[i] = null;
@@ -172,6 +246,7 @@ final class Chunks {
             } else {
                 guards[i] = PENDING;
                 part = new ChunkPart(name, i, chunks[i].byteSize(), used, chunks[i].byteSize() == fullBytes);
+                assert noteChecksum(chunks[i], part);
             }
             parts[i] = part;
             image.add(part);
@@ -211,7 +286,7 @@ final class Chunks {
     }
 
     /**
-     * Gives the current snapshot a chunk that has not been written since the cut.
+     * Gives the current snapshot a chunk that it still needs.
      *
      * @return whether there was one
      */
@@ -220,7 +295,9 @@ final class Chunks {
             int index = nextPending++;
             if (guards[index] == PENDING) {
                 ChunkPart part = Objects.requireNonNull(parts[index]);
-                if (sink.borrow(part, chunks[index])) {
+                if (part.isOutdated()) { // it differs from what is saved, so it can be neither lent nor linked
+                    open(index);
+                } else if (sink.borrow(part, chunks[index])) {
                     guards[index] = LENT;
                 } else {
                     copy(index);
@@ -346,6 +423,7 @@ final class Chunks {
         chunks = Arrays.copyOf(chunks, length);
         guards = Arrays.copyOf(guards, length);
         parts = Arrays.copyOf(parts, length);
+        replaced = Arrays.copyOf(replaced, length);
     }
 
     private long elements(MemorySegment chunk) {
@@ -412,14 +490,20 @@ final class Chunks {
         trim(count);
     }
 
+    /** A chunk in which a commit is about to set words. */
+    MemorySegment restoring(int index) {
+        touchUnmarked(index << shift); // else the next snapshot would link the stale file
+        return chunks[index];
+    }
+
     /** Sets bits of a word, unless there is no room for it: then its element had been removed by the cut. */
     void restoreWord(long word, long value, long bits) {
         int index = (int) (word / chunkWords());
         long inChunk = word - index * chunkWords();
         if (inChunk < wordsIn(index)) {
-            touchUnmarked(index << shift); // else the next snapshot would link the stale file
+            MemorySegment chunk = restoring(index);
             long offset = inChunk * Long.BYTES;
-            chunks[index].set(RowAccess.LONG, offset, (chunks[index].get(RowAccess.LONG, offset) & ~bits) | value);
+            chunk.set(RowAccess.LONG, offset, (chunk.get(RowAccess.LONG, offset) & ~bits) | value);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -43,6 +44,7 @@ public final class DirtyWords {
     /** Large arrays outlast so many cuts that hardly use them, as broadcasts alternate with small changes. */
     private static final int SPARSE_CUTS = 256;
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final ValueLayout STORED_WORD = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
 
     private final TrackingBudget budget;
     private @Nullable Chunks[] tables = new Chunks[0];
@@ -226,7 +228,12 @@ public final class DirtyWords {
             int length = span & 0xF;
             long bits = length == 0 ? -1L : -1L >>> (Long.SIZE - length * Byte.SIZE) << shift;
             Chunks target = targets[table(key)];
-            for (long first = key & ~(-1L << TABLE_SHIFT); mask != 0; mask &= mask - 1) {
+            long first = key & ~(-1L << TABLE_SHIFT);
+            if (target != null && length == Long.BYTES && step(key, target) == 1
+                    && copyWords(section, target, first, mask)) {
+                continue;
+            }
+            for (; mask != 0; mask &= mask - 1) {
                 long value = read(section, length) << shift;
                 if (target != null) {
                     long word = first + (long) Long.numberOfTrailingZeros(mask) * step(key, target);
@@ -234,6 +241,29 @@ public final class DirtyWords {
                 }
             }
         }
+    }
+
+    /**
+     * Applies a page of neighbouring, whole words by a copy for each run of them. Texts and lists have such pages, and so
+     * most of a long log. Returns false, having done nothing, unless all of them lie in one chunk.
+     */
+    private static boolean copyWords(ByteBuffer section, Chunks target, long first, long mask) {
+        int index = (int) (first / target.chunkWords());
+        long inChunk = first - index * target.chunkWords();
+        if (inChunk + PAGE - Long.numberOfLeadingZeros(mask) > target.wordsIn(index) || mask == 0) {
+            return false;
+        }
+        MemorySegment chunk = target.restoring(index);
+        MemorySegment words = MemorySegment.ofBuffer(section);
+        long at = 0;
+        for (long rest = mask; rest != 0; rest &= rest + Long.lowestOneBit(rest)) {
+            int from = Long.numberOfTrailingZeros(rest);
+            int count = Long.numberOfTrailingZeros(~(rest >>> from));
+            MemorySegment.copy(words, STORED_WORD, at, chunk, RowAccess.LONG, (inChunk + from) * Long.BYTES, count);
+            at += (long) count * Long.BYTES;
+        }
+        section.position(section.position() + (int) at);
+        return true;
     }
 
     private static long read(ByteBuffer section, int bytes) {

@@ -143,12 +143,20 @@ public final class FieldIndex {
             clear();
         }
         int work = 0;
-        for (; work < most && table.size() > count; work++) {
-            table.removeLast();
+        while (work < most && table.size() > count) {
+            work += 1 + table.shed(table.size() - 1, count, most - work);
+            if (work <= most) { // otherwise the row may have more to shed
+                table.removeLast();
+            }
         }
         while (work < most && marked.count() > 0) {
             int row = marked.take();
-            work += row < table.size() ? table.update(row) : 1;
+            work += row < table.size() ? table.shed(row, count, most - work) : 0;
+            if (work >= most) {
+                marked.add(row);
+            } else {
+                work += row < table.size() ? table.update(row) : 1;
+            }
         }
         while (work < most && table.unfinished() > 0) {
             work += table.finishOne();

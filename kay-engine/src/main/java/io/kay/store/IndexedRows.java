@@ -17,6 +17,16 @@ interface IndexedRows {
     /** Learns that a row may have changed. */
     int update(int row);
 
+    /**
+     * Drops a part of what it knows of a large value that a row has lost, which {@link #update} or {@link #removeLast}
+     * would do at once. Returns the work, which is less than {@code most} only if nothing is left.
+     *
+     * @param rows the number of instances; a row from there on has lost all its values
+     */
+    default int shed(int row, int rows, int most) {
+        return 0;
+    }
+
     /** The number of updates that are only begun. */
     default int unfinished() {
         return 0;

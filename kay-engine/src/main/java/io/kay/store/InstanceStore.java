@@ -217,10 +217,20 @@ public final class InstanceStore implements Rows {
     /** Announces writes to a row, up to the next cut, {@link #touchOnly} or {@link #settle}. */
     public void touch(int row) {
         if (!rows.isOpen(row)) {
-            rows.touchUnmarked(row);
+            touchUnmarked(row);
             if (changes != null) {
                 changes.touched.add(row);
             }
+        }
+    }
+
+    private void touchUnmarked(int row) {
+        if (!columnar || !rows.isPending(row)) {
+            rows.touchUnmarked(row, offset(row), layout.stride());
+            return;
+        }
+        for (int at = 0; at < layout.stride(); at += Long.BYTES) {
+            rows.touchUnmarked(row, offset(row) + layout.distance(at), Long.BYTES);
         }
     }
 
@@ -236,7 +246,11 @@ public final class InstanceStore implements Rows {
      * @return how many of them may be written, at least 1
      */
     public int touchOnly(int first, int number) {
-        rows.touchUnmarked(first);
+        if (number == 1) {
+            touchUnmarked(first);
+        } else { // a broadcast is about to replace the whole chunk
+            rows.touchUnmarked(first);
+        }
         return changes == null ? number : changes.touched.replaceBy(first, number);
     }
 
@@ -244,7 +258,7 @@ public final class InstanceStore implements Rows {
     void touchLate(long id) {
         int row = find(id);
         if (row != NONE) {
-            rows.touchUnmarked(row);
+            touchUnmarked(row);
             if (changes != null) {
                 changes.touched.markWhole(row);
             }
@@ -264,8 +278,8 @@ public final class InstanceStore implements Rows {
     }
 
     /** Whether {@link #touch} will copy the chunk of a row for a snapshot. That takes as long as thousands of messages. */
-    public boolean isPending(int row) {
-        return rows.isPending(row);
+    public boolean willCopy(int row) {
+        return rows.willCopy(row, columnar ? 2L * layout.stride() : layout.stride());
     }
 
     /** The id of the instance in a row. */
@@ -366,7 +380,7 @@ public final class InstanceStore implements Rows {
         }
         int row = count;
         rows.ensure(row + 1);
-        rows.touchUnmarked(row);
+        touchUnmarked(row);
         if (changes != null) { // nothing stored has the bytes of new room, so comparing would miss some
             changes.touched.markWhole(row);
         }
@@ -469,7 +483,7 @@ public final class InstanceStore implements Rows {
     // Snapshots
 
     /**
-     * Captures the current instances. From now on, chunks of this image are copied before they are written.
+     * Captures the current instances. Later writes do not change what the snapshot gets.
      *
      * @param name prefix of the names of all parts
      */
@@ -486,7 +500,7 @@ public final class InstanceStore implements Rows {
     }
 
     /**
-     * Copies one more part of the image that has not been written since the cut.
+     * Gives the snapshot one more part of the image.
      *
      * @return whether there was one
      */

@@ -18,10 +18,10 @@ import io.kay.state.RowAccess;
  * <p>A segment has 1,024 entries of a long. The first one counts the others that are in use. Those hold the row + 1
  * in the upper half and the hash in the lower one; 0 is free.
  */
-final class KeyIndex {
+public final class KeyIndex {
 
     /** Instead of a position: there is no other entry with this hash. */
-    static final long NONE = -1;
+    public static final long NONE = -1;
 
     private static final int SEGMENT_BITS = 10;
     private static final int PLACES = (1 << SEGMENT_BITS) - 1;
@@ -42,7 +42,7 @@ final class KeyIndex {
     /** Number of segments. */
     private int count;
 
-    KeyIndex(ChunkStorage storage) {
+    public KeyIndex(ChunkStorage storage) {
         segments = new Chunks(storage, Long.BYTES << SEGMENT_BITS);
         directory = new Chunks(storage, Integer.BYTES);
     }
@@ -50,7 +50,7 @@ final class KeyIndex {
     // Finding: a position is a segment number and a place in it
 
     /** The position of the first entry with a hash, or {@link #NONE}. */
-    long first(int hash) {
+    public long first(int hash) {
         if (count == 0) {
             return NONE;
         }
@@ -63,7 +63,7 @@ final class KeyIndex {
     }
 
     /** The position of the next entry with a hash, or {@link #NONE}. */
-    long next(long position, int hash) {
+    public long next(long position, int hash) {
         return same(hash, following(position));
     }
 
@@ -79,7 +79,7 @@ final class KeyIndex {
     }
 
     /** The row of an entry. */
-    int row(long position) {
+    public int row(long position) {
         return (int) (get(position) >>> Integer.SIZE) - 1;
     }
 
@@ -131,7 +131,16 @@ final class KeyIndex {
     // Changing
 
     /** Adds an entry. Returns false if too many keys have nearly the same hash, which happens only by intent. */
-    boolean add(int hash, int row) {
+    public boolean add(int hash, int row) {
+        boolean fits = reserve(hash);
+        if (fits) {
+            put(segmentOf(hash), hash, entry(hash, row));
+        }
+        return fits;
+    }
+
+    /** Makes room, so that the next {@link #add} of this hash takes no memory. Returns what that will return. */
+    public boolean reserve(int hash) {
         if (count == 0) {
             directory.ensure(1);
             segment(0, addSegment());
@@ -140,11 +149,7 @@ final class KeyIndex {
         while (get(head(segment)) >= FULL && divide(segment, hash)) {
             segment = segmentOf(hash);
         }
-        if (get(head(segment)) == MOST) {
-            return false;
-        }
-        put(segment, hash, entry(hash, row));
-        return true;
+        return get(head(segment)) < MOST;
     }
 
     private static long entry(int hash, int row) {
@@ -238,7 +243,7 @@ final class KeyIndex {
     }
 
     /** The instance in one row has moved to another one. */
-    void moved(int hash, int from, int to) {
+    public void moved(int hash, int from, int to) {
         long position = position(hash, from);
         if (position == NONE) { // its birth has failed
             return;
@@ -247,7 +252,7 @@ final class KeyIndex {
     }
 
     /** Removes the entry of a row. Those behind it move up, so that a search still finds them (Knuth, 6.4 R). */
-    void remove(int hash, int row) {
+    public void remove(int hash, int row) {
         long hole = position(hash, row);
         if (hole == NONE) { // its birth has failed
             return;
@@ -285,7 +290,7 @@ final class KeyIndex {
     }
 
     /** Removes all entries and gives back the memory. */
-    void clear() {
+    public void clear() {
         segments.trim(0);
         directory.trim(0);
         count = 0;
@@ -311,7 +316,7 @@ final class KeyIndex {
         count = image.count();
     }
 
-    long bytes() {
+    public long bytes() {
         return segments.bytes() + directory.bytes();
     }
 

@@ -173,6 +173,24 @@ final class RowsByElement implements IndexedRows, HashedRows {
         removeAfter(row, previous);
     }
 
+    @Override
+    public int shed(int row, int rows, int most) {
+        IndexedLeaves leaves = leavesOf(row);
+        if (leaves == null || (row < rows && list.hasPages(row))) {
+            return 0;
+        }
+        leaves.allMarked = true; // the row may get pages again before all is shed
+        int work = 0;
+        for (int slot = 0; slot < leaves.slots() && work < most; slot++) {
+            if (leaves.firstPosting(slot) != NONE) {
+                int before = postings.size();
+                removeAfter(row, anchorOf(slot));
+                work += 1 + (before - postings.size()) / ELEMENTS_PER_ROW;
+            }
+        }
+        return work;
+    }
+
     /** A few rows may have most of the postings. */
     @Override
     public boolean isFasterAnew(int rows) {

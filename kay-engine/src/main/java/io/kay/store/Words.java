@@ -101,7 +101,7 @@ public final class Words {
         return chunks.bytes();
     }
 
-    /** The first words at a cut. From now on their chunks are copied before they are written. */
+    /** The first words at a cut. Later writes do not change what the snapshot gets. */
     public ChunkImage image(String name, int count, ChunkSink sink) {
         return chunks.image(name, count, sink);
     }

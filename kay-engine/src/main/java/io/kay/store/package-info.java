@@ -10,9 +10,11 @@
  * <p><b>Chunks.</b> All are mapped, so that they are segments of one class: large ones individually, small ones as
  * parts of a mapped piece, and those of a snapshot from its files. Each has a guard, a byte that belongs to the owner.
  * At a cut it becomes pending, unless the chunk is unchanged since it was last saved. Every writer checks the guard
- * first ({@code Chunks.touch}): once for a message, or once for up to 16,384 rows of a broadcast. A pending chunk is
- * copied before the write. The owner copies any other pending chunk between turns, one in each, so that messages do not
- * wait until all are copied. A saved chunk stays clean until it is written, and the next snapshot links clean chunks.
+ * first ({@code Chunks.touch}): once for a message, or once for up to 16,384 rows of a broadcast. A write to a pending
+ * chunk first keeps the words that it replaces ({@code ReplacedWords}). When the snapshot asks for the chunk, the owner
+ * copies it between two turns, and puts these words back into the copy. The chunk is copied at once if they would exceed
+ * a quarter of it, or if a broadcast is about to write all its rows. A
+ * saved chunk stays clean until it is written, and the next snapshot links clean chunks.
  *
  * <p><b>Unused bytes are zero.</b> Whoever frees or shortens a tail, a text or the body of a timer clears it, after the
  * undo has saved it. What lies behind the last element is not saved, so a chunk that has lost elements is not linked.

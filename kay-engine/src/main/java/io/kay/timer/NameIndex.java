@@ -1,109 +1,63 @@
 package io.kay.timer;
 
+import io.kay.guard.Invariants;
 import io.kay.store.ChunkStorage;
-import io.kay.store.Words;
+import io.kay.store.KeyIndex;
 
-/**
- * Finds the row of a named timer, by linear probing. A slot has the hash of the name in its upper half and the row plus
- * one in the lower; 0 is empty. One thread at a time.
- */
+/** Finds the row of a named timer. It is derived from the rows, and in no snapshot. One thread at a time. */
 final class NameIndex {
 
     private final TimerRows rows;
-    private final Words slots;
-    /** A power of two, or 0. */
-    private int size;
-    private int used;
+    private final KeyIndex index;
 
     NameIndex(ChunkStorage storage, TimerRows rows) {
         this.rows = rows;
-        this.slots = new Words(storage);
+        this.index = new KeyIndex(storage);
     }
 
     int find(String name, int hash) {
-        for (int slot = hash & (size - 1); used > 0 && slots.get(slot) != 0; slot = next(slot)) {
-            int row = (int) slots.get(slot) - 1;
-            if (hash(slots.get(slot)) == hash && rows.name(row).equals(name)) {
-                return row;
+        for (long entry = index.first(hash); entry != KeyIndex.NONE; entry = index.next(entry, hash)) {
+            if (rows.name(index.row(entry)).equals(name)) {
+                return index.row(entry);
             }
         }
         return TimerTable.NONE;
     }
 
-    /** Makes room for one more name. */
-    void reserve() {
-        if (used >= size - size / 4) {
-            rebuild(Math.max(Words.GROUP, 2 * size));
+    /**
+     * Makes room for one more name.
+     *
+     * @throws OutOfMemoryError if there is none
+     */
+    void reserve(String name) {
+        if (!index.reserve((int) TimerNames.hash(name))) {
+            throw new OutOfMemoryError("No room for a named timer, as too many names in its partition have nearly the"
+                    + " same hash. They were chosen to do harm; cancel those timers");
         }
     }
 
     void add(int row) {
-        int hash = rows.nameHash(row);
-        slots.set(slotOf(hash, 0), entry(hash, row));
-        used++;
+        boolean added = index.add(rows.nameHash(row), row);
+        assert added : Invariants.broken("a name is added only after its room is reserved");
     }
 
     /** A timer has moved to another row. */
     void moved(int from, int to) {
-        int hash = rows.nameHash(to);
-        slots.set(slotOf(hash, entry(hash, from)), entry(hash, to));
+        index.moved(rows.nameHash(to), from, to);
     }
 
     void remove(int row) {
-        int hash = rows.nameHash(row);
-        int hole = slotOf(hash, entry(hash, row));
-        for (int slot = next(hole); slots.get(slot) != 0; slot = next(slot)) {
-            long entry = slots.get(slot);
-            if (((slot - hash(entry)) & (size - 1)) >= ((slot - hole) & (size - 1))) { // its probe passes the hole
-                slots.set(hole, entry);
-                hole = slot;
-            }
-        }
-        slots.set(hole, 0);
-        used--;
+        index.remove(rows.nameHash(row), row);
     }
 
-    /** Releases what the remaining names do not need. */
+    /** Gives the memory back if no timer is left. Until then, later names use it again. */
     void trim() {
-        if (size > Words.GROUP && used < size / 8) {
-            rebuild(used == 0 ? 0 : Math.max(Words.GROUP, 4 * Integer.highestOneBit(used)));
+        if (rows.count() == 0) {
+            index.clear();
         }
     }
 
     long bytes() {
-        return slots.bytes();
-    }
-
-    private void rebuild(int newSize) {
-        slots.ensure(newSize);
-        slots.trim(newSize);
-        slots.fill(0, newSize, 0);
-        size = newSize;
-        used = 0;
-        for (int row = 0; row < rows.count(); row++) {
-            if (!rows.isFree(row) && !rows.isEnding(row)) {
-                add(row);
-            }
-        }
-    }
-
-    private int slotOf(int hash, long entry) {
-        int slot = hash & (size - 1);
-        while (slots.get(slot) != entry) {
-            slot = next(slot);
-        }
-        return slot;
-    }
-
-    private int next(int slot) {
-        return (slot + 1) & (size - 1);
-    }
-
-    private static long entry(int hash, int row) {
-        return (long) hash << Integer.SIZE | (row + 1);
-    }
-
-    private static int hash(long entry) {
-        return (int) (entry >>> Integer.SIZE);
+        return index.bytes();
     }
 }

@@ -102,8 +102,8 @@ final class TimerTable {
     private void allocate(TimerSpec spec) {
         rows.reserve(spec);
         tree.ensure(rows.count() / GROUP + 1);
-        if (named) {
-            names.reserve();
+        if (spec.name() != null) {
+            names.reserve(spec.name());
         }
     }
 

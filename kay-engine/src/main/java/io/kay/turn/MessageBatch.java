@@ -138,7 +138,7 @@ public final class MessageBatch {
         for (int i = 0; i < count; i++) {
             int row = rows[i] == InstanceStore.NONE ? byKey(block, i) : rows[i];
             if (row != InstanceStore.NONE && writes(handlers[i])) {
-                if (store.isPending(row) && i + 1 < count) {
+                if (store.willCopy(row) && i + 1 < count) {
                     count = i + 1;
                     end = offsets[count];
                 }

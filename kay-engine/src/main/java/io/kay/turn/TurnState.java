@@ -37,6 +37,9 @@ import io.kay.timer.PartitionTime;
  */
 public final class TurnState {
 
+    /** So many entries of a table take a few milliseconds. */
+    private static final int ENTRIES_PER_TURN = 32_768;
+
     private final Mailbox mailbox;
     private final RegisteredType<?> type;
     private final Counters counters;
@@ -60,6 +63,8 @@ public final class TurnState {
     /** The handler call that read the wall clock last: its message within a batch, and its instance. */
     private int timedMessage;
     private long timedInstance;
+    /** The entries of tables that this turn has gone through. */
+    private long spent;
     @Nullable TransactionHooks transactions;
 
     public TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
@@ -93,6 +98,7 @@ public final class TurnState {
             runner = worker;
             dispatcher().runBy(worker.safepoint());
         }
+        spent = 0;
         dispatcher().reached(0);
         cause.beginTurn(worker);
         watermark.beginTurn(worker);
@@ -271,6 +277,16 @@ public final class TurnState {
     /** Whether tasks that may change something are to run between two turns. */
     public boolean hasTasks() {
         return mailbox.tasks().hasChanges();
+    }
+
+    /** Counts upkeep that the number of messages does not show: the entries of a table that were read or moved. */
+    public void spend(int entries) {
+        spent += entries;
+    }
+
+    /** Whether the turn has done so much upkeep that it should end, as the worker's other partitions wait. */
+    public boolean isSpent() {
+        return spent >= ENTRIES_PER_TURN;
     }
 
     /** The bytes of a row before the current or last handler call, which must be on this row. */

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Pace;
 
 /**
  * One pod's connection to a simulated database. One statement at a time writes for all claims, in three steps: it is
@@ -283,7 +284,11 @@ final class SteppedStore {
         }
 
         @Override
-        public void uploadThin(Path snapshot, long position) {
+        public void upload(Path snapshot, long position, boolean thin, Pace pace) {
+            if (!thin) {
+                upload(snapshot, position);
+                return;
+            }
             RoundEvent fault = thinFault;
             thinFault = null;
             if (fault != RoundEvent.A_CRASH_BEFORE_A_THIN_SNAPSHOT_IS_STORED) {

@@ -96,6 +96,25 @@ class TimerTableTest {
     }
 
     @Test
+    void theIndexOfNamesGrowsInSmallStepsAndGoesWithTheLastTimer() {
+        try (ChunkStorage storage = new ChunkStorage(16 << 10)) {
+            TimerTable table = new TimerTable(storage, true);
+            for (int i = 1; i <= 50_000; i++) {
+                long before = table.bytes();
+                add(table, new TimerSpec("name " + i, Repeat.ONCE, 0, 1, (short) 1, new byte[8]), i, i);
+                assertThat(table.bytes() - before).isLessThan(128 << 10);
+            }
+
+            while (table.live() > 0) {
+                table.remove(table.first());
+            }
+            table.compact(1);
+
+            assertThat(table.bytes()).isLessThan(128 << 10);
+        }
+    }
+
+    @Test
     void atTheMemoryLimitEndedTimersMakeRoomForNewOnes() {
         try (ChunkStorage storage = new ChunkStorage(16 << 10, _ -> {
         }, () -> 2 << 20)) {

@@ -6,6 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,6 +80,7 @@ class MessageBatchTest {
         Block block = messagesTo(0, 1, ofChunk, 2 * ofChunk, 2, 3 * ofChunk, 4 * ofChunk);
 
         store.image("rows", snapshot);
+        IntStream.range(0, 5).forEach(chunk -> replaceUntilFull(chunk * ofChunk));
 
         List<Integer> batches = new ArrayList<>();
         for (int offset = block.readOffset(); offset < block.end(); offset = batch.end(batches.getLast() - 1)) {
@@ -93,9 +95,28 @@ class MessageBatchTest {
         Block block = messagesTo(0, 1, 2);
 
         store.image("rows", snapshot);
+        replaceUntilFull(0);
         batch.decode(block, block.readOffset(), MessageBatch.MAX);
 
         assertThat(copied).hasSize(1);
+    }
+
+    @Test
+    void aBatchGoesOnWhileItsChunksKeepWhatItReplaces() {
+        int ofChunk = store.contiguous(0);
+        Block block = messagesTo(0, 1, ofChunk, 2 * ofChunk, 2, 3 * ofChunk);
+
+        store.image("rows", snapshot);
+
+        assertThat(batch.decode(block, block.readOffset(), MessageBatch.MAX)).isEqualTo(6);
+        assertThat(copied).isEmpty();
+    }
+
+    /** Afterwards the next write to the chunk that begins with a row has it copied. */
+    private void replaceUntilFull(int first) {
+        for (int row = first + 3; !store.willCopy(row); row++) {
+            store.touch(row);
+        }
     }
 
     @Test

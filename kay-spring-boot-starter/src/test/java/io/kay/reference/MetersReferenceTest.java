@@ -35,7 +35,7 @@ import io.kay.observation.KayObservationDocumentation;
 class MetersReferenceTest {
 
     /** The tags whose values kay fixes. Those of the others come from the application. */
-    private static final Set<String> CHOICES = Set.of("cause", "direction", "outcome", "reason");
+    private static final Set<String> CHOICES = Set.of("cause", "direction", "outcome", "phase", "reason");
 
     private final GeneratedPage page = new GeneratedPage("meters.md");
 

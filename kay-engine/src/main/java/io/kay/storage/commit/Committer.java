@@ -27,6 +27,7 @@ import io.kay.guard.Interrupts;
 import io.kay.guard.Invariants;
 import io.kay.lifecycle.TimeSource;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Pace;
 import io.kay.storage.commit.State.Appending;
 import io.kay.storage.commit.State.AwaitingSnapshot;
 import io.kay.storage.commit.State.Closed;
@@ -67,6 +68,8 @@ public final class Committer {
     private static final Logger LOG = LoggerFactory.getLogger(Committer.class);
     private static final int MAX_BYTES =
             (int) Math.min(CommitLog.MAX_COMMIT_BYTES, Runtime.getRuntime().maxMemory() / 8);
+    /** A commit that takes longer from its cut to the disk has waited behind other writes. */
+    private static final long SLOW_NANOS = 100_000_000;
 
     private final int domain;
     private final Commits commits;
@@ -90,6 +93,7 @@ public final class Committer {
     private final AtomicLong pauseNanos = new AtomicLong();
     private final AtomicLong flushNanos = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
+    private final AtomicLong slow = new AtomicLong();
 
     /** Guards the rest and each cut; taken before the locks of a cut. Fair, or a snapshot might never get it. */
     private final ReentrantLock lock = new ReentrantLock(true);
@@ -106,6 +110,7 @@ public final class Committer {
     private volatile Commits.@Nullable Demand rounds;
     /** Whether the next cut is left to {@link #step}, as the workers did not stand in time for a round. */
     private boolean leftBehind;
+    private long cutAt;
     private long appendedAt;
 
     /** How far the system is, whatever the state of its log. */
@@ -183,6 +188,21 @@ public final class Committer {
     /** The size of the commits that a restart needs. */
     public long loggedBytes() {
         return budget.kept().bytes();
+    }
+
+    /** The size of all commits of this run. */
+    public long writtenBytes() {
+        return budget.written();
+    }
+
+    /** How many commits of this run have taken so long that background work should yield. */
+    public long slowCommits() {
+        return slow.get();
+    }
+
+    /** Whether commits wait for a snapshot, or soon will. */
+    public boolean needsSnapshotSoon() {
+        return !state.hasLog() || budget.isRunningOut();
     }
 
     public CommitStatistics statistics() {
@@ -333,6 +353,7 @@ public final class Committer {
         assert !state.isStoring() : Invariants.broken("a commit is flushed before the next one is cut");
         long number = commits.open();
         leftBehind = false;
+        cutAt = time.nanoTime();
         schedule.cutMade();
         commits.beginCut();
         try {
@@ -397,6 +418,9 @@ public final class Committer {
     }
 
     private void stored() {
+        if (time.nanoTime() - cutAt > SLOW_NANOS) {
+            slow.incrementAndGet();
+        }
         flushed = commits.open() - 1;
         enter(new Appending());
     }
@@ -659,15 +683,11 @@ public final class Committer {
     }
 
     /** Uploads a snapshot, which counts only once the remote store has it. The thread of the cut calls this. */
-    public void uploadSnapshot(String name) {
+    public void uploadSnapshot(String name, Pace pace) {
         if (claim != null) {
             try {
                 SnapshotCommit commit = Objects.requireNonNull(snapshot);
-                if (commit.thin) {
-                    claim.uploadThin(directory.complete(name), commit.position());
-                } else {
-                    claim.upload(directory.complete(name), commit.position());
-                }
+                claim.upload(directory.complete(name), commit.position(), commit.thin, pace);
             } catch (RuntimeException | Error e) {
                 directory.tryRemove(directory.complete(name));
                 throw e;

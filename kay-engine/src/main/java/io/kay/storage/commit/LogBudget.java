@@ -25,8 +25,8 @@ final class LogBudget {
     private volatile long written;
     private volatile LogSize kept = LogSize.EMPTY;
     private long looked;
-    private long budget = SMALLEST;
-    private long room = Long.MAX_VALUE;
+    private volatile long budget = SMALLEST;
+    private volatile long room = Long.MAX_VALUE;
 
     LogBudget(SnapshotDirectory directory, LongSupplier stateBytes) {
         this.directory = directory;
@@ -78,6 +78,11 @@ final class LogBudget {
 
     boolean wantsSnapshot() {
         return kept.bytes() > Math.min(budget, room);
+    }
+
+    /** Whether a snapshot must hurry, so that the log exhausts neither its budget nor the disk. */
+    boolean isRunningOut() {
+        return kept.bytes() > Math.min(OVERDRAFT / 2 * budget, room);
     }
 
     /** Whether further commits must wait for a snapshot. */

@@ -29,6 +29,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.remote.Pace;
+
 /**
  * All calls that snapshots and journals make to the file system. Only the owner can read the files it creates, from the
  * first moment on; file systems without permissions are left alone. Any thread.
@@ -174,6 +176,12 @@ public class Disk {
         file.force(false);
     }
 
+    /** Has the disk write the content of a file now, even in a cache, so that it need not write much at once later. */
+    public void writeBack(FileChannel file) throws IOException {
+        before(Call.FORCE);
+        file.force(false);
+    }
+
     /** Returns once mapped content is on disk. */
     public void force(MemorySegment mapped) throws IOException {
         before(Call.FORCE);
@@ -233,10 +241,18 @@ public class Disk {
 
     /** Removes all files that can be removed, and then throws the first failure. */
     public void deleteAll(List<Path> files) throws IOException {
+        deleteAll(files, Pace.FULL_SPEED);
+    }
+
+    /** The same, with a step for each file. */
+    public void deleteAll(List<Path> files, Pace pace) throws IOException {
         IOException first = null;
+        pace.expect(files.stream().mapToLong(file -> file.toFile().length()).sum());
         for (Path file : files) {
             try {
+                long bytes = file.toFile().length();
                 deleteIfExists(file);
+                pace.step(bytes);
             } catch (IOException e) {
                 first = first == null ? e : first;
             }
@@ -248,8 +264,13 @@ public class Disk {
 
     /** Removes a directory and everything in it, as {@link #deleteAll} does. */
     public void deleteTree(Path tree) throws IOException {
+        deleteTree(tree, Pace.FULL_SPEED);
+    }
+
+    /** The same, with a step for each file. */
+    public void deleteTree(Path tree, Pace pace) throws IOException {
         try (Stream<Path> entries = Files.walk(tree)) {
-            deleteAll(entries.sorted(Comparator.reverseOrder()).toList());
+            deleteAll(entries.sorted(Comparator.reverseOrder()).toList(), pace);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

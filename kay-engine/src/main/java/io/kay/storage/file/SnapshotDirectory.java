@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Pace;
 
 /**
  * The directory of one system's snapshots, locked against other processes while it is open. Each snapshot is a
@@ -300,29 +301,33 @@ public final class SnapshotDirectory implements AutoCloseable {
      * Removes all but the newest snapshots, and what earlier removals left. The snapshot of this name always stays, and
      * so do pinned ones. No snapshot may be under way.
      */
-    public void keep(int count, String name) throws IOException {
+    public void keep(int count, String name, Pace pace) throws IOException {
         for (Path entry : disk.list(path)) {
             if (number(entry) == 0 && number(whole(entry)) > 0) {
-                tryRemove(entry);
+                tryRemove(entry, pace);
             }
         }
         List<Path> all = snapshots();
         for (Path old : all.subList(0, Math.max(0, all.size() - count))) {
             if (!old.getFileName().toString().equals(name) && !Files.exists(old.resolve(PINNED))) {
-                tryRemove(old);
+                tryRemove(old, pace);
             }
         }
     }
 
     /** Removes as much of an entry as possible. Windows and NFS hold on to files that are mapped or open. */
     public void tryRemove(Path entry) {
+        tryRemove(entry, Pace.FULL_SPEED);
+    }
+
+    private void tryRemove(Path entry, Pace pace) {
         try {
             Path doomed = entry;
             if (number(entry) > 0) { // renamed first: half a snapshot must not look complete
                 doomed = path.resolve(entry.getFileName() + HALF);
                 disk.move(entry, doomed);
             }
-            disk.deleteTree(doomed);
+            disk.deleteTree(doomed, pace);
             unremoved.remove(whole(entry));
         } catch (IOException e) {
             if (unremoved.add(whole(entry))) {

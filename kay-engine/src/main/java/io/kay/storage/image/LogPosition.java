@@ -3,6 +3,7 @@ package io.kay.storage.image;
 import java.nio.ByteBuffer;
 
 import io.kay.journal.JournalContents;
+import io.kay.remote.Pace;
 import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.SnapshotWriter;
@@ -71,8 +72,13 @@ public final class LogPosition implements AtCut {
 
     @Override
     public void complete(long snapshot) {
+        // calls may wait for this, so the files are removed afterwards
+    }
+
+    /** Removes the files that the last snapshot has made obsolete. It must be complete. */
+    public void removeObsolete(Pace pace) {
         if (!afterCut.expected()) {
-            JournalContents.remove(directory, afterCut.file());
+            JournalContents.remove(directory, afterCut.file(), pace);
         }
     }
 }

@@ -67,6 +67,13 @@ final class CommitFile {
         disk.deleteIfExists(unfinished);
     }
 
+    /** Opens a file again that was closed after a flush. */
+    static CommitFile resume(Disk disk, Path path, CommitFormat format, int end) throws IOException {
+        CommitFile file = new CommitFile(disk, path, format);
+        file.end = end;
+        return file;
+    }
+
     long number() {
         return format.number();
     }
@@ -87,6 +94,15 @@ final class CommitFile {
                 disk.write(channel, zeros.clear().limit(PAGE - size % PAGE), size);
             }
         }
+    }
+
+    /** As {@link #append(ByteBuffer)} for a commit that no flush of its own follows, so the file need not grow ahead. */
+    void appendCopy(ByteBuffer commit) throws IOException {
+        disk.write(channel, format.recordHeader(end, commit), end);
+        end += CommitFormat.RECORD_HEADER;
+        int at = end;
+        end += commit.remaining();
+        disk.write(channel, commit, at);
     }
 
     void append(int kind, long value) throws IOException {

@@ -15,19 +15,22 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.ObjIntConsumer;
 
+import io.kay.remote.Pace;
 import io.kay.storage.file.Checksum;
 import io.kay.storage.file.Disk;
 import io.kay.store.ChunkPart;
 
 /**
- * Writes each chunk to its own file and forces it to disk, several at a time. A single thread that waits for one file
- * at a time would leave the disk mostly idle. One thread uses this object; the others see only their chunk.
+ * Writes each chunk to its own file and forces it to disk, at the pace of the snapshot. In a hurry it writes several at a
+ * time, as a single thread that waits for one file at a time would leave the disk mostly idle. One
+ * thread uses this object; the others see only their chunk.
  */
 final class ChunkFiles {
 
     private final Disk disk;
     private final SpareFiles spares;
     private final Executor threads;
+    private final Pace pace;
     /**
      * A permit for each core. If more threads filled files, they would all finish late and together, and the disk would be idle
      * until then.
@@ -45,7 +48,8 @@ final class ChunkFiles {
      *
      * @param threads write the files; if all are busy, the caller writes the file itself
      */
-    ChunkFiles(Disk disk, SpareFiles spares, Executor threads) {
+    ChunkFiles(Disk disk, SpareFiles spares, Executor threads, Pace pace) {
+        this.pace = pace;
         this.spares = spares;
         this.disk = disk;
         this.threads = threads;
@@ -60,10 +64,16 @@ final class ChunkFiles {
      */
     void write(Path file, ChunkPart part, MemorySegment content, Runnable done) throws IOException {
         filling.acquireUninterruptibly();
-        all.add(new Writing(part, begin(() -> save(file, part, content, () -> {
+        Runnable filled = () -> {
             filling.release();
             done.run();
-        }))));
+        };
+        if (pace.isHurried()) {
+            all.add(new Writing(part, begin(() -> save(file, part, content, filled, Pace.FULL_SPEED))));
+            pace.step(part.used());
+        } else {
+            all.add(new Writing(part, CompletableFuture.completedFuture(save(file, part, content, filled, pace))));
+        }
         if (failed) {
             await((_, _) -> {});
         }
@@ -82,13 +92,15 @@ final class ChunkFiles {
         return result;
     }
 
-    private int save(Path file, ChunkPart part, MemorySegment content, Runnable filled) throws IOException {
+    private int save(Path file, ChunkPart part, MemorySegment content, Runnable filled, Pace steps) throws IOException {
         boolean isFilled = false;
         Path spare = spares.take(part);
         try (FileChannel own = spare == null ? disk.create(file) : disk.open(spare, StandardOpenOption.WRITE)) {
             ByteBuffer bytes = content.asSlice(0, part.used()).asByteBuffer();
             int crc = Checksum.of(bytes.duplicate());
-            disk.write(own, bytes);
+            PacedWrites writes = new PacedWrites(disk, own, steps);
+            writes.write(bytes);
+            writes.endStep();
             if (part.used() < part.capacity()) { // so that the whole chunk can be mapped
                 disk.write(own, ByteBuffer.allocate(1), part.capacity() - 1);
             }

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
+import io.kay.remote.Pace;
 import io.kay.storage.file.Checksum;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.FileProblems;
@@ -51,6 +52,7 @@ public final class SnapshotWriter {
     private final String name;
     private final Path half;
     private final FileChannel common;
+    private final PacedWrites toCommon;
     private final ChunkFiles chunkFiles;
     /** Files that must still be forced to disk. */
     private final List<Path> files = new ArrayList<>();
@@ -70,14 +72,15 @@ public final class SnapshotWriter {
      * @param earlier the snapshot whose instances a thin one keeps; null for any other
      * @param spares are used instead of new files
      * @param threads write chunks; if all are busy, the caller writes the chunk itself
+     * @param pace gets a step for all that is written
      * @throws SnapshotException if the snapshot cannot be written
      */
     public SnapshotWriter(SnapshotDirectory directory, String name, @Nullable Manifest earlier, SpareFiles spares,
-            Executor threads) {
+            Executor threads, Pace pace) {
         this.directory = directory;
         this.disk = directory.disk();
         this.name = name;
-        this.chunkFiles = new ChunkFiles(disk, spares, threads);
+        this.chunkFiles = new ChunkFiles(disk, spares, threads, pace);
         try {
             half = directory.begin(name);
         } catch (IOException e) {
@@ -90,6 +93,7 @@ public final class SnapshotWriter {
             }
             files.add(half.resolve(earlier == null ? COMMON : THIN));
             common = disk.create(files.getLast());
+            toCommon = new PacedWrites(disk, common, pace);
         } catch (IOException e) {
             removeHalf();
             throw failed(e);
@@ -151,16 +155,16 @@ public final class SnapshotWriter {
         try {
             ByteBuffer bytes = content.asSlice(0, part.used()).asByteBuffer();
             saved(part, commonEnd, Checksum.of(bytes.duplicate()));
-            write(common, bytes);
+            writeCommon(bytes);
             commonEnd += part.used();
         } finally {
             done.run();
         }
     }
 
-    private void write(FileChannel file, ByteBuffer bytes) throws IOException {
+    private void writeCommon(ByteBuffer bytes) throws IOException {
         written += bytes.remaining();
-        disk.write(file, bytes);
+        toCommon.write(bytes);
     }
 
     /**
@@ -219,7 +223,7 @@ public final class SnapshotWriter {
         int length = bytes.remaining();
         sections.add(new Manifest.Section(section, commonEnd, length, Checksum.of(bytes.duplicate())));
         try {
-            write(common, bytes);
+            writeCommon(bytes);
         } catch (IOException e) {
             throw failed(e);
         }
@@ -267,7 +271,7 @@ public final class SnapshotWriter {
 
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
-            SnapshotWriter.this.write(common, ByteBuffer.wrap(bytes, from, length));
+            writeCommon(ByteBuffer.wrap(bytes, from, length));
             commonEnd += length;
         }
     }
@@ -296,21 +300,6 @@ public final class SnapshotWriter {
             directory.complete(half, name);
         } catch (IOException e) {
             throw failed(e);
-        }
-    }
-
-    /**
-     * Removes old snapshots, as far as possible. This snapshot is complete in any case.
-     *
-     * @param count number of snapshots to keep
-     */
-    public void keep(int count) {
-        try {
-            directory.keep(count, name);
-        } catch (IOException | SnapshotException e) {
-            LOG.warn("Snapshot {} is complete, but older ones in {} cannot be removed: {}. The next one tries again",
-                    name,
-                    directory.path().toAbsolutePath(), FileProblems.of(e), e);
         }
     }
 

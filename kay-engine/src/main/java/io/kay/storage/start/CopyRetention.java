@@ -20,6 +20,7 @@ import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.guard.Durations;
 import io.kay.lifecycle.TimeSource;
+import io.kay.remote.Pace;
 import io.kay.remote.StateCopies;
 
 /**
@@ -91,7 +92,12 @@ public final class CopyRetention {
         String name = TIME.format(time.now()) + suffix;
         copies.keep(name, files);
         known.remove(name);
-        known.keySet().stream().filter(other -> other.endsWith(suffix)).skip(1).toList().forEach(this::remove);
+        known.keySet()
+                .stream()
+                .filter(other -> other.endsWith(suffix))
+                .skip(1)
+                .toList()
+                .forEach(other -> remove(other, Pace.FULL_SPEED));
         known.put(name, new Copy(time.nanoTime(), null));
         return copies.place(name);
     }
@@ -106,7 +112,7 @@ public final class CopyRetention {
                 .ofNanos(Math.clamp(Durations.nanos(keep), SHORTEST_INTERVAL.toNanos(), LONGEST_INTERVAL.toNanos()));
     }
 
-    public void removeExpired() {
+    public void removeExpired(Pace pace) {
         Instant now = time.now();
         long nanos = time.nanoTime();
         if (Duration.between(lastTime, now).minusNanos(nanos - lastNanos).compareTo(JUMP) > 0) {
@@ -119,14 +125,14 @@ public final class CopyRetention {
             Instant made = entry.getValue().made();
             if (nanos - entry.getValue().since() >= Durations.nanos(keep)
                     || (steady && made != null && Duration.between(made, now).compareTo(keep) >= 0)) {
-                remove(entry.getKey());
+                remove(entry.getKey(), pace);
             }
         }
     }
 
-    private void remove(String name) {
+    private void remove(String name, Pace pace) {
         try {
-            copies.remove(name);
+            copies.remove(name, pace);
             known.remove(name);
             failing = false;
             LOG.info("The state from before an upgrade was deleted from {}", copies.place(name));

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.kay.SnapshotException;
+import io.kay.remote.Pace;
 import io.kay.remote.StateCopies;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.FileProblems;
@@ -93,7 +94,7 @@ final class DirectoryCopies implements StateCopies {
     }
 
     @Override
-    public void remove(String name) {
+    public void remove(String name, Pace pace) {
         directory.look();
         Disk disk = directory.disk();
         try {
@@ -101,7 +102,7 @@ final class DirectoryCopies implements StateCopies {
                 disk.move(folder.resolve(name), half(name));
             }
             if (Files.exists(half(name))) {
-                disk.deleteTree(half(name));
+                disk.deleteTree(half(name), pace);
             }
             if (Files.isDirectory(folder) && disk.list(folder).isEmpty()) {
                 disk.deleteIfExists(folder);

@@ -23,12 +23,15 @@ import io.kay.storage.image.CommitSection;
 import io.kay.storage.log.CommitLog;
 import io.kay.storage.log.CommitLogCopy;
 import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.storage.snapshot.SnapshotWriter;
 
 /** What a remote store must know of a snapshot directory, in order to take one in or to write one. */
 public final class DomainFiles {
 
     /** The name of the file with which a cluster labels a domain. */
     public static final String LABEL = DomainLabel.FILE;
+    /** The name of the file of a snapshot that has the checksums of all others. */
+    public static final String MANIFEST = SnapshotWriter.MANIFEST;
     /** The name of the note of stuck calls. */
     public static final String STUCK = "stuck";
 
@@ -49,6 +52,23 @@ public final class DomainFiles {
     public static @Nullable CommitLogCopy logAfter(Disk disk, Path snapshot) throws IOException {
         CommitLog.Start start = CommitSection.start(SnapshotReader.open(snapshot));
         return start.exists() ? new CommitLogCopy(disk, Objects.requireNonNull(snapshot.getParent()), start) : null;
+    }
+
+    /** As {@link #logAfter}, but it continues an earlier copy. Null if that is of no use. */
+    public static @Nullable CommitLogCopy resumeLogAfter(Disk disk, Path snapshot, CommitLogCopy.Written earlier)
+            throws IOException {
+        return CommitLogCopy.resume(disk, Objects.requireNonNull(snapshot.getParent()),
+                CommitSection.start(SnapshotReader.open(snapshot)), earlier);
+    }
+
+    /** Whether all files of a snapshot have the checksums that its manifest gives. */
+    public static boolean isIntact(Path snapshot) {
+        try {
+            SnapshotReader.open(snapshot).verify(Set.of());
+            return true;
+        } catch (SnapshotException _) { // the caller fetches what is damaged
+            return false;
+        }
     }
 
     /**

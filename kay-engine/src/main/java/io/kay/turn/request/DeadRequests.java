@@ -36,6 +36,10 @@ final class DeadRequests {
 
     /** Groups of rows that one part of a tick looks at. */
     private static final int GROUPS_AT_ONCE = 4;
+    /** A death goes through a table several times, to find its last expiry, to copy it and to compact it. */
+    private static final int PASSES_OF_DEATH = 4;
+    /** An instance with a key leaves a table and a link. */
+    private static final int ROWS_PER_DEATH = 2;
 
     private final TurnState turn;
     private final RequestTables living;
@@ -46,6 +50,8 @@ final class DeadRequests {
     private final LogLimit logLimit;
     /** The wall clock minus the time by which tables expire, when both were last read. */
     private long lag;
+    /** The rows that the unfinished tick has compacted. */
+    private long compacted;
 
     DeadRequests(TurnState turn, RequestTables living, PartitionServices services) {
         this.turn = turn;
@@ -72,6 +78,7 @@ final class DeadRequests {
             return;
         }
         RequestTable table = living.of(row);
+        turn.spend(PASSES_OF_DEATH * table.entries());
         long last = table.lastExpiry();
         if (last == RequestTable.NOTHING_LEFT) {
             return;
@@ -156,21 +163,32 @@ final class DeadRequests {
         return due == RowAlarm.NEVER ? due : due + lag;
     }
 
-    /** Does a short part of what is due at a tick. Returns whether that was all. */
-    boolean forget() {
+    /**
+     * Does a short part of what is due at a tick. Returns whether the rest can be left to the next tick, which lets the
+     * waiting messages go first. Nobody finds an expired request anyway. But each of those messages may end an instance,
+     * so a tick compacts as many rows as they could leave.
+     *
+     * @param all whether nothing may be left
+     */
+    boolean forget(boolean all) {
         long now = tables.now();
         lag = turn.time().micros() - now;
         AlarmIndex alarms = store.alarms();
-        for (int groups = 0; groups < GROUPS_AT_ONCE && alarms.bound() <= now; groups++) {
+        boolean spent = false; // even a turn that is spent already compacts one row, so that the tick advances
+        for (int groups = 0; !spent && groups < GROUPS_AT_ONCE && alarms.bound() <= now; groups++) {
             int first = alarms.next(0, now);
             int row = Math.min(first + AlarmIndex.ROWS, store.count());
-            while (--row >= first) { // downwards, as a removal moves the last row
+            while (!spent && --row >= first) { // downwards, as a removal moves the last row
                 if (alarms.earliest(row) <= now) {
                     var _ = compact(row);
+                    compacted++;
+                    spent = turn.isSpent();
                 }
             }
             tombstones.reindex(first);
         }
-        return alarms.bound() > now;
+        boolean enough = alarms.bound() > now || (!all && compacted >= ROWS_PER_DEATH * turn.mailbox().messages());
+        compacted = enough ? 0 : compacted;
+        return enough;
     }
 }

@@ -19,6 +19,9 @@ public final class RequestTables {
     /** Delays the alarm, so that requests with a short keep do not have a large table compacted all the time. */
     private static final long MICROS_PER_ENTRY = 100;
 
+    /** Compacting an empty table, and removing its tombstone, takes as long as so many entries. */
+    private static final int ENTRIES_PER_ROW = 16;
+
     private final TurnState turn;
     private final InstanceStore store;
     private final int table;
@@ -101,6 +104,7 @@ public final class RequestTables {
     /** Drops the expired requests of a row. Returns whether any remain. */
     public boolean compact(int row) {
         beginChange(row);
+        turn.spend(ENTRIES_PER_ROW + of(row).entries());
         long due = of(row).compact();
         setAlarm(row, due == RequestTable.NOTHING_LEFT ? RowAlarm.UNSET : due);
         return due != RequestTable.NOTHING_LEFT;

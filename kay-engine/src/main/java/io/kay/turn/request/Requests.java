@@ -145,9 +145,12 @@ public final class Requests {
         return dead == null ? RowAlarm.NEVER : dead.nextDue();
     }
 
-    /** Drops some of the requests of dead instances that have expired. Returns whether that were all. */
+    /**
+     * Drops some of the requests of dead instances that have expired. Returns whether that is enough for one tick. With a
+     * journal only all are, as the size of a table may refuse a request, and a replay has other messages waiting.
+     */
     public boolean forget() {
-        return dead == null || dead.forget();
+        return dead == null || dead.forget(fullEntries);
     }
 
     /** Handles a message or question that was sent. Its sender may have been told that it will be handled. */

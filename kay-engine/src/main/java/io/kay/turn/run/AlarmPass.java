@@ -82,7 +82,7 @@ final class AlarmPass {
     }
 
     private boolean mustYield() {
-        return turn.isPaused() || turn.hasTasks() || turn.runner().safepoint().isWanted();
+        return turn.isPaused() || turn.hasTasks() || turn.isSpent() || turn.runner().safepoint().isWanted();
     }
 
     /**
@@ -97,6 +97,9 @@ final class AlarmPass {
                 int alarm = rules.firstDue(store.chunk(row), store.offset(row), tick, done);
                 if (alarm != AlarmRules.NONE) {
                     cursor = row;
+                    if (rules.isIdle(alarm) && !idle.prepare(row)) {
+                        return;
+                    }
                     fired = done | (1L << alarm);
                     callOrQueue(row, alarm);
                     return;

@@ -19,6 +19,8 @@ final class Firings {
     private final DueTimers due;
     /** What the ticker knows. */
     private long alarmDue = SystemTime.NEVER;
+    /** Whether the unfinished tick has dropped its share of the requests of dead instances. */
+    private boolean hasForgotten;
 
     Firings(TurnState turn, AlarmPass alarms, Requests requests, Timers timers, PartitionTimers own) {
         this.due = new DueTimers(own, turn.user(), turn.time());
@@ -34,13 +36,19 @@ final class Firings {
         if (!fireTimers(tick)) {
             return false;
         }
-        if (!tick.paused() && !(requests.forget() && fireAlarms(tick))) {
+        if (!tick.paused() && !(forgetRequests() && fireAlarms(tick))) {
             return false;
         }
+        hasForgotten = false;
         due.done();
         announceAlarms();
         ticker.handled(tick);
         return true;
+    }
+
+    private boolean forgetRequests() {
+        hasForgotten = hasForgotten || requests.forget();
+        return hasForgotten;
     }
 
     private boolean fireAlarms(Tick tick) {
@@ -63,6 +71,7 @@ final class Firings {
 
     /** Gives up a tick in which the engine itself threw. A later one does the rest. */
     void abandon(Tick tick) {
+        hasForgotten = false;
         due.done();
         ticker.backOff();
         ticker.handled(tick);

@@ -40,11 +40,23 @@ final class IdleExpiry {
         }
     }
 
+    /** Does a short part of the search that {@link #hasWork} needs for a row. Returns whether that is ready. */
+    boolean prepare(int row) {
+        if (timers.isRead() || awaitsAlarmOrReply(row)) {
+            return true;
+        }
+        turn.spend(timers.readSome());
+        return timers.isRead();
+    }
+
     /** Whether the instance in a row is not idle although its time is over. */
     boolean hasWork(int row) {
-        long id = store.id(row);
-        return rules.firstSet(store.chunk(row), store.offset(row), false) != AlarmRules.NONE || replies.isWaiting(id)
-                || timers.contains(id);
+        return awaitsAlarmOrReply(row) || timers.contains(store.id(row));
+    }
+
+    private boolean awaitsAlarmOrReply(int row) {
+        return rules.firstSet(store.chunk(row), store.offset(row), false) != AlarmRules.NONE
+                || replies.isWaiting(store.id(row));
     }
 
     /** The message of a reply goes to the end of the inbox, where a tick may be ahead of it. */

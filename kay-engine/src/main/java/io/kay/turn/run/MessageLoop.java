@@ -123,7 +123,7 @@ final class MessageLoop {
         return !from.essential && (turn.isPaused() || passes.isSuspended() || passes.isBlocked());
     }
 
-    /** Handles messages of an inbox, fewer if a task waits for the turn to end. */
+    /** Handles messages of an inbox, fewer if a task waits for the turn to end, or the turn is spent. */
     void handle(InboxReader from, int atMost) {
         reading = true;
         readingEssential = from.essential;
@@ -341,7 +341,12 @@ final class MessageLoop {
 
     /** Whether the turn handles more of this inbox. A waiting task ends it only after at least one message. */
     private boolean continues(InboxReader from, int atMost) {
-        return left > 0 && !paused(from) && (left == atMost || !turn.hasTasks());
+        return left > 0 && !paused(from) && (left == atMost || !(turn.hasTasks() || isSpent(from)));
+    }
+
+    /** Essential messages go on in a spent turn, as user messages would otherwise overtake them. */
+    private boolean isSpent(InboxReader from) {
+        return turn.isSpent() && !from.essential;
     }
 
     /** Whether the worker is wanted at a safepoint. Messages decoded ahead are decoded again after it. */
@@ -394,7 +399,7 @@ final class MessageLoop {
     private void receive(InboxReader from, Block block, int count) {
         turn.watermark().raise();
         int message = 0;
-        while (message < count && (message == 0 || !isWanted())) {
+        while (message < count && (message == 0 || !(isWanted() || isSpent(from)))) {
             if (batch.rows[message] == InstanceStore.NONE) {
                 turn.dispatcher().reached(message);
                 reached(block, batch.offset(message), batch.end(message), 1);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.SnapshotException;
+import io.kay.remote.Pace;
 
 class RollbackTest {
 
@@ -47,11 +48,11 @@ class RollbackTest {
     @Test
     void aPinnedSnapshotStaysUntilOthersArePinned() throws IOException {
         Rollback.pin(directory, Set.of(1L, 3L));
-        directory.keep(1, name(4));
+        directory.keep(1, name(4), Pace.FULL_SPEED);
         assertSnapshots(1L, 3L, 4L);
 
         Rollback.pin(directory, Set.of(3L));
-        directory.keep(1, name(4));
+        directory.keep(1, name(4), Pace.FULL_SPEED);
         assertSnapshots(3L, 4L);
     }
 
@@ -76,7 +77,7 @@ class RollbackTest {
 
     @Test
     void nothingMovesIfTheSnapshotIsMissing() throws IOException {
-        directory.keep(2, name(4));
+        directory.keep(2, name(4), Pace.FULL_SPEED);
 
         assertThatThrownBy(() -> Rollback.to(directory, 2)).isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("ends with -2 is missing");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.SnapshotException;
 import io.kay.lifecycle.TimeSource;
+import io.kay.remote.Pace;
 import io.kay.remote.StateCopies;
 
 /** A wrong clock neither deletes a copy early, nor keeps it for ever. */
@@ -50,7 +51,7 @@ class CopyRetentionTest {
         }
 
         @Override
-        public void remove(String name) {
+        public void remove(String name, Pace pace) {
             if (away) {
                 throw new SnapshotException("planned");
             }
@@ -67,7 +68,7 @@ class CopyRetentionTest {
         Duration end = elapsed.plus(duration);
         while (elapsed.compareTo(end) < 0) {
             elapsed = elapsed.plus(retention.interval());
-            retention.removeExpired();
+            retention.removeExpired(Pace.FULL_SPEED);
         }
     }
 

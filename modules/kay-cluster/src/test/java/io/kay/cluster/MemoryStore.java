@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import io.kay.SnapshotException;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
+import io.kay.remote.Pace;
 import io.kay.storage.file.CacheDisk;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.log.CommitLogCopy;
@@ -256,8 +257,8 @@ final class MemoryStore implements DomainStore {
         }
 
         @Override
-        public void uploadThin(Path snapshot, long position) {
-            upload(snapshot, stored.position);
+        public void upload(Path snapshot, long position, boolean thin, Pace pace) {
+            upload(snapshot, thin ? stored.position : position);
         }
 
         @Override

@@ -24,7 +24,6 @@ final class Backlog {
 
     private final Queue<byte[]> commits = new ArrayDeque<>();
     private final Map<String, byte[]> files = new HashMap<>();
-    private long appendedBytes;
     /** The last durable row of the log, and the number of the last uploaded snapshot. */
     private long head;
     private long snapshot;
@@ -86,11 +85,6 @@ final class Backlog {
 
     synchronized void append(byte[] body) {
         commits.add(body);
-        appendedBytes += body.length;
-    }
-
-    synchronized long appendedBytes() {
-        return appendedBytes;
     }
 
     synchronized void save(String name, byte[] body) {

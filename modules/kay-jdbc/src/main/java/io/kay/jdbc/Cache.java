@@ -28,10 +28,11 @@ import io.kay.storage.file.CacheDisk;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.FileProblems;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.start.DomainFiles;
 
 /**
  * The local copies of one store, in {@code kay-cache-N/domain-D/copy-RANDOM}. Each download fills a new directory, and
- * takes from older ones only files with the right hashes. So a stale, torn or foreign cache costs only time. One
+ * takes from older ones only files that it has checked. So a stale, torn or foreign cache costs only time. One
  * download at a time.
  *
  * <p>A copy in which no system runs stays, to shorten a later download. It is {@linkplain #prune pruned}, or it would keep
@@ -51,6 +52,7 @@ final class Cache implements AutoCloseable {
     /** Those in which systems run. */
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
     private final Map<Integer, LocalCopy> downloaded = new HashMap<>();
+    private final Map<Integer, DownloadedLog> logs = new HashMap<>();
     private final Pieces cutter = new Pieces();
     /** The copies in which no system runs, with the number of the snapshot whose files they were last reduced to. */
     private final Map<Path, Long> pruned = new HashMap<>();
@@ -126,13 +128,17 @@ final class Cache implements AutoCloseable {
         LocalCopy known = downloaded.getOrDefault(domain, LocalCopy.NONE);
         Path directory = Files.createTempDirectory(parent, "copy-");
         try {
-            FileList list = sql.consistently(_ -> new Download(sql, domain, DISK, directory)
-                    .run((file, target) -> reuse(snapshots, known, file, target)));
+            Download download = new Download(sql, domain, DISK, directory);
+            DownloadedLog earlier = logs.remove(domain);
+            FileList list = sql.consistently(_ -> download.run(stored -> new Reuse(snapshots, known, stored), earlier));
             Copy copy = new Copy(directory, LocalCopy.of(directory, list), DISK.list(directory),
                     !list.snapshot().isEmpty());
             downloaded.put(domain, copy.files);
+            DownloadedLog log = download.log();
             if (claimed) {
                 inUse.add(directory);
+            } else if (log != null) {
+                logs.put(domain, log);
             }
             older.forEach(Cache::remove);
             older.forEach(pruned::remove);
@@ -144,20 +150,57 @@ final class Cache implements AutoCloseable {
         }
     }
 
-    private boolean reuse(List<Path> snapshots, LocalCopy known, FileList.File file, Path target)
-            throws IOException, SQLException {
-        for (Path snapshot : snapshots) {
-            Path candidate = snapshot.resolve(file.name());
-            if (matches(candidate, known, file)) {
-                var _ = DISK.linkOrCopy(target, candidate);
-                return true;
-            }
+    /** Gives a download the files that older copies have. */
+    private final class Reuse implements Download.Shortcut {
+
+        private final List<Path> snapshots;
+        private final LocalCopy known;
+        private final FileList stored;
+        private final Map<Path, Boolean> whole = new HashMap<>();
+
+        Reuse(List<Path> snapshots, LocalCopy known, FileList stored) {
+            this.snapshots = snapshots.reversed(); // the newest is the likeliest
+            this.known = known;
+            this.stored = stored;
         }
-        return false;
+
+        @Override
+        public boolean provide(FileList.File file, Path target) throws IOException, SQLException {
+            for (Path snapshot : snapshots) {
+                Path candidate = snapshot.resolve(file.name());
+                if (hasSize(candidate, file) && ((!known.isUntouched(candidate) && isStoredOne(snapshot))
+                        || matches(candidate, known, file))) {
+                    var _ = DISK.linkOrCopy(target, candidate);
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /**
+         * After a crash, the cache has the stored snapshot itself. If its manifest has the right hash, the checksums in that
+         * vouch for the other files, as in any directory. Hashing those would take longer than downloading them.
+         */
+        private boolean isStoredOne(Path snapshot) throws IOException, SQLException {
+            if (!whole.containsKey(snapshot)) {
+                FileList.File manifest = stored.files()
+                        .stream()
+                        .filter(file -> file.path().equals(snapshot.getFileName() + "/" + DomainFiles.MANIFEST))
+                        .findAny()
+                        .orElse(null);
+                whole.put(snapshot, manifest != null && matches(snapshot.resolve(DomainFiles.MANIFEST), known, manifest)
+                        && DomainFiles.isIntact(snapshot));
+            }
+            return whole.getOrDefault(snapshot, false);
+        }
+    }
+
+    private static boolean hasSize(Path candidate, FileList.File file) throws IOException {
+        return Files.isRegularFile(candidate) && Files.isReadable(candidate) && Files.size(candidate) == file.size();
     }
 
     private boolean matches(Path candidate, LocalCopy known, FileList.File file) throws IOException, SQLException {
-        if (!Files.isRegularFile(candidate) || !Files.isReadable(candidate) || Files.size(candidate) != file.size()) {
+        if (!hasSize(candidate, file)) {
             return false;
         }
         List<String> pieces = known.isUntouched(candidate) ? known.pieces(candidate) : null;

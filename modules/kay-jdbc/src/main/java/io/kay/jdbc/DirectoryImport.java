@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
+import io.kay.remote.Pace;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.start.DomainFiles;
@@ -100,9 +101,12 @@ final class DirectoryImport {
     private void copy(Persistence found) throws SQLException, IOException {
         Path directory = found.directory().path();
         Ownership own = Ownership.take(sql, DomainFiles.domain(found), 0);
-        Upload upload = new Upload(sql, own.domain(), own.owner());
-        upload.publish(new FileList("", upload.send(directory, DomainFiles.files(found), LocalCopy.NONE, _ -> {})),
-                found.directory().newestNumber(), own.seq());
+        Upload upload = new Upload(own);
+        List<FileList.File> files = upload.send(directory, DomainFiles.files(found), LocalCopy.NONE,
+                step -> step.run(sql), Pace.FULL_SPEED);
+        if (!upload.publish(sql, new FileList("", files), found.directory().newestNumber(), own.seq())) {
+            throw Upload.vanished();
+        }
         if (StateLocation.isLabelled(directory)) {
             sql.update("insert into kay_file values (?, ?, ?, 0, ?)", own.domain(), DomainFiles.LABEL, own.epoch(),
                     Body.of(Files.readAllBytes(directory.resolve(DomainFiles.LABEL))));

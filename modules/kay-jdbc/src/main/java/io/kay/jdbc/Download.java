@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class Download {
     private final Disk disk;
     private final Path directory;
     private final Pieces pieces = new Pieces();
+    private @Nullable DownloadedLog copied;
 
     /** Gives a file its content without the database, if it can. */
     @FunctionalInterface
@@ -45,20 +47,56 @@ final class Download {
 
     /** @throws SnapshotException if a row is damaged or missing */
     FileList run(Shortcut shortcut) throws SQLException, IOException {
+        return run(_ -> shortcut, null);
+    }
+
+    /**
+     * The same with the help of earlier downloads.
+     *
+     * @param earlier its files are moved here if the stored log still begins with them
+     */
+    FileList run(Function<FileList, Shortcut> shortcuts, @Nullable DownloadedLog earlier)
+            throws SQLException, IOException {
         var rows = sql.query("select seq, files from kay_snapshot where domain = ?",
                 row -> Map.entry(row.getLong(1), row.getBytes(2)), domain);
         FileList list = rows.isEmpty() ? FileList.EMPTY
                 : FileList.decode(rows.getFirst().getValue(), "The row of domain " + domain + " in kay_snapshot");
         disk.createDirectories(directory);
-        files(list, shortcut);
-        try (CommitLogCopy log =
-                list.snapshot().isEmpty() ? null : DomainFiles.logAfter(disk, directory.resolve(list.snapshot()))) {
-            copyLog(rows.isEmpty() ? 0 : rows.getFirst().getKey(), log);
+        files(list, shortcuts.apply(list));
+        long after = rows.isEmpty() ? 0 : rows.getFirst().getKey();
+        if (list.snapshot().isEmpty()) {
+            var _ = copyLog(after, null);
+        } else {
+            logAfter(directory.resolve(list.snapshot()), after, earlier);
         }
         write(IdFile.NAME, smallFile(sql, domain, IdFile.NAME).map(IdFile::withRecord));
         write(DomainFiles.LABEL, smallFile(sql, domain, DomainFiles.LABEL));
         write(DomainFiles.STUCK, stuckNote());
         return list;
+    }
+
+    private void logAfter(Path snapshot, long after, @Nullable DownloadedLog earlier) throws SQLException, IOException {
+        String server = sql.text("select coalesce(" + History.SERVER + ", '')"); // empty on a standby
+        CommitLogCopy resumed = null;
+        long from = after;
+        if (earlier != null && !server.isEmpty() && earlier.isBeginning(sql, domain, server, after)) {
+            resumed = DomainFiles.resumeLogAfter(disk, snapshot, earlier.files());
+            from = resumed == null ? after : earlier.last();
+        }
+        CommitLogCopy log = resumed == null ? DomainFiles.logAfter(disk, snapshot) : resumed;
+        long last;
+        try (log) {
+            last = copyLog(from, log);
+        }
+        if (log != null) {
+            copied = new DownloadedLog(server, after, last, DownloadedLog.identify(sql, domain, last), log.written());
+        }
+    }
+
+    /** What {@link #run} has copied of the log; null if there is none. */
+    @Nullable
+    DownloadedLog log() {
+        return copied;
     }
 
     /** The state is whole without it, so a damaged row is handed on as it is. The engine reports and replaces it. */
@@ -102,8 +140,11 @@ final class Download {
         }
     }
 
-    /** In pages of bounded size, as a log has a million small commits, or a few that would fill the heap together. */
-    private void copyLog(long after, @Nullable CommitLogCopy log) throws SQLException, IOException {
+    /**
+     * In pages of bounded size, as a log has a million small commits, or a few that would fill the heap together.
+     * Returns the last row.
+     */
+    private long copyLog(long after, @Nullable CommitLogCopy log) throws SQLException, IOException {
         long last = sql.number("select max(seq) from kay_log where domain = ?", domain);
         if (last < after) {
             throw Body.damaged(logRow(after) + " is missing");
@@ -130,6 +171,7 @@ final class Download {
                 }
             }
         }
+        return last;
     }
 
     private String logRow(long seq) {

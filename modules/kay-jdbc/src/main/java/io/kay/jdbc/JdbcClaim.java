@@ -1,5 +1,6 @@
 package io.kay.jdbc;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Pace;
 import io.kay.remote.StateCopies;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.file.SnapshotDirectory;
@@ -27,14 +28,16 @@ import io.kay.storage.start.DomainFiles;
 final class JdbcClaim implements ClaimedDomain {
 
     private static final Logger LOG = LoggerFactory.getLogger(JdbcStore.class);
+    /** A piece can vanish during an upload, by a failover or by an abandoned step of a removal. */
+    private static final int UPLOAD_ATTEMPTS = 3;
 
     private final Backlog backlog;
     private final LogWriter writer;
     private final Session transfers;
     private final Cache cache;
     private final Cache.Copy copy;
-    /** Guarded by the session for transfers. */
-    private LocalCopy known;
+    /** Volatile: one thread at a time uploads, but not always the same. */
+    private volatile LocalCopy known;
     /** Whether {@code kay_log} continues the stored snapshot. Volatile: set by uploads, read by any thread. */
     private volatile boolean hasOwnLog;
     /** Volatile: one thread at a time makes commits, but not always the same. */
@@ -143,8 +146,8 @@ final class JdbcClaim implements ClaimedDomain {
 
     @Override
     public void upload(Path snapshot, long position) {
-        upload(snapshot, position, false);
-        hasOwnLog = true;
+        upload(snapshot, position, false, Pace.FULL_SPEED);
+        removeReplaced(Pace.FULL_SPEED);
     }
 
     @Override
@@ -153,31 +156,49 @@ final class JdbcClaim implements ClaimedDomain {
     }
 
     @Override
-    public void uploadThin(Path snapshot, long position) {
-        upload(snapshot, position, true);
+    public void upload(Path snapshot, long position, boolean thin, Pace pace) {
+        confirm(); // the ids in the snapshot and its row of the log come first
+        long number = SnapshotDirectory.number(snapshot);
+        String failure = "Snapshot " + number + " of domain " + backlog.ownership.domain() + " cannot be uploaded";
+        Upload upload = new Upload(backlog.ownership);
+        try {
+            for (int attempt = 0; attempt < UPLOAD_ATTEMPTS; attempt++) {
+                var _ = transfers.call(failure, this::requireWritable);
+                FileList list = new FileList(snapshot.getFileName().toString(), upload.send(directory(),
+                        DomainFiles.ofSnapshot(snapshot), known, step -> transfers.call(failure, step), pace));
+                LocalCopy sent = LocalCopy.of(directory(), list);
+                if (transfers.call(failure, sql -> publish(sql, upload, list, position, thin))) {
+                    known = sent;
+                    hasOwnLog = true;
+                    return;
+                }
+            }
+            throw Upload.vanished();
+        } catch (SQLException e) {
+            throw DatabaseProblems.explain(failure, e);
+        } catch (IOException e) {
+            throw Session.explain(failure, e);
+        }
     }
 
-    private void upload(Path snapshot, long position, boolean thin) {
-        confirm(); // the ids in the snapshot and its row of the log come first
-        Ownership own = backlog.ownership;
-        long number = SnapshotDirectory.number(snapshot);
-        transfers.call("Snapshot " + number + " of domain " + own.domain() + " cannot be uploaded", sql -> {
-            var _ = requireWritable(sql);
-            Upload upload = new Upload(sql, own.domain(), own.owner());
-            UploadPace pace = new UploadPace(backlog::appendedBytes, transfers::isAwaited, System.nanoTime());
-            FileList list = new FileList(snapshot.getFileName().toString(),
-                    upload.send(directory(), DomainFiles.ofSnapshot(snapshot), known,
-                            bytes -> LockSupport.parkNanos(pace.restNanos(bytes, System.nanoTime()))));
-            LocalCopy sent = LocalCopy.of(directory(), list);
-            String server = sql.transaction(_ -> {
-                String reached = requireWritable(sql);
-                upload.publish(list, number, thin ? upload.startOfLog(position) : position);
-                return reached;
-            });
-            writer.history().note(server, () -> backlog.uploaded(number));
-            known = sent;
-            return true;
+    private boolean publish(Sql sql, Upload upload, FileList list, long position, boolean thin)
+            throws SQLException, IOException {
+        long number = SnapshotDirectory.number(Path.of(list.snapshot()));
+        Optional<String> server = sql.transaction(_ -> {
+            String reached = requireWritable(sql);
+            return upload.publish(sql, list, number, thin ? upload.startOfLog(sql, position) : position)
+                    ? Optional.of(reached)
+                    : Optional.empty();
         });
+        if (server.isPresent()) {
+            writer.history().note(server.get(), () -> backlog.uploaded(number));
+        }
+        return server.isPresent();
+    }
+
+    @Override
+    public void removeReplaced(Pace pace) {
+        new Removal(transfers, backlog.ownership, pace).run();
     }
 
     /** This connection may reach another server than the commits did. Returns its id. */

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
 import io.kay.SnapshotException;
+import io.kay.remote.Pace;
 import io.kay.remote.StateCopies;
 
 /**
@@ -57,18 +57,16 @@ final class JdbcCopies implements StateCopies {
 
     @Override
     public List<String> open() {
-        return session.call("The copies of domain " + own.domain() + " cannot be listed", sql -> {
-            Map<String, byte[]> rows = rows(sql, own.domain());
-            if (!unnamed(sql, rows).isEmpty()) {
-                change(sql, _ -> true);
-            }
-            return rows.keySet().stream().map(path -> path.substring(PREFIX.length())).toList();
-        });
+        String failure = "The copies of domain " + own.domain() + " cannot be listed";
+        removeUnnamed(failure, Pace.FULL_SPEED);
+        return session.call(failure,
+                sql -> rows(sql, own.domain()).keySet().stream().map(path -> path.substring(PREFIX.length())).toList());
     }
 
     @Override
     public void keep(String name, List<Path> files) {
-        session.call("Domain " + own.domain() + " cannot be copied", sql -> {
+        String failure = "Domain " + own.domain() + " cannot be copied";
+        session.call(failure, sql -> {
             Set<String> stored = pieces(sql);
             Pieces cutter = new Pieces();
             List<FileList.File> sent = new ArrayList<>();
@@ -92,6 +90,7 @@ final class JdbcCopies implements StateCopies {
                         own.domain(), PREFIX + name, own.epoch(), list.encode());
             });
         });
+        removeUnnamed(failure, Pace.FULL_SPEED);
     }
 
     /** Spares the upload of what the stored snapshot has. Returns whether it had all. */
@@ -120,23 +119,32 @@ final class JdbcCopies implements StateCopies {
     }
 
     @Override
-    public void remove(String name) {
-        session.call("A copy of domain " + own.domain() + " cannot be deleted", sql -> change(sql,
+    public void remove(String name, Pace pace) {
+        String failure = "A copy of domain " + own.domain() + " cannot be deleted";
+        session.call(failure, sql -> change(sql,
                 _ -> sql.exists("delete from kay_file where domain = ? and name = ?", own.domain(), PREFIX + name)));
+        removeUnnamed(failure, pace);
     }
 
-    /** Changes the rows as their owner, and deletes the pieces that none of them names then. */
+    /** Deletes the pieces that no copy names, each in a transaction of its own. */
+    private void removeUnnamed(String failure, Pace pace) {
+        Set<String> unnamed = session.call(failure, sql -> unnamed(sql, rows(sql, own.domain())));
+        pace.expect((long) unnamed.size() * Pieces.BYTES);
+        for (String hash : unnamed) {
+            session.call(failure, sql -> change(sql,
+                    _ -> sql.exists("delete from kay_piece where domain = ? and hash = decode(?, 'hex')", shelf,
+                            hash)));
+            pace.step(Pieces.BYTES);
+        }
+    }
+
+    /** Changes rows as their owner. */
     private boolean change(Sql sql, Session.Work<Boolean> rows) throws SQLException, IOException {
         return sql.transaction(_ -> {
             requireOwner(sql);
-            // Keeps an abandoned attempt from pruning between the check of the pieces and the commit.
+            // Keeps an abandoned attempt from deleting between the check of the pieces and the commit.
             sql.update("select from kay_snapshot where domain = ? for update", own.domain());
-            boolean result = rows.run(sql);
-            Set<String> unnamed = unnamed(sql, rows(sql, own.domain()));
-            var _ = sql.large((long) unnamed.size() * Pieces.BYTES,
-                    "delete from kay_piece where domain = ? and hash = any(?::bytea[])", _ -> true, shelf,
-                    unnamed.stream().map(HexFormat.of()::parseHex).toArray(byte[][]::new));
-            return result;
+            return rows.run(sql);
         });
     }
 

@@ -51,6 +51,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     private final Session claims;
     private final Session transfers;
     private final LogWriter writer;
+    private final AtomicBoolean hasClaimed = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private JdbcStore(DataSource source, JdbcStoreSettings settings, boolean offline) {
@@ -59,7 +60,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         this.cache = new Cache(settings.cache());
         this.sessions = new Sessions(source, settings);
         this.claims = session("claims");
-        this.transfers = session("snapshots");
+        this.transfers = session(Sql.SNAPSHOTS);
         Session commits = session("commits");
         try {
             if (!offline) {
@@ -157,6 +158,10 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
             admit(sql, domain);
             return Ownership.take(sql, domain, granted);
         }));
+        if (!hasClaimed.getAndSet(true)) { // not at the opening, as a dry run and an export change nothing
+            var _ = claims.call("The settings of kay's tables cannot be read",
+                    sql -> VacuumSettings.ensure(sql, settings));
+        }
         Cache.Copy copy = download(domain, ownership);
         LOG.info("Domain {} was claimed in PostgreSQL in epoch {}, {}", domain, ownership.epoch(),
                 StateLocation.hasState(copy.directory()) ? "with its state" : "and begins empty");

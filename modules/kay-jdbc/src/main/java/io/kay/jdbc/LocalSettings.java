@@ -56,6 +56,10 @@ final class LocalSettings {
         this.writes = writes;
         Map<String, String> values = new TreeMap<>(FIXED);
         values.put("application_name", applicationName);
+        if (applicationName.endsWith(Sql.SNAPSHOTS)) {
+            // Else the operating system collects the pages that this session writes, and commits wait for all at once.
+            values.put("backend_flush_after", "256kB");
+        }
         if (majorVersion >= 14) {
             values.put("idle_session_timeout", "0");
         }

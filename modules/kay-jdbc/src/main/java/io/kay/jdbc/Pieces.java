@@ -37,7 +37,7 @@ final class Pieces {
 
     @FunctionalInterface
     interface Sink {
-        void accept(String hash, ByteBuffer packed) throws SQLException;
+        void accept(String hash, ByteBuffer packed) throws SQLException, IOException;
     }
 
     /** With a spare word, as whole words are read and written at the end too. */

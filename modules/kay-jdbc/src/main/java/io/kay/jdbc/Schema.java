@@ -83,8 +83,8 @@ final class Schema {
         if (!settings.initializeSchema()) {
             throw refusal("has no tables of kay. " + byHand + "start with kay.store.jdbc.initialize-schema=true");
         }
-        try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream("/" + SCRIPT))) {
-            String script = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        String script = script(SCRIPT);
+        try {
             sql.transaction(_ -> {
                 if (sql.exists("select where to_regnamespace(?) is null", sql.schema())) {
                     sql.update("create schema " + sql.schema());
@@ -103,6 +103,12 @@ final class Schema {
                     + sql.schema() + ". " + byHand + "create that schema and run: grant usage, create on schema "
                     + sql.schema() + " to " + sql.role() + ". PostgreSQL says: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
+        }
+    }
+
+    static String script(String resource) throws IOException {
+        try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream("/" + resource))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 

@@ -118,11 +118,6 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** Whether a thread waits for its turn. */
-    boolean isAwaited() {
-        return lock.hasQueuedThreads();
-    }
-
     private void endTurn() {
         long before = turns;
         turns = before + 1;
@@ -154,11 +149,15 @@ final class Session implements AutoCloseable {
                     LOG.debug("{}; it is tried again", failure, e);
                     LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
                 } catch (IOException e) {
-                    throw new SnapshotException(failure + ": " + FileProblems.of(e)
-                            + ". Make room, or make the directory writable (kay.store.cache)", e);
+                    throw explain(failure, e);
                 }
             }
         });
+    }
+
+    static SnapshotException explain(String failure, IOException cause) {
+        return new SnapshotException(failure + ": " + FileProblems.of(cause)
+                + ". Make room, or make the directory writable (kay.store.cache)", cause);
     }
 
     private static boolean isTransient(SQLException e) {

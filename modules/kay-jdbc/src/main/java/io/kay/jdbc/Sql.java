@@ -42,6 +42,8 @@ final class Sql {
     static final String IMPORT = "import";
     /** The purpose of a connection that only reads. */
     static final String COPY = "copy";
+    /** The purpose of the connection that uploads, removes and downloads. */
+    static final String SNAPSHOTS = "snapshots";
     static final String NO_RIGHT = "42501";
     /** Begins a statement about sessions. They belong to the login, and a role that it switches to cannot see them. */
     static final String AS_LOGIN = "set local role none; ";

@@ -12,8 +12,10 @@ final class StoredSize {
 
     /** The log is read first, so a snapshot that replaces it meanwhile is counted twice and never missed. */
     static Size of(Sql sql, int domain) throws SQLException, IOException {
-        long log = sql.number("select coalesce(sum(octet_length(body)), 0) from kay_log where domain = ?"
-                + " and octet_length(body) > ?", domain, Body.of(new byte[0]).length);
+        long log = sql.number("""
+                select coalesce(sum(octet_length(body)), 0) from kay_log where domain = ? and octet_length(body) > ?
+                and seq > coalesce((select seq from kay_snapshot where domain = ?), 0)""", domain,
+                Body.of(new byte[0]).length, domain);
         long snapshot = 0;
         for (byte[] row : sql.query("select files from kay_snapshot where domain = ?", one -> one.getBytes(1),
                 domain)) {

@@ -65,7 +65,7 @@
  * <h2>Settings of the database</h2>
  *
  * <ul>
- * <li>kay uses its own isolation, {@code work_mem} and {@code search_path} in its transactions, and its own timeouts of
+ * <li>kay uses its own isolation, {@code work_mem}, {@code backend_flush_after} and {@code search_path} in its transactions, and its own timeouts of
  *     statements, locks, transactions and idle sessions.
  * <li>Of {@code synchronous_commit}, it keeps {@code remote_write}, {@code on} and {@code remote_apply}, and raises the
  *     other values to {@code on}. A start refuses those that would lose commits. {@code fsync=off}, the default of
@@ -91,11 +91,15 @@
  *
  * <p>A snapshot is written to the local cache and cut into pieces of 1 MiB, which are named by their SHA-256. Only new
  * pieces are uploaded, but changes that are spread over all instances touch all pieces. One transaction then replaces
- * the snapshot, and deletes older pieces and commits.
+ * the snapshot, and many short ones delete the older pieces and commits.
+ *
+ * <p>The first claim of a process gives {@code kay_log} and {@code kay_piece} the settings of
+ * {@code schema-1-vacuum.sql}, unless {@code kay_log} has a value for {@code vacuum_truncate}. If kay does not manage the
+ * tables, or may not alter them, it warns and starts without.
  *
  * <p>The snapshots of a start and of a move keep the stored instances and their commits, and add only the rest.
  *
- * <p>The cache may be stale, damaged or missing at a start, as only files with the right hashes are used. If it is
+ * <p>The cache may be stale, damaged or missing at a start, as each file is checked before it is used. If it is
  * wiped while the system runs, commits go on, one snapshot may fail, and the next writes everything again. Do not
  * change its files under a running system, as they are mapped. Several processes may share one cache.
  *

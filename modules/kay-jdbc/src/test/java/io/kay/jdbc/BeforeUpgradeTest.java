@@ -23,6 +23,7 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Pace;
 import io.kay.remote.StateCopies;
 import io.kay.storage.file.Disk;
 import io.kay.storage.start.StateLocation;
@@ -106,8 +107,7 @@ class BeforeUpgradeTest extends StoreFixture {
 
         closing(renamed().keepBeforeUpgrade(Duration.ofSeconds(1)).start());
 
-        await().atMost(LONG).until(() -> count(COPIES) == 0);
-        assertThat(count(PIECES)).isZero();
+        await().atMost(LONG).until(() -> count(COPIES) == 0 && count(PIECES) == 0);
     }
 
     @Test
@@ -144,7 +144,7 @@ class BeforeUpgradeTest extends StoreFixture {
         closing(store().claim(0, 0));
         List<Long> before = List.of(count(COPIES), count(PIECES));
 
-        assertThatThrownBy(() -> copies.remove(name)).isInstanceOf(SnapshotException.class);
+        assertThatThrownBy(() -> copies.remove(name, Pace.FULL_SPEED)).isInstanceOf(SnapshotException.class);
         assertThatThrownBy(() -> copies.keep("another", files)).isInstanceOf(SnapshotException.class);
         assertThat(List.of(count(COPIES), count(PIECES))).isEqualTo(before);
     }

@@ -1,18 +1,11 @@
 package io.kay.jdbc;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
 
@@ -24,9 +17,8 @@ import io.kay.fixtures.Tier;
 
 /** What was erased leaves all tables and the cache. Values begin with a mark, which is searched for. */
 @FromTier(Tier.CI)
-class ErasedRowsTest extends StoreFixture {
+class ErasedRowsTest extends MarkFixture {
 
-    private static final Pattern MARK = Pattern.compile("<([a-z]{3,})>");
     private static final String STAYS = "stays";
 
     private Engine startDiaries(JdbcStore store) {
@@ -36,38 +28,6 @@ class ErasedRowsTest extends StoreFixture {
     private static KeyAddress<Diary> begin(Engine system, String owner, String title, String entry) {
         system.trySpawn(new Diary.Begin(owner, title, entry)).join();
         return new KeyAddress<>(Diary.class, owner);
-    }
-
-    private static void search(String bytes, Set<String> found) {
-        MARK.matcher(bytes.replace("\0", "")).results().forEach(mark -> found.add(mark.group(1)));
-    }
-
-    /** Reads every column of bytes in the schema, and unpacks the pieces. */
-    private Set<String> inTables() {
-        Set<String> found = new TreeSet<>();
-        List<String> columns =
-                sql("select column_name || ', ''hex'') from ' || table_name from information_schema.columns"
-                        + " where data_type = 'bytea' and table_schema = '" + schema + "'");
-        assertThat(columns).hasSizeGreaterThan(3);
-        for (String column : columns) {
-            for (String hex : sql("select encode(" + column)) {
-                search(new String(HexFormat.of().parseHex(hex), ISO_8859_1), found);
-            }
-        }
-        for (String hex : sql("select encode(body, 'hex') from kay_piece")) {
-            search(ISO_8859_1.decode(new Pieces().unpack(Body.open(HexFormat.of().parseHex(hex), "A piece")))
-                    .toString(),
-                    found);
-        }
-        return found;
-    }
-
-    private static Set<String> inFiles(Path tree) throws IOException {
-        Set<String> found = new TreeSet<>();
-        for (Path file : files(tree)) {
-            search(Files.readString(file, ISO_8859_1), found);
-        }
-        return found;
     }
 
     @Test

@@ -8,14 +8,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
 import io.kay.Panic;
+import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.persistence.Snapshots;
+import io.kay.storage.image.AtCut;
 
 /** The views of the whole system, and what they do with the application's text. */
 @FromTier(Tier.CI)
@@ -44,6 +48,31 @@ class ViewsTests extends InBrowser {
             check("machines", "main", "instances 2 workers 2", "No page is connected");
         }
         browser.sees("main", "What you see is out of date");
+    }
+
+    @Test
+    void theStorageViewShowsASnapshotUntilItEnds(@TempDir Path data) throws IOException {
+        try (Town town = Town.start("kay.snapshot.directory=" + data)) {
+            Snapshots snapshots = town.context().getBean(Engine.class).snapshots().orElseThrow();
+            CompletableFuture<Boolean> released = new CompletableFuture<>();
+            var _ = snapshots.take(new AtCut() {
+                @Override
+                public void cut(long snapshot) {}
+
+                @Override
+                public void complete(long snapshot) {
+                    released.join();
+                }
+            });
+            try {
+                browser.open(town.page("storage"));
+                browser.sees(card("Current snapshot"), "writing");
+                browser.assertAccessible("snapshot");
+            } finally {
+                released.complete(true);
+            }
+            eventually(() -> assertThat(browser.text("main")).contains("Snapshots").doesNotContain("Current snapshot"));
+        }
     }
 
     private static void check(String view, String selector, String... texts) throws IOException {

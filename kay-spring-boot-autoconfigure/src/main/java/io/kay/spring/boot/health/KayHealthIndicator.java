@@ -149,7 +149,8 @@ public final class KayHealthIndicator extends AbstractHealthIndicator {
         }
         Instant newest = kept.last().map(Snapshot::time).filter(started::isBefore).orElse(started);
         Duration age = Duration.between(newest, Instant.now());
-        return age.compareTo(oldestSnapshot) <= 0 ? null
+        // A snapshot that rests for the sake of calls is no trouble. One that hangs does not rest.
+        return age.minus(inspector.snapshotRests()).compareTo(oldestSnapshot) <= 0 ? null
                 : "The last snapshot is " + age.toSeconds() + " s old; kay.snapshot.max-age allows "
                         + oldestSnapshot.toSeconds() + " s";
     }

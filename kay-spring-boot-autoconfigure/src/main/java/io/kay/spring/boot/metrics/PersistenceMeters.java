@@ -2,8 +2,10 @@ package io.kay.spring.boot.metrics;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
@@ -19,6 +21,8 @@ import io.kay.JournalStatistics;
 import io.kay.Snapshot;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.PersistenceView;
+import io.kay.persistence.SnapshotProgress;
+import io.kay.persistence.SnapshotProgress.Phase;
 import io.kay.spring.boot.metrics.MeteredSystems.Total;
 
 /** Meters of the snapshots and the journal of systems. Without a snapshot, the figures of the last one are NaN. */
@@ -33,6 +37,12 @@ record PersistenceMeters(Inspector inspector, MeteredSystems systems, MeterRegis
         bytes("kay.snapshot.written", "Bytes written for the last snapshot", last(Snapshot::written));
         counter("kay.snapshot.taken", "Snapshots taken", PersistenceView::taken);
         counter("kay.snapshot.failures", "Failed snapshots", PersistenceView::failures);
+        for (Phase phase : Phase.values()) {
+            register(phase);
+        }
+        Gauge.builder("kay.snapshot.hurried", inspector, _ -> current(SnapshotProgress::hurried).count())
+                .description("Snapshots that go as fast as they can, and may delay calls")
+                .register(registry);
         if (inspector.persistence().flatMap(PersistenceView::journal).isPresent()) {
             bytes("kay.journal.bytes", "Bytes of the journal that a restart would read",
                     view -> journal(view).bytes());
@@ -44,6 +54,26 @@ record PersistenceMeters(Inspector inspector, MeteredSystems systems, MeterRegis
                     .description("Fsyncs of the journal")
                     .register(registry);
         }
+    }
+
+    /** No tag names a domain, so a domain that moves leaves no series behind. */
+    private void register(Phase phase) {
+        String tag = phase.name().toLowerCase(Locale.ROOT);
+        Predicate<SnapshotProgress> inPhase = progress -> progress.phase() == phase;
+        Gauge.builder("kay.snapshot.active", inspector, _ -> current(inPhase).count())
+                .description("Snapshots that are in a phase")
+                .tag("phase", tag)
+                .register(registry);
+        Gauge.builder("kay.snapshot.progress", inspector, _ -> current(inPhase).min().orElse(Double.NaN))
+                .description("Part of a phase that is done, from 0 to 1: the lowest of its snapshots, or NaN")
+                .tag("phase", tag)
+                .register(registry);
+    }
+
+    /** For each current snapshot that matches, the part of its phase that is done. */
+    private DoubleStream current(Predicate<SnapshotProgress> which) {
+        return systems
+                .each(one -> one.snapshotProgress().filter(which).map(SnapshotProgress::fraction).orElse(Double.NaN));
     }
 
     private DoubleStream each(ToDoubleFunction<PersistenceView> figure) {

@@ -1,9 +1,13 @@
 package io.kay.spring.boot.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.spy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -19,6 +23,9 @@ import io.kay.city.Road;
 import io.kay.city.Where;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.inspect.Inspector;
+import io.kay.persistence.SnapshotProgress;
+import io.kay.persistence.SnapshotProgress.Phase;
 
 class MeteredSystemsTests {
 
@@ -64,6 +71,41 @@ class MeteredSystemsTests {
             assertThat(value("kay.messages.handled")).isEqualTo(3 * handled);
             assertThat(value("kay.journal.records")).isPositive().isEqualTo(3 * records);
         }
+    }
+
+    @Test
+    void eachPhaseShowsTheSnapshotsOfTheDomainsThatAreHere(@TempDir Path directory) {
+        try (Engine own = withCars(1, directory)) {
+            KayMetrics metrics = new KayMetrics(own.inspector());
+            metrics.bindTo(registry);
+            Inspector leaving = at(own, new SnapshotProgress(Phase.REMOVING, 1, 4, true));
+            metrics.add(leaving);
+            metrics.add(at(own, new SnapshotProgress(Phase.REMOVING, 3, 4, false)));
+            metrics.add(at(own, new SnapshotProgress(Phase.WAITING, 0, 0, false)));
+            await().until(() -> own.inspector().snapshotProgress().isEmpty());
+
+            assertThat(value("kay.snapshot.active", "waiting")).isOne();
+            assertThat(value("kay.snapshot.active", "removing")).isEqualTo(2);
+            assertThat(value("kay.snapshot.progress", "removing")).isEqualTo(0.25);
+            assertThat(value("kay.snapshot.progress", "writing")).isNaN();
+            assertThat(value("kay.snapshot.hurried")).isOne();
+
+            metrics.remove(leaving);
+
+            assertThat(value("kay.snapshot.active", "removing")).isOne();
+            assertThat(value("kay.snapshot.progress", "removing")).isEqualTo(0.75);
+            assertThat(value("kay.snapshot.hurried")).isZero();
+        }
+    }
+
+    private static Inspector at(Engine system, SnapshotProgress progress) {
+        Inspector domain = spy(system.inspector());
+        doReturn(Optional.of(progress)).when(domain).snapshotProgress();
+        return domain;
+    }
+
+    private double value(String name, String phase) {
+        return registry.get(name).tag("phase", phase).gauge().value();
     }
 
     private double value(String name) {

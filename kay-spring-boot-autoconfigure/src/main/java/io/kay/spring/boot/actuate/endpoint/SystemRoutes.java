@@ -45,7 +45,7 @@ final class SystemRoutes {
             case Target.AllParked which -> delegate.parked(which).page(which, query.limitNumber(), show);
             case Target.Parked(String id) -> delegate.parked().one(id, show);
             case Target.Repair path -> new GroupOperations(delegate).list(path, query, show);
-            case Target.Snapshots() -> delegate.snapshots();
+            case Target.Snapshots() -> SnapshotsWithProgress.of(delegate);
             case Target.Snapshot(String name) -> delegate.snapshot(name);
             case Target.Cluster() -> delegate.cluster();
             case Target.Domain _,Target.OfDomain _,Target.OfAll _ -> throw KayEndpointException.noCluster();

@@ -179,7 +179,8 @@ sealed interface Target {
     record Repair(List<String> below) implements Target {}
 
     /**
-     * {@code GET kay/snapshots}: Lists the snapshots, and shows how commits or the journal fare.
+     * {@code GET kay/snapshots}: Lists the snapshots, and shows the {@code progress} of the current one and how
+     * commits or the journal fare.
      *
      * <p>{@code POST kay/snapshots}: Takes a snapshot; a pod takes one of each of its domains. Status 202 means that it
      * continues. {@code action} is ignored.

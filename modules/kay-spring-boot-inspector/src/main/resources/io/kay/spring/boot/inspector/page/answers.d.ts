@@ -77,6 +77,7 @@ export interface Panic {
 export interface Evidence { panic: Panic; before: State; after: State; stackTrace: string[] }
 export interface Snapshots {
     underWay: boolean; failure?: string;
+    progress?: { phase: string; doneBytes: number; totalBytes: number; hurried: boolean };
     snapshots: { name: string; time: string; instances: number; messages: number; bytes: number }[];
     journal?: { records: number; bytes: number; syncs: number; problem?: string };
     commits?: {

@@ -3,7 +3,7 @@ import { confirm } from "../confirm.js";
 import * as format from "../format.js";
 import { path, post } from "../http.js";
 import { html, nothing } from "../lit-html.js";
-import { badge, card, empty, heading, loaded, originColumn, table, warning } from "../parts.js";
+import { badge, bar, card, empty, heading, loaded, originColumn, table, warning } from "../parts.js";
 import { access, each, rowsOf, within } from "../system.js";
 /** @import {Origin, Snapshots} from "../answers.js" */
 /** @import {Each} from "../system.js" */
@@ -15,8 +15,8 @@ export function storageView() {
     return [
         heading("Storage", "snapshots, commits and the journal"),
         live.problem?.status === 404 ? card("Snapshots", "", empty(live.problem.message))
-            : loaded(live, domains =>
-                [domains.map(problems), database(domains), commits(domains), journal(domains), snapshots(domains)]),
+            : loaded(live, domains => [domains.map(problems), database(domains), commits(domains), journal(domains),
+                progress(domains), snapshots(domains)]),
     ];
 }
 
@@ -55,6 +55,17 @@ function journal(domains) {
         ...originColumn(), ["messages", row => format.count(row.records)],
         ["syncs", row => format.count(row.syncs), "number"],
         ["a restart reads", row => format.bytes(row.bytes), "number"],
+    ]));
+}
+
+/** @param {Domain[]} domains */
+function progress(domains) {
+    const rows = rowsOf(domains, domain => domain.progress ? [domain.progress] : []);
+    return rows.length === 0 ? nothing : card("Current snapshot", "", table("Current snapshot", rows, [
+        ...originColumn(), ["phase", row => format.words(row.phase)],
+        ["pace", row => row.hurried ? badge("hurried", "warn") : badge("steady", "good")],
+        ["done", row => row.totalBytes === 0 ? format.NONE : html`${format.bytes(row.doneBytes)} of
+            ${format.bytes(row.totalBytes)}${bar(row.doneBytes / row.totalBytes)}`, "number"],
     ]));
 }
 

@@ -127,11 +127,22 @@ class BenchmarksTest {
     }
 
     @Test
-    void theLatencyOfTheServiceIsMeasuredWithoutErrors() throws Exception {
+    void theLatencyOfTheServiceIsMeasuredWithoutErrors(@TempDir Path directory) throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+        Path plot = directory.resolve("delays.svg");
+
+        assertThat(JpaTable.measure(List.of("--case=latency", "--side=^kay$", "--seconds=1", "--count=256",
+                "--rounds=20", "--warmups=1", "--repeats=1", "--plot=" + plot)))
+                .containsPattern("\\| kay( \\| [\\d,.]+){7} \\| 0 \\| [1-9]");
+        assertThat(plot).content().contains("kay, ", "<polyline");
+    }
+
+    @Test
+    void theServiceHasAllItsChangesAfterTheFullLoadAndTwoKills() throws Exception {
         assumeThat(PodTable.missing()).isEmpty();
 
-        assertThat(JpaTable.measure(List.of("--case=latency", "--side=kay", "--seconds=1", "--count=256", "--rounds=20",
-                "--warmups=1", "--repeats=1"))).containsPattern("\\| kay( \\| [\\d,.]+){6} \\| 0 \\| [1-9]");
+        assertThat(JpaTable.measure(List.of("--case=full", "--side=^kay$", "--seconds=1", "--count=256", "--rounds=20",
+                "--warmups=1"))).containsPattern("\\| kay( \\| [\\d,.]+){12} \\|");
     }
 
     @Test

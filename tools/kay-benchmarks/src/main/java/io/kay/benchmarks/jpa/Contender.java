@@ -2,8 +2,19 @@ package io.kay.benchmarks.jpa;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
 
 import io.kay.benchmarks.harness.ResidentJvm;
 import io.kay.benchmarks.harness.Round;
@@ -13,14 +24,14 @@ import io.kay.benchmarks.stores.Site;
 /** A side: the service in a JVM of its own, its own PostgreSQL, and its clients in this JVM. */
 final class Contender implements Closeable {
 
-    record Setup(String name, int domains, String classPath, List<String> flags) {
+    record Setup(String name, Kind kind, String classPath, List<String> flags) {
 
         boolean isJpa() {
-            return domains == Service.JPA;
+            return kind == Kind.JPA;
         }
 
         boolean isPod() {
-            return domains > 1;
+            return kind == Kind.POD;
         }
     }
 
@@ -28,25 +39,93 @@ final class Contender implements Closeable {
 
     final Setup setup;
     private final Site site;
-    private final ResidentJvm process;
     private final Requests requests;
-    private final int port;
-    private final ClosedLoop clients;
+    private ResidentJvm process;
+    private int port;
+    private ClosedLoop clients;
+    private Path directory;
+    private long startNanos;
 
-    /** Starts and fills the service. The database has room in memory for all rows, and its usual checkpoints. */
+    /** Starts and fills the service. The database has room in memory for a million rows, and its usual checkpoints. */
     Contender(Setup setup, int articles) throws Exception {
         this.setup = setup;
         requests = new Requests(articles);
-        site = new Site("shared_buffers=" + Math.max(512, articles / 500) + "MB", "checkpoint_timeout=5min");
+        site = new Site("shared_buffers=" + Math.clamp(articles / 500, 512, 2_000) + "MB", "checkpoint_timeout=5min");
+        directory = site.directory();
         process = new ResidentJvm(Service.class, setup.classPath, setup.flags);
         try {
-            port = (int) process.ask(Service.Command.START, site.url(), site.directory(), setup.domains);
+            clients = start();
             var _ = process.ask(Service.Command.FILL, articles);
-            clients = new ClosedLoop(port, requests);
         } catch (IOException | RuntimeException e) {
             process.kill();
             site.close();
             throw e;
+        }
+    }
+
+    private ClosedLoop start() throws IOException {
+        long begin = System.nanoTime();
+        port = (int) process.ask(Service.Command.START, site.url(), directory, setup.kind);
+        startNanos = System.nanoTime() - begin;
+        return new ClosedLoop(port, requests);
+    }
+
+    /** How long the last start took, with that of the JVM and of Spring. */
+    long startNanos() {
+        return startNanos;
+    }
+
+    void kill() throws IOException {
+        process.kill();
+        clients.close();
+    }
+
+    void startAgain(boolean withCache) throws IOException {
+        if (!withCache && setup.kind != Kind.DIRECTORY) {
+            directory = site.directory().resolve("elsewhere");
+        }
+        process = new ResidentJvm(Service.class, setup.classPath, setup.flags);
+        clients = start();
+    }
+
+    /** How long it takes only to fetch kay's snapshots and the logs after them from the database. */
+    long bareReadNanos() throws SQLException, IOException {
+        if (setup.kind == Kind.DIRECTORY) {
+            return 0;
+        }
+        try (var connection = DriverManager.getConnection(site.url())) {
+            CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+            long begin = System.nanoTime();
+            var _ = copy.copyOut(
+                    """
+                            copy (select body from kay_piece p join kay_snapshot s using (domain) where position(hash in files) > 0
+                                  union all select body from kay_log l join kay_snapshot s using (domain) where l.seq > s.seq)
+                            to stdout (format binary)""",
+                    OutputStream.nullOutputStream());
+            return System.nanoTime() - begin;
+        }
+    }
+
+    /** All that PostgreSQL has written to its WAL so far. */
+    long walBytes() throws SQLException {
+        try (var connection = DriverManager.getConnection(site.url());
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery("select pg_current_wal_lsn() - '0/0'")) {
+            result.next();
+            return result.getLong(1);
+        }
+    }
+
+    long changedBytes() {
+        return requests.changedBytes();
+    }
+
+    /** The memory of the service that no file backs, as Linux counts it. */
+    long memoryBytes() throws IOException {
+        try (Stream<String> lines = Files.lines(Path.of("/proc/" + process.pid() + "/status"))) {
+            return lines.filter(line -> line.startsWith("RssAnon:"))
+                    .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
+                    .sum();
         }
     }
 
@@ -72,8 +151,8 @@ final class Contender implements Closeable {
         var _ = ask(Service.Command.AWAIT_SNAPSHOT);
     }
 
-    OpenLoop atRate(long rate, int seconds) {
-        return new OpenLoop(port, requests, rate, seconds);
+    OpenLoop atRate(long rate) {
+        return new OpenLoop(port, requests, rate);
     }
 
     void checkTotals() throws IOException {
@@ -82,7 +161,7 @@ final class Contender implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (site; clients) {
+        try (site; var _ = clients) {
             process.close(); // not killed, so that a profiler can write its file
         }
     }

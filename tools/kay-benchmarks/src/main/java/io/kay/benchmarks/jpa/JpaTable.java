@@ -1,5 +1,6 @@
 package io.kay.benchmarks.jpa;
 
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -17,7 +18,8 @@ public final class JpaTable {
 
     private static final String BASELINE = "--baseline=";
     private static final String SECONDS = "--seconds=";
-    private static final int DOMAINS = 8;
+    private static final String RATE = "--rate=";
+    private static final String PLOT = "--plot=";
 
     /** On two cores a JVM has one optimising compiler thread, which gets too little time beside the load. */
     private static final String COMPILERS = "-XX:CICompilerCount=5";
@@ -27,18 +29,23 @@ public final class JpaTable {
     /**
      * Returns its section of the results.
      *
-     * @param arguments those of {@link Options} and {@link JvmFlags}; {@code --case=latency} for the delays at a fixed
-     *     rate, over 600 or {@code --seconds=}; {@code --baseline=} with the class path of another build that has this
-     *     table, which gives further sides
+     * @param arguments those of {@link Options} and {@link JvmFlags}. {@code --case=latency} gives the delays at fixed
+     *     rates or at {@code --rate=}, and draws them into the file {@code --plot=}. {@code --case=full} gives the full
+     *     load and a crash. Both last 300 or {@code --seconds=}. {@code --baseline=} with the class path of another
+     *     build that has this table gives further sides
      */
     public static String measure(List<String> arguments) throws Exception {
         Options options = Options.parse(JvmFlags.without(arguments)
                 .stream()
-                .filter(word -> !word.startsWith(BASELINE) && !word.startsWith(SECONDS))
+                .filter(word -> Stream.of(BASELINE, SECONDS, RATE, PLOT).noneMatch(word::startsWith))
                 .toList());
-        int seconds = value(arguments, SECONDS).map(Integer::parseInt).orElse(600);
-        boolean latency = options.cases().pattern().equals("latency");
-        List<Contender.Setup> all = setups(arguments).stream().filter(setup -> !latency || !setup.isPod()).toList();
+        int seconds = value(arguments, SECONDS).map(Integer::parseInt).orElse(300);
+        String chosen = options.cases().pattern();
+        List<Contender.Setup> all = setups(arguments).stream().filter(setup -> switch (chosen) {
+            case "latency" -> true;
+            case "full" -> !setup.isJpa() && !setup.isPod();
+            default -> setup.kind() != Kind.DIRECTORY;
+        }).toList();
         List<Contender.Setup> wanted =
                 all.stream().filter(setup -> options.sides().matcher(setup.name()).find()).toList();
         if (wanted.isEmpty() || seconds < 1 || options.count().orElse(Requests.LISTED) < Requests.LISTED) {
@@ -46,6 +53,12 @@ public final class JpaTable {
                     + Requests.LISTED + " articles, and one of the sides "
                     + all.stream().map(Contender.Setup::name).toList());
         }
+        String table = switch (chosen) {
+            case "latency" -> Latency.measure(wanted, options, seconds, value(arguments, RATE).map(Long::parseLong),
+                    value(arguments, PLOT).map(Path::of));
+            case "full" -> FullLoad.measure(wanted, options, seconds);
+            default -> Throughput.measure(wanted, options);
+        };
         return """
                 ## Beside Spring Data JPA
 
@@ -53,19 +66,21 @@ public final class JpaTable {
                 arguments.stream()
                         .map(word -> word.startsWith(BASELINE) ? BASELINE + "…" : word)
                         .collect(Collectors.joining(" ")),
-                LocalDate.now(ZoneOffset.UTC), Report.machine(),
-                latency ? Latency.measure(wanted, options, seconds) : Throughput.measure(wanted, options));
+                LocalDate.now(ZoneOffset.UTC), Report.machine(), table);
     }
 
+    /** JPA comes first, as it sets the rate at which the delays are compared. */
     private static List<Contender.Setup> setups(List<String> arguments) {
         String own = System.getProperty("java.class.path");
         List<String> flags = Stream.concat(Stream.of(COMPILERS), JvmFlags.of(arguments).stream()).toList();
-        List<Contender.Setup> setups = new ArrayList<>(List.of(new Contender.Setup("kay", 1, own, flags),
-                new Contender.Setup("JPA", Service.JPA, own, flags),
-                new Contender.Setup("kay pod", DOMAINS, own, flags)));
+        List<Contender.Setup> setups = new ArrayList<>(List.of(new Contender.Setup("JPA", Kind.JPA, own, flags),
+                new Contender.Setup("kay", Kind.PROCESS, own, flags),
+                new Contender.Setup("kay pod", Kind.POD, own, flags),
+                new Contender.Setup("kay directory", Kind.DIRECTORY, own, flags)));
         value(arguments, BASELINE).ifPresent(other -> {
-            setups.addFirst(new Contender.Setup("baseline", 1, other, flags));
-            setups.add(new Contender.Setup("baseline pod", DOMAINS, other, flags));
+            setups.add(new Contender.Setup("baseline", Kind.PROCESS, other, flags));
+            setups.add(new Contender.Setup("baseline pod", Kind.POD, other, flags));
+            setups.add(new Contender.Setup("baseline directory", Kind.DIRECTORY, other, flags));
         });
         return setups;
     }

@@ -25,30 +25,46 @@ import org.HdrHistogram.Histogram;
 final class OpenLoop {
 
     private static final long SECOND = 1_000_000_000;
+    private static final int MOST_SECONDS = 7_200;
 
     /** In nanoseconds, with those of failed requests. */
     final Histogram delays = new ConcurrentHistogram(3);
 
-    private final AtomicLongArray worstOfSecond;
+    final long rate;
+    private final AtomicLongArray worstOfSecond = new AtomicLongArray(MOST_SECONDS);
     private final AtomicLong tickets = new AtomicLong();
     private final int port;
     private final Requests requests;
-    private final long rate;
+    /** Volatile: lowered by the thread that watches, read by the clients. */
+    private volatile int seconds = MOST_SECONDS;
 
-    OpenLoop(int port, Requests requests, long rate, int seconds) {
-        this.worstOfSecond = new AtomicLongArray(seconds);
+    /** Is asked at the beginning of each second. */
+    @FunctionalInterface
+    interface Watcher {
+        boolean continues(int second) throws IOException;
+    }
+
+    OpenLoop(int port, Requests requests, long rate) {
         this.port = port;
         this.requests = requests;
         this.rate = rate;
     }
 
     /** Returns the number of errors. Each connection has a thread, because a selector cannot wait for less than a millisecond. */
-    long run(Mix mix, int connections) throws InterruptedException, ExecutionException {
+    long run(Mix mix, int connections, Watcher watcher) throws IOException, InterruptedException, ExecutionException {
         long start = System.nanoTime() + SECOND / 2; // the threads start and connect until then
         try (ExecutorService threads = Executors.newFixedThreadPool(connections)) {
             List<Future<Long>> clients = new ArrayList<>();
             for (int i = 0; i < connections; i++) {
                 clients.add(threads.submit(() -> call(mix, start)));
+            }
+            int second = 0;
+            try {
+                while (second < MOST_SECONDS && watcher.continues(second)) {
+                    awaitTime(start + ++second * SECOND);
+                }
+            } finally {
+                seconds = second;
             }
             long errors = 0;
             for (Future<Long> client : clients) {
@@ -58,17 +74,29 @@ final class OpenLoop {
         }
     }
 
+    private static void awaitTime(long due) {
+        while (due - System.nanoTime() > 0) {
+            LockSupport.parkNanos(due - System.nanoTime());
+        }
+    }
+
+    int seconds() {
+        return seconds;
+    }
+
+    /** The longest delay of the requests that were due in a second, in nanoseconds. */
+    long worstOf(int second) {
+        return worstOfSecond.get(second);
+    }
+
     /** Returns the number of failed requests. */
     private long call(Mix mix, long start) throws IOException {
         long failed = 0;
-        long all = rate * worstOfSecond.length();
         Connection connection = new Connection(port);
         try {
-            for (long ticket = tickets.getAndIncrement(); ticket < all; ticket = tickets.getAndIncrement()) {
+            for (long ticket = tickets.getAndIncrement(); ticket < rate * seconds; ticket = tickets.getAndIncrement()) {
                 long due = start + ticket * SECOND / rate;
-                while (due - System.nanoTime() > 0) {
-                    LockSupport.parkNanos(due - System.nanoTime());
-                }
+                awaitTime(due);
                 try {
                     connection.send(requests.next(mix));
                     while (!connection.receive()) {
@@ -94,7 +122,7 @@ final class OpenLoop {
     /** Names the seconds in which the slowest requests were due. A stall of several seconds is named once. */
     String worstSeconds() {
         List<Integer> peaks = new ArrayList<>();
-        IntStream.range(0, worstOfSecond.length())
+        IntStream.range(0, seconds)
                 .boxed()
                 .sorted(Comparator.<Integer>comparingLong(worstOfSecond::get).reversed())
                 .forEachOrdered(second -> {

@@ -93,6 +93,11 @@ final class Requests {
         }
     }
 
+    /** The bytes of the bodies that edits have stored. */
+    long changedBytes() {
+        return sum(acknowledgedEdits) * Texts.LENGTH;
+    }
+
     private static long sum(AtomicIntegerArray counts) {
         return IntStream.range(0, counts.length()).mapToLong(counts::get).sum();
     }

@@ -1,16 +1,19 @@
 package io.kay.benchmarks.jpa;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 
+import io.kay.CommitStatistics;
 import io.kay.Snapshot;
 import io.kay.benchmarks.harness.Libraries;
 import io.kay.benchmarks.harness.ResidentJvm;
+import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.persistence.Snapshots;
 
@@ -18,12 +21,10 @@ import io.kay.persistence.Snapshots;
 final class Service implements ResidentJvm.Commands {
 
     enum Command {
-        START, FILL, ARTICLES, EDITS, SNAPSHOT_BYTES, SNAPSHOT_AFTER, AWAIT_SNAPSHOT, SNAPSHOTS
+        START, FILL, ARTICLES, EDITS, SNAPSHOT_BYTES, LOG_BYTES, SNAPSHOT, UNDER_WAY, AWAIT_SNAPSHOT, SNAPSHOTS, STOP
     }
 
-    /** As the number of domains, this stands for JPA. */
-    static final int JPA = 0;
-
+    private final List<CompletableFuture<Snapshot>> requested = new ArrayList<>();
     private @Nullable ConfigurableApplicationContext context;
 
     public static void main(String[] arguments) {
@@ -33,38 +34,57 @@ final class Service implements ResidentJvm.Commands {
     @Override
     public long obey(String[] words) throws InterruptedException {
         return switch (Command.valueOf(words[0])) {
-            case START -> start(words[1], words[2], Integer.parseInt(words[3]));
+            case START -> start(words[1], words[2], Kind.valueOf(words[3]));
             case FILL -> {
                 blog().fill(Integer.parseInt(words[1]));
                 yield 0;
             }
             case ARTICLES -> blog().count();
             case EDITS -> blog().edits();
-            case SNAPSHOT_BYTES -> snapshots().flatMap(Snapshots::last).map(Snapshot::bytes).orElse(0L);
-            case SNAPSHOT_AFTER -> {
-                CompletableFuture.delayedExecutor(Long.parseLong(words[1]), TimeUnit.MILLISECONDS)
-                        .execute(() -> snapshots().ifPresent(snapshots -> snapshots.take().join()));
-                yield 0;
+            case SNAPSHOT_BYTES -> snapshots().flatMap(one -> one.last().stream()).mapToLong(Snapshot::bytes).sum();
+            case LOG_BYTES -> snapshots().flatMap(one -> one.commits().stream())
+                    .mapToLong(CommitStatistics::logBytes)
+                    .sum();
+            case SNAPSHOT -> {
+                snapshots().map(Snapshots::take).forEach(requested::add);
+                yield requested.size();
             }
+            case UNDER_WAY -> isUnderWay() ? 1 : 0;
             case AWAIT_SNAPSHOT -> {
-                while (snapshots().filter(Snapshots::isUnderWay).isPresent()) {
+                while (isUnderWay()) {
                     Thread.sleep(20);
                 }
                 yield 0;
             }
-            case SNAPSHOTS -> snapshots().map(Snapshots::taken).orElse(0L);
+            case SNAPSHOTS -> snapshots().mapToLong(Snapshots::taken).sum();
+            case STOP -> {
+                snapshots().forEach(Snapshots::requireLast);
+                long begin = System.nanoTime();
+                Objects.requireNonNull(context).close();
+                yield System.nanoTime() - begin;
+            }
         };
     }
 
-    /** Returns the port. */
-    private int start(String url, String directory, int domains) {
+    /** Throws if a snapshot that was asked for has failed. */
+    private boolean isUnderWay() {
+        requested.removeIf(snapshot -> snapshot.getNow(null) != null);
+        return !requested.isEmpty() || snapshots().anyMatch(Snapshots::isUnderWay);
+    }
+
+    /** Returns the port, once all domains run. */
+    private int start(String url, String directory, Kind kind) throws InterruptedException {
         String[] properties = {"spring.main.web-application-type=servlet", "server.port=0", "server.address=127.0.0.1",
                 "spring.threads.virtual.enabled=true", "server.tomcat.max-keep-alive-requests=-1",
                 "server.tomcat.keep-alive-timeout=1d", "server.tomcat.basedir=" + directory + "/tomcat",
                 "logging.level.root=warn", "kay.snapshot.on-shutdown=false",
-                "kay.ask.timeout=1m", // a pod is filled while its domains start, and a stall should show as a delay
-                Libraries.SPRING_DATA + "=" + (domains == JPA ? "org.springframework." : Libraries.KAY)};
-        context = domains == JPA ? JpaBlog.start(url, properties) : KayBlog.start(url, directory, domains, properties);
+                "kay.storage=" + (kind == Kind.DIRECTORY ? "file:" + directory + "/state" : "jdbc"),
+                Libraries.SPRING_DATA + "=" + (kind == Kind.JPA ? "org.springframework." : Libraries.KAY)};
+        context = kind == Kind.JPA ? JpaBlog.start(url, properties)
+                : KayBlog.start(url, directory, kind.domains, properties);
+        while (snapshots().count() < kind.domains) {
+            Thread.sleep(20);
+        }
         return context.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
     }
 
@@ -72,12 +92,11 @@ final class Service implements ResidentJvm.Commands {
         return Objects.requireNonNull(context).getBean(Blog.class);
     }
 
-    /** Empty for JPA, and for a pod, whose front has no state. */
-    private Optional<Snapshots> snapshots() {
-        return Objects.requireNonNull(context)
-                .getBeanProvider(Engine.class)
-                .stream()
-                .findFirst()
-                .flatMap(Engine::snapshots);
+    /** Those of each domain; none for JPA. */
+    private Stream<Snapshots> snapshots() {
+        ConfigurableApplicationContext beans = Objects.requireNonNull(context);
+        ClusteredSystem pod = beans.getBeanProvider(ClusteredSystem.class).getIfAvailable();
+        return (pod == null ? beans.getBeanProvider(Engine.class).stream() : pod.systems().stream())
+                .flatMap(system -> system.snapshots().stream());
     }
 }

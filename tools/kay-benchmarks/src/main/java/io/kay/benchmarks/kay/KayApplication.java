@@ -1,5 +1,7 @@
 package io.kay.benchmarks.kay;
 
+import java.util.stream.Stream;
+
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -18,9 +20,11 @@ public final class KayApplication {
         SpringApplicationBuilder application = new SpringApplicationBuilder(source).web(WebApplicationType.NONE)
                 .properties("spring.main.banner-mode=off", "spring.application.name=benchmark",
                         "spring.datasource.url=" + url,
-                        Libraries.WITHOUT + "=io.kay.events.," + Libraries.MODULITH, "kay.storage=jdbc",
-                        "kay.store.cache=" + directory + "/cache")
+                        Libraries.WITHOUT + "=io.kay.events.," + Libraries.MODULITH, "kay.storage=jdbc")
                 .properties(properties);
+        if (Stream.of(properties).noneMatch(property -> property.startsWith("kay.storage=file:"))) {
+            application.properties("kay.store.cache=" + directory + "/cache");
+        }
         if (domains > 1) {
             application.properties("kay.cluster.enabled=true", "kay.cluster.domains=" + domains,
                     "kay.cluster.machine=pod-" + ProcessHandle.current().pid(), "kay.cluster.host=127.0.0.1",

@@ -111,23 +111,22 @@ record FirstRows(RangeLookup range, Plan plan) {
             wanted = plan.limit();
             while (from < to && wanted > 0 && tested <= budget) {
                 int place = descending ? tree.previous(to) : from;
-                Object value = index.value(place);
-                if (sink.refusesAllWith(value)) {
+                if (sink.refusesAllWith(index, place)) {
                     return;
                 }
                 // Ties may have another direction than the values, so both of their ends are needed.
                 if (descending) {
-                    int start = place > from && index.isTie(place, value, tree.previous(place))
-                            ? index.after(hash, value, RowsInOrder.BEFORE_TIES)
+                    int start = place > from && index.isTie(place, tree.previous(place))
+                            ? index.after(hash, index.value(place), RowsInOrder.BEFORE_TIES)
                             : place;
-                    followTies(hash, value, start, to);
+                    followTies(hash, start, to);
                     to = start;
                 } else {
                     int next = tree.next(place);
-                    from = next < to && index.isTie(place, value, next)
-                            ? index.after(hash, value, RowsInOrder.AFTER_TIES)
+                    from = next < to && index.isTie(place, next)
+                            ? index.after(hash, index.value(place), RowsInOrder.AFTER_TIES)
                             : next;
-                    followTies(hash, value, place, from);
+                    followTies(hash, place, from);
                 }
             }
         }
@@ -141,10 +140,11 @@ record FirstRows(RangeLookup range, Plan plan) {
             return descending ? new Interval(null, last) : new Interval(last, null);
         }
 
-        private void followTies(int hash, @Nullable Object value, int start, int end) {
-            boolean resumes =
-                    tiesById && !plan.after().isEmpty() && ValueOrder.compare(field, value, lastOfPage(0)) == 0;
-            int middle = resumes ? index.after(hash, value, ((Id<?>) Objects.requireNonNull(lastOfPage(1))).bits())
+        private void followTies(int hash, int start, int end) {
+            boolean resumes = tiesById && !plan.after().isEmpty()
+                    && ValueOrder.compare(field, index.value(start), lastOfPage(0)) == 0;
+            int middle = resumes
+                    ? index.after(hash, index.value(start), ((Id<?>) Objects.requireNonNull(lastOfPage(1))).bits())
                     : idsDescend ? end : start;
             for (int place = middle;
                     (idsDescend ? place > start : place < end) && (wanted > 0 || !tiesById) && tested <= budget;) {

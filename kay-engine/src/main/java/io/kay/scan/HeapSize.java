@@ -23,7 +23,7 @@ public final class HeapSize {
     private static final int LONG_DIGITS = 18;
     /** In a small heap, G1 gives whole regions of this size to an array of half that size or more. */
     private static final int REGION = 1 << 20;
-    private static final int SHORT_TEXT = 64;
+    private static final int SHORT_TEXT = 8;
     private static final Class<?> NARROW_CHARS = classOfChars("a");
     private static final Class<?> WIDE_CHARS = classOfChars("€");
 
@@ -44,6 +44,7 @@ public final class HeapSize {
             case UUID _ -> SMALL + Long.BYTES;
             case byte[] bytes -> array(bytes.length);
             case Excerpt excerpt -> SMALL + of(excerpt.first());
+            case Tuple tuple -> tuple.bytes();
             case List<?> list -> {
                 long bytes = SMALL + ARRAY;
                 for (int i = 0; i < list.size(); i++) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.query.FieldPath;
 import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
+import io.kay.store.ValueOrder;
 
 /** An order of tuples by their first values. */
 record SortKeys(List<FieldPath> fields, List<Boolean> descending) implements Comparator<List<@Nullable Object>> {
@@ -40,6 +41,16 @@ record SortKeys(List<FieldPath> fields, List<Boolean> descending) implements Com
 
     int size() {
         return fields.size();
+    }
+
+    /** The {@linkplain ValueOrder#abbreviation abbreviation} of a stored value of the first key. */
+    long abbreviation(@Nullable Object firstKey) {
+        return ValueOrder.abbreviation(fields.getFirst().value(), firstKey);
+    }
+
+    /** Turns an abbreviation into a number that never falls along this order. Different keys may share one. */
+    long rank(long abbreviation) {
+        return descending.getFirst() ? ~abbreviation : abbreviation;
     }
 
     @Override

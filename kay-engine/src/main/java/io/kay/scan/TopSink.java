@@ -1,6 +1,7 @@
 package io.kay.scan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.query.FieldPath;
+import io.kay.store.RowsInOrder;
 
 /**
  * Keeps the first rows in an order, each as its keys, its id and its selected fields. Once it is full, its last row
@@ -29,7 +31,7 @@ final class TopSink extends Sink {
     private final boolean defers;
     private final Filter afterLastPage;
     /** The last in the order is at its head. */
-    private final PriorityQueue<List<@Nullable Object>> best;
+    private final PriorityQueue<Tuple> best;
     /** What other sinks have found. */
     private final ArrayList<List<@Nullable Object>> merged = new ArrayList<>();
     private Filter beforeLast = Filter.allOf(List.of());
@@ -37,7 +39,7 @@ final class TopSink extends Sink {
     private int passed;
 
     /** A row whose tuple lacks the selected fields. */
-    record Deferred(long id, List<@Nullable Object> tuple) {}
+    record Deferred(long id, Tuple tuple) {}
 
     TopSink(Filters filters, Plan plan, HeapAccount heap, boolean defers) {
         super(heap);
@@ -46,7 +48,7 @@ final class TopSink extends Sink {
         this.order = SortKeys.of(filters.schema(), plan.keys()).thenById();
         this.selected = plan.fields().stream().map(filters.schema()::path).toList();
         this.limit = plan.limit();
-        this.best = new PriorityQueue<>(order.reversed());
+        this.best = new PriorityQueue<>(Collections.reverseOrder(this::compare));
         this.afterLastPage = plan.after().isEmpty() || plan.kind() == Plan.Kind.WALK ? Filter.allOf(List.of())
                 : filters.beyond(order, plan.after(), true);
     }
@@ -73,41 +75,54 @@ final class TopSink extends Sink {
         return afterLastPage;
     }
 
-    /** Whether it is full of rows whose first sort key comes before a value. */
-    boolean refusesAllWith(@Nullable Object firstKey) {
-        int sign = best.size() < limit ? 0
-                : Values.compare(order.fields().getFirst(), firstKey, best.element().getFirst());
+    /** Whether it is full of rows whose first sort key comes before the value at a place in the index of that key. */
+    boolean refusesAllWith(RowsInOrder index, int place) {
+        if (best.size() < limit) {
+            return false;
+        }
+        Tuple last = best.element();
+        long rank = order.rank(index.abbreviation(place));
+        if (rank != last.rank) {
+            return rank > last.rank;
+        }
+        int sign = Values.compare(order.fields().getFirst(), index.value(place), last.getFirst());
         return order.descending().getFirst() ? sign < 0 : sign > 0;
     }
 
+    private int compare(List<@Nullable Object> one, List<@Nullable Object> other) {
+        return one instanceof Tuple first && other instanceof Tuple second && first.rank != second.rank
+                ? Long.compare(first.rank, second.rank)
+                : order.compare(one, other);
+    }
+
     private void offer(Batch batch, int row) {
-        List<@Nullable Object> tuple = keysOf(batch, row);
+        Tuple tuple = keysOf(batch, row);
         if (best.size() == limit) {
-            if (order.compare(tuple, best.element()) > 0) {
+            if (compare(tuple, best.element()) > 0) {
                 return;
             }
-            heap.free(HeapSize.of(best.remove()));
+            heap.free(best.remove().bytes());
         }
-        heap.take(HeapSize.of(tuple));
+        heap.take(tuple.bytes());
         if (!defers || batch.bytesToBuild(selected, row) < LARGE_ROW_BYTES) {
             addSelected(tuple, batch, row);
         }
         best.add(tuple);
     }
 
-    private List<@Nullable Object> keysOf(Batch batch, int row) {
-        List<@Nullable Object> tuple = new ArrayList<>(order.size() + selected.size());
-        for (FieldPath key : order.fields()) {
-            tuple.add(batch.stored(key, row));
+    private Tuple keysOf(Batch batch, int row) {
+        Object firstKey = batch.stored(order.fields().getFirst(), row);
+        Tuple tuple = new Tuple(order.rank(order.abbreviation(firstKey)), order.size() + selected.size());
+        tuple.append(firstKey);
+        for (int i = 1; i < order.size(); i++) {
+            tuple.append(batch.stored(order.fields().get(i), row));
         }
         return tuple;
     }
 
-    private void addSelected(List<@Nullable Object> tuple, Batch batch, int row) {
+    private void addSelected(Tuple tuple, Batch batch, int row) {
         for (FieldPath field : selected) {
-            Object value = batch.value(field, row);
-            heap.take(HeapSize.of(value));
-            tuple.add(value);
+            heap.take(tuple.append(batch.value(field, row)));
         }
     }
 
@@ -118,7 +133,7 @@ final class TopSink extends Sink {
         List<Deferred> found = new ArrayList<>();
         for (List<@Nullable Object> tuple : merged) {
             if (tuple.size() < order.size() + selected.size()) {
-                found.add(new Deferred(((Id<?>) Objects.requireNonNull(tuple.getLast())).bits(), tuple));
+                found.add(new Deferred(((Id<?>) Objects.requireNonNull(tuple.getLast())).bits(), (Tuple) tuple));
             }
         }
         return found;
@@ -166,7 +181,7 @@ final class TopSink extends Sink {
     }
 
     private void sort() {
-        merged.sort(order);
+        merged.sort(this::compare);
         while (merged.size() > limit) {
             heap.free(HeapSize.of(merged.removeLast()));
         }

@@ -48,10 +48,15 @@ public final class RowsInOrder implements IndexedRows {
         return order.value(tree.row(place));
     }
 
-    /** Whether a neighbour of a place has the same value, which is given. */
-    public boolean isTie(int place, @Nullable Object value, int neighbour) {
+    /** The {@linkplain ValueOrder#abbreviation abbreviation} of the value at a place. Without groups it reads no row. */
+    public long abbreviation(int place) {
+        return group == null ? tree.key(place) : ValueOrder.abbreviation(order.field(), value(place));
+    }
+
+    /** Whether a neighbour of a place has the same value. */
+    public boolean isTie(int place, int neighbour) {
         return tree.key(place) == tree.key(neighbour)
-                && ValueOrder.compare(order.field(), value, value(neighbour)) == 0;
+                && ValueOrder.compare(order.field(), value(place), value(neighbour)) == 0;
     }
 
     private long key(int hash, @Nullable Object value) {

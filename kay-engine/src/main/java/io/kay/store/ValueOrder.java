@@ -57,7 +57,7 @@ public final class ValueOrder {
             case ENUM -> field.constants().indexOf(value);
             case ID -> ((Id<?>) value).bits();
             case LOCAL_DATE -> ((LocalDate) value).toEpochDay();
-            case INSTANT -> {
+            case INSTANT, ALARM -> {
                 Instant time = (Instant) value;
                 yield nanos(time.getEpochSecond(), time.getNano());
             }

@@ -19,7 +19,7 @@ final class LookupFaults {
         return rows;
     }
 
-    static boolean noTie(RowsInOrder index, int place, Object value, int neighbour) {
+    static boolean noTie(RowsInOrder index, int place, int neighbour) {
         return false;
     }
 }

@@ -3,7 +3,6 @@ package io.kay.repository;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
@@ -61,6 +59,10 @@ final class DerivedQuery<A> {
     private final boolean byKey;
     private final boolean byKeys;
     private final List<List<Criterion>> alternatives = new ArrayList<>();
+    /** The positions of the parameters that are values for the condition. */
+    private final int[] valuePositions;
+    /** Says for each parameter whether its argument may be null. */
+    private final boolean[] takesNull;
 
     DerivedQuery(Actors<A> actors, MethodNames names, Method method, Class<?> repository) {
         if (method.getName().matches("(save|delete|remove|update|insert)(\\p{Lu}.*)?")) {
@@ -81,8 +83,8 @@ final class DerivedQuery<A> {
             throw new IllegalArgumentException("Distinct is not supported, and no instance comes twice; remove it, or"
                     + " use query().countBy for the values of a field");
         }
-        List<ResolvableType> values = IntStream.range(0, parameters.size())
-                .filter(this::isValue)
+        this.valuePositions = IntStream.range(0, parameters.size()).filter(this::isValue).toArray();
+        List<ResolvableType> values = IntStream.of(valuePositions)
                 .mapToObj(i -> ResolvableType.forMethodParameter(method, i, repository))
                 .toList();
         int needed = tree.getParts().stream().mapToInt(Part::getNumberOfArguments).sum();
@@ -96,6 +98,13 @@ final class DerivedQuery<A> {
             Iterator<ResolvableType> next = values.iterator();
             for (PartTree.OrPart parts : tree) {
                 alternatives.add(parts.stream().map(part -> new Criterion(schema(), field(part), part, next)).toList());
+            }
+        }
+        this.takesNull = new boolean[parameters.size()];
+        int value = 0;
+        for (Criterion criterion : alternatives.stream().flatMap(List::stream).toList()) {
+            for (int i = 0; i < criterion.arguments(); i++) {
+                takesNull[valuePositions[value++]] = criterion.takesNull();
             }
         }
     }
@@ -162,6 +171,11 @@ final class DerivedQuery<A> {
         return ordered.schema();
     }
 
+    /** The query in the order that the name states, without a condition. */
+    Query<A> ordered() {
+        return ordered;
+    }
+
     MethodNames names() {
         return names;
     }
@@ -175,18 +189,18 @@ final class DerivedQuery<A> {
     }
 
     static <T> Optional<T> argument(Object[] arguments, Class<T> special) {
-        return Stream.of(arguments).filter(special::isInstance).map(special::cast).findFirst();
+        for (Object argument : arguments) {
+            if (special.isInstance(argument)) {
+                return Optional.of(special.cast(argument));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Refuses null, except where it means {@code IsNull}. */
     void requireValues(@Nullable Object[] arguments) {
-        Iterator<Boolean> nullable = alternatives.stream()
-                .flatMap(List::stream)
-                .flatMap(one -> Collections.nCopies(one.arguments(), one.takesNull()).stream())
-                .iterator();
         for (int i = 0; i < arguments.length; i++) {
-            boolean allowed = isValue(i) && nullable.hasNext() && nullable.next();
-            if (arguments[i] == null && !allowed) {
+            if (arguments[i] == null && !takesNull[i]) {
                 throw nullArgument();
             }
         }
@@ -198,13 +212,17 @@ final class DerivedQuery<A> {
                 + " Pageable.unpaged(), Sort.unsorted() or ScrollPosition.keyset()");
     }
 
-    /** The query for a call. It is there at once, unless a key must be looked up. */
-    CompletableFuture<Query<A>> bind(Object[] arguments) {
+    /**
+     * The query for a call. It is there at once, unless a key must be looked up.
+     *
+     * @param prepared the {@link #ordered} query, with whatever else all calls have in common
+     */
+    CompletableFuture<Query<A>> bind(Query<A> prepared, Object[] arguments) {
         Duration staleness = StaleReads.allowed(declaredStaleness);
-        Query<A> query = sorted(ordered.mayBeStale(staleness), argument(arguments, Sort.class).orElse(Sort.unsorted())
-                .and(argument(arguments, Pageable.class).map(Pageable::getSort).orElse(Sort.unsorted())));
-        Iterator<Object> values =
-                IntStream.range(0, arguments.length).filter(this::isValue).mapToObj(i -> arguments[i]).iterator();
+        Sort sort = argument(arguments, Sort.class).orElse(Sort.unsorted());
+        Sort ofPage = argument(arguments, Pageable.class).map(Pageable::getSort).orElse(Sort.unsorted());
+        Query<A> query = sorted(sorted(prepared.mayBeStale(staleness), sort), ofPage);
+        Iterator<Object> values = values(arguments);
         boolean inTransaction = OpenTransaction.current() != null || SystemTransactions.isInUndoableHandler();
         if ((byKey || byKeys) && inTransaction) { // the query itself must lock an absent key
             return CompletableFuture
@@ -219,10 +237,23 @@ final class DerivedQuery<A> {
             return StaleReads.allow(staleness, () -> findAll(values.next()))
                     .thenApply(ids -> query.where(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, ids.toArray())));
         }
-        return CompletableFuture.completedFuture(query.where(alternatives.stream()
-                .map(all -> all.stream().map(one -> one.<A>bind(values)).reduce(Condition.always(), Condition::and))
-                .reduce(Condition::or)
-                .orElse(Condition.always())));
+        Condition<A> any = null;
+        for (List<Criterion> criteria : alternatives) {
+            Condition<A> all = Condition.always();
+            for (Criterion criterion : criteria) {
+                all = all.and(criterion.bind(values));
+            }
+            any = any == null ? all : any.or(all);
+        }
+        return CompletableFuture.completedFuture(any == null ? query : query.where(any));
+    }
+
+    private Iterator<Object> values(Object[] arguments) {
+        List<Object> values = new ArrayList<>(valuePositions.length);
+        for (int position : valuePositions) {
+            values.add(arguments[position]);
+        }
+        return values.iterator();
     }
 
     private List<Object> present(Object many) {

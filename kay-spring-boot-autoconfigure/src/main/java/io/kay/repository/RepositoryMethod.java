@@ -49,6 +49,9 @@ final class RepositoryMethod<A> {
     private final Class<?> result;
     private final Class<?> element;
     private final Map<Class<?>, RowMapper> mappers = new ConcurrentHashMap<>();
+    /** What all calls begin with. It selects the fields of the result, unless an argument chooses the class of that. */
+    private final Query<A> prepared;
+    private final boolean choosesClass;
 
     RepositoryMethod(DerivedQuery<A> derived, ResolvableType type) {
         this.derived = derived;
@@ -65,6 +68,9 @@ final class RepositoryMethod<A> {
         } else if (!derived.takes(Class.class)) {
             mappers.put(element, RowMapper.of(derived.schema(), element));
         }
+        RowMapper fixed = mappers.get(element);
+        prepared = fixed == null ? derived.ordered() : derived.ordered().select(fixed.fields());
+        choosesClass = derived.takes(Class.class);
         require(!Slice.class.isAssignableFrom(result) || derived.takes(Pageable.class),
                 "It returns a " + result.getSimpleName() + "; add a Pageable parameter");
         require(result != Window.class || derived.takes(ScrollPosition.class) || derived.takes(Pageable.class),
@@ -139,7 +145,7 @@ final class RepositoryMethod<A> {
 
         private CompletableFuture<Query<A>> bind() {
             warnIfOutside();
-            return derived.bind(arguments);
+            return derived.bind(prepared, arguments);
         }
 
         /** A {@code Mono}, {@code Flux} or {@code Stream} queries only when it is read. */
@@ -159,7 +165,7 @@ final class RepositoryMethod<A> {
         }
 
         private Query<A> rows(Query<A> query) {
-            return query.select(mapper().fields()).skip(skip).limit(limit);
+            return (choosesClass ? query.select(mapper().fields()) : query).skip(skip).limit(limit);
         }
 
         /** With a limit, a stream has the same rows as a list. */

@@ -21,6 +21,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Profile;
+import org.springframework.data.domain.Sort;
 import org.springframework.data.jdbc.repository.query.Query;
 import org.springframework.data.repository.CrudRepository;
 import org.springframework.data.repository.ListCrudRepository;
@@ -69,6 +70,19 @@ class SpringDataHabitsTests {
         assertThat(visits.countByIdIn(Set.of("first", "nobody"))).isOne();
         assertThat(KayRepositories.create(kit.system(), ByIds.class).findAllById(ids.subList(0, 3), Named.class))
                 .hasSize(3);
+    }
+
+    @Test
+    void onlyTheArgumentOfANullableFieldMayBeNullWhereverItStands() {
+        Sort byName = Sort.by("name").descending();
+
+        assertThat(visits.findByNameBetweenAndDue(byName, "a", "z", null)).map(Named::name)
+                .containsExactly("before", "af%er");
+        assertThat(visits.findByNameBetweenAndDue(byName, "b", "z", null)).map(Named::name).containsExactly("before");
+        assertThatThrownBy(() -> visits.findByNameBetweenAndDue(byName, "a", null, FIRST))
+                .hasMessageStartingWith("An argument of findByNameBetweenAndDue is null");
+        assertThatThrownBy(() -> visits.findByNameBetweenAndDue(null, "a", "z", FIRST))
+                .hasMessageStartingWith("An argument of findByNameBetweenAndDue is null");
     }
 
     @Test

@@ -24,6 +24,8 @@ interface Visits extends KayRepository<Visit, String> {
 
     List<Named> findByDueNot(@Nullable Instant due);
 
+    List<Named> findByNameBetweenAndDue(@Nullable Sort sort, String from, @Nullable String to, @Nullable Instant due);
+
     List<Named> findByDueNotIn(List<Instant> dues);
 
     long countByNameContaining(@Nullable String part);

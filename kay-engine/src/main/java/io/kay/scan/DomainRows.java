@@ -14,14 +14,15 @@ import io.kay.route.RegisteredType;
  * The rows of one actor type in one domain of this process. Any thread.
  *
  * @param queues one for each partition, in their order
+ * @param cutoffs those of the plans that this domain runs for all domains of its process
  */
 record DomainRows(QueryHost host, RegisteredType<?> type, Filters filters, List<ShortPassQueue> queues,
-        TypeVersion.Lazy version) {
+        TypeVersion.Lazy version, Cutoffs cutoffs) {
 
     DomainRows(QueryHost host, RegisteredType<?> type) {
         this(host, type, new Filters(new QuerySchema(type.definition()), type.definition()),
                 host.partitions.of(type).stream().map(partition -> new ShortPassQueue(host, partition)).toList(),
-                new TypeVersion.Lazy(type.definition()));
+                new TypeVersion.Lazy(type.definition()), new Cutoffs());
     }
 
     int number() {

@@ -66,12 +66,12 @@ record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, A
         return shortPass(near, all, true);
     }
 
-    /** If rows have changed between two steps, they may do so again. So the next pass takes only one. */
-    private CompletableFuture<Partial> shortPass(List<DomainRows> near, int all, boolean mayDefer) {
-        ShortPass pass = new ShortPass(asker, near, plan, access, attempt, mayDefer);
+    /** If the first rows have changed, they may do so again. So the next pass takes one step, and has no cutoff. */
+    private CompletableFuture<Partial> shortPass(List<DomainRows> near, int all, boolean hopeful) {
+        ShortPass pass = new ShortPass(asker, near, plan, access, attempt, hopeful);
         return pass.start()
                 .thenCompose(found -> found.map(CompletableFuture::completedFuture)
-                        .orElseGet(() -> pass.hasReturned() ? shortPass(near, all, false) : passes(near, all)));
+                        .orElseGet(() -> pass.wasTooHopeful() ? shortPass(near, all, false) : passes(near, all)));
     }
 
     private CompletableFuture<Partial> passes(List<DomainRows> near, int all) {

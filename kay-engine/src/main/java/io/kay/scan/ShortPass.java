@@ -27,6 +27,9 @@ import io.kay.turn.run.Partition;
  * of the first rows. Each of these must still match and have the same keys, or the pass gives up. So the result is as if
  * those rows had been read only in the second step, and all others in the first.
  *
+ * <p>A list that follows an index reads no row beyond the place where it has {@linkplain Cutoffs ended before}. If that
+ * leaves too few, the pass gives up too.
+ *
  * <p>It knows only the usual case. If a partition has many candidates, a panic, an index that is behind or any failure,
  * it gives up, and the query makes passes instead. Any thread, unless a method says otherwise.
  */
@@ -42,6 +45,9 @@ final class ShortPass {
     private final AccessPath access;
     private final Attempt attempt;
     private final boolean defers;
+    /** As {@link Cutoffs#listOf}, if the plan follows an index. */
+    private final int list;
+    private final long cutoff;
     private final List<Visit> visits = new ArrayList<>();
     private final CompletableFuture<Optional<Partial>> result;
     /** Made beforehand, as the heap may be full when it gives up. */
@@ -55,20 +61,29 @@ final class ShortPass {
     private final Map<ShortPassQueue, List<TopSink.Deferred>> deferred = new HashMap<>();
     /** Whether the second step has begun. Volatile: also read without the lock. */
     private volatile boolean returning;
+    /** Whether too few rows lay within the cutoff. Volatile: also read without the lock. */
+    private volatile boolean cutShort;
     /** Whether it has given up or failed. Volatile: also read without the lock, to save work. */
     private volatile boolean over;
     /** Volatile: set by a worker, read by the clock for the message of the timeout. */
     private volatile boolean undecided;
 
+    /**
+     * Runs nothing yet.
+     *
+     * @param hopeful whether it may defer rows and use a cutoff, both of which fail if the first rows change
+     */
     ShortPass(DomainRows asker, List<DomainRows> domains, Plan plan, AccessPath access, Attempt attempt,
-            boolean mayDefer) {
+            boolean hopeful) {
         this.asker = asker;
         this.plan = plan;
         this.access = access;
         this.attempt = attempt;
         domains.forEach(domain -> visits.add(new Visit(domain)));
-        this.defers = mayDefer && access.first() != null && plan.limit() <= ShortReader.MOST_TESTED
+        this.defers = hopeful && access.first() != null && plan.limit() <= ShortReader.MOST_TESTED
                 && domains.size() * asker.queues().size() >= FEWEST_PARTITIONS_TO_DEFER;
+        this.list = access.first() == null ? 0 : Cutoffs.listOf(plan);
+        this.cutoff = hopeful && access.first() != null ? asker.cutoffs().of(list) : Cutoffs.NONE;
         readers.add(newReader()); // a wrong condition fails also without candidates
         this.result = asker.host().shortResult(asker.type(), plan.scope().timeout(), this::missing);
         this.retreat = () -> result.complete(Optional.empty());
@@ -82,12 +97,16 @@ final class ShortPass {
     }
 
     private ShortReader newReader() {
-        return new ShortReader(asker.filters(), plan, access, attempt.account(), asker.host().time, defers);
+        Filters filters = asker.filters();
+        Filter filter = filters.of(plan.scope().where());
+        Sink sink = access.first() == null ? Sink.of(filters, plan, attempt.account())
+                : new TopSink(filters, plan, attempt.account(), defers, cutoff);
+        return new ShortReader(filter, sink, access, asker.host().time);
     }
 
-    /** Whether it has come to the second step. If it gave up there, a pass that defers nothing may well succeed. */
-    boolean hasReturned() {
-        return returning;
+    /** Whether it gave up in the second step or at its cutoff, so that a pass with neither may well succeed. */
+    boolean wasTooHopeful() {
+        return returning || cutShort;
     }
 
     private String missing() {
@@ -182,6 +201,11 @@ final class ShortPass {
             return Optional.empty();
         }
         ShortReader all = mergeReaders();
+        if (access.first() != null && !asker.cutoffs().confirm(list, cutoff, ((TopSink) all.sink).lastRank())) {
+            cutShort = true;
+            end();
+            return Optional.empty();
+        }
         readers.clear();
         return Optional.of(new Partial(all.matches, all.sink, AnswerPage.END));
     }

@@ -29,12 +29,12 @@ final class ShortReader {
     private final Batch batch = new Batch(1);
     private final int[] offset = new int[1];
 
-    ShortReader(Filters filters, Plan plan, AccessPath access, HeapAccount heap, TimeSource time, boolean defers) {
+    ShortReader(Filter filter, Sink sink, AccessPath access, TimeSource time) {
         this.access = access;
         this.time = time;
-        this.filter = filters.of(plan.scope().where());
-        this.sink = defers ? new TopSink(filters, plan, heap, true) : Sink.of(filters, plan, heap);
-        batch.heap = heap;
+        this.filter = filter;
+        this.sink = sink;
+        batch.heap = sink.heap;
     }
 
     /**

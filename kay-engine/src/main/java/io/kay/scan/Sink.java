@@ -22,7 +22,7 @@ abstract class Sink extends BatchSink {
 
     static Sink of(Filters filters, Plan plan, HeapAccount heap) {
         return plan.kind() == Plan.Kind.GROUPS ? new GroupSink(filters, plan, heap)
-                : new TopSink(filters, plan, heap, false);
+                : new TopSink(filters, plan, heap, false, Cutoffs.NONE);
     }
 
     /** Takes a tuple from a sink like this one. */

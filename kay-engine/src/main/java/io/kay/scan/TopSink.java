@@ -29,6 +29,8 @@ final class TopSink extends Sink {
     private final List<FieldPath> selected;
     private final int limit;
     private final boolean defers;
+    /** See {@link Cutoffs}. */
+    private final long cutoff;
     private final Filter afterLastPage;
     /** The last in the order is at its head. */
     private final PriorityQueue<Tuple> best;
@@ -41,9 +43,10 @@ final class TopSink extends Sink {
     /** A row whose tuple lacks the selected fields. */
     record Deferred(long id, Tuple tuple) {}
 
-    TopSink(Filters filters, Plan plan, HeapAccount heap, boolean defers) {
+    TopSink(Filters filters, Plan plan, HeapAccount heap, boolean defers, long cutoff) {
         super(heap);
         this.defers = defers;
+        this.cutoff = cutoff;
         this.filters = filters;
         this.order = SortKeys.of(filters.schema(), plan.keys()).thenById();
         this.selected = plan.fields().stream().map(filters.schema()::path).toList();
@@ -75,10 +78,13 @@ final class TopSink extends Sink {
         return afterLastPage;
     }
 
-    /** Whether it is full of rows whose first sort key comes before the value at a place in the index of that key. */
+    /**
+     * Whether it needs no row with the value at a place in the index of the first sort key. That value lies beyond the
+     * cutoff, or the sink is full of rows that come before it.
+     */
     boolean refusesAllWith(RowsInOrder index, int place) {
         if (best.size() < limit) {
-            return false;
+            return cutoff != Cutoffs.NONE && order.rank(index.abbreviation(place)) > cutoff;
         }
         Tuple last = best.element();
         long rank = order.rank(index.abbreviation(place));
@@ -124,6 +130,13 @@ final class TopSink extends Sink {
         for (FieldPath field : selected) {
             heap.take(tuple.append(batch.value(field, row)));
         }
+    }
+
+    /** The rank of its last row, or {@link Cutoffs#NONE} if it is not full. Call it after all partitions were read. */
+    long lastRank() {
+        stopReading();
+        sort();
+        return merged.size() < limit ? Cutoffs.NONE : ((Tuple) merged.getLast()).rank;
     }
 
     /** Those of the first rows that have only their keys. Call it after all partitions were read. */

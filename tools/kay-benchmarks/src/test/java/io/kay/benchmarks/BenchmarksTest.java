@@ -122,7 +122,8 @@ class BenchmarksTest {
 
         assertThat(JpaTable.measure(List.of("--count=256", "--rounds=20", "--warmups=1", "--repeats=1")))
                 .contains("| half updates, 1 connection | kay |", "| 5 % updates, 8 connections | JPA |",
-                        "| the newest 20, and 5 % inserts, 64 connections | kay pod |")
+                        "| the newest 20, and 5 % inserts, 64 connections | kay pod |",
+                        "| an empty controller, 1 connection | kay |")
                 .doesNotContain("NaN", "Infinity");
     }
 

@@ -29,6 +29,9 @@ record BlogController(Blog blog) {
         return blog.publish(draft);
     }
 
+    @GetMapping("/nothing")
+    void nothing() {}
+
     @GetMapping("/articles")
     List<Blog.Teaser> newest() {
         return blog.newest();

@@ -30,6 +30,9 @@ final class Requests {
     }
 
     Request next(Mix mix) {
+        if (mix == Mix.NOTHING) {
+            return new Request("GET /nothing", "", String::isEmpty);
+        }
         boolean writes = ThreadLocalRandom.current().nextInt(100) < mix.percentWrites;
         if (mix == Mix.NEWEST) {
             return writes ? publish() : newest();

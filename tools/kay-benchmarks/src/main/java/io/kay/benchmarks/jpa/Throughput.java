@@ -63,6 +63,7 @@ final class Throughput {
                 .flatMap(mix -> Stream.of(1, 8, 64).map(connections -> new Contender.Load(mix, connections)))
                 .flatMap(load -> setups.stream().map(setup -> new Row(setup, load, new ArrayList<>())))
                 .filter(row -> !row.setup.isPod() || row.load.mix() == Mix.NEWEST)
+                .filter(row -> !row.setup.isJpa() || row.load.mix() != Mix.NOTHING)
                 .toList();
         List<Row> wanted = all.stream().filter(row -> options.cases().matcher(row.name()).find()).toList();
         if (wanted.isEmpty()) {

@@ -29,7 +29,6 @@ import io.kay.benchmarks.stores.AccountLoad.Operation;
 public final class PodTable {
 
     private static final Scale SCALE = new Scale(100_000, 600, 200, 6);
-    private static final Duration DELAY = Duration.ofMillis(1);
     private static final String JVM = "--jvm=";
     private static final String BASELINE = "--baseline=";
 
@@ -104,7 +103,7 @@ public final class PodTable {
         List<Operation> all = List.of(Operation.values());
         return Stream.of(rows(Setup.ONE_POD, all, 1, 16, 64, 1024),
                 rows(Setup.TWO_PODS, List.of(Operation.UPDATES, Operation.TRANSFERS), 64),
-                rows(Setup.TWO_PODS, List.of(Operation.STALE_READS), 1),
+                rows(Setup.TWO_PODS, List.of(Operation.READS, Operation.STALE_READS), 1),
                 rows(Setup.DELAYED, all, 1, 16, 64)).flatMap(rows -> rows);
     }
 
@@ -135,12 +134,10 @@ public final class PodTable {
     }
 
     private void measureAll(List<Row> rows) throws IOException {
-        String url = site.database.url();
-        int port = URI.create(url.substring("jdbc:".length())).getPort();
-        try (DelayingRelay relay = new DelayingRelay(port, DELAY)) {
+        try {
             for (Setup setup : rows.stream().map(Row::setup).distinct().toList()) {
                 measureSetup(rows.stream().filter(row -> row.setup == setup).toList(),
-                        setup == Setup.DELAYED ? url.replace(":" + port + "/", ":" + relay.port() + "/") : url);
+                        setup == Setup.DELAYED ? site.distantUrl() : site.url());
             }
         } finally {
             for (Contender side : sides) {

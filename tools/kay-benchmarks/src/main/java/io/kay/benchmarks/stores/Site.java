@@ -2,9 +2,12 @@ package io.kay.benchmarks.stores;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +87,20 @@ public final class Site implements Closeable {
     /** The address of the database, with its user. */
     public String url() {
         return database.url();
+    }
+
+    /** As {@link #url}, through a relay that delays each request by a millisecond. */
+    public String distantUrl() throws IOException {
+        int port = URI.create(url().substring("jdbc:".length())).getPort();
+        DelayingRelay relay = new DelayingRelay(port, Duration.ofMillis(1));
+        closings.add(() -> {
+            try {
+                relay.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        return url().replace(":" + port + "/", ":" + relay.port() + "/");
     }
 
     /** It is removed with the site. */

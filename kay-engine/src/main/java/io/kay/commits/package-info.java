@@ -12,8 +12,8 @@
  * <li>{@code sendAll} and {@code together} return after the commit that contains their last message, and
  *     {@code together} also acknowledges its asks. Their messages may lie in several commits, so a crash before they
  *     return can keep a part.
- * <li>An answer or a refusal leaves after the last commit that changes its partition. That also holds if it is given by
- *     an answer handle or to a repeated request id, and for the results of {@code find}, {@code findOrSpawn} and
+ * <li>An answer or a refusal leaves after the last commit that changes its instance, or at the latest its partition. That
+ *     also holds if it is given by an answer handle or to a repeated request id, and for the results of {@code find}, {@code findOrSpawn} and
  *     {@code trySpawn}.
  * <li>The result of {@code collect}, {@code askNext} or {@code askEach} waits in the same way for all partitions that
  *     were asked. A {@code collect} that fails may have taken effect in a part of the instances.
@@ -22,7 +22,7 @@
  * </ul>
  *
  * <p>A question whose handler changes, sends and offloads nothing is a read, and writes nothing. Its answer leaves at
- * once if its partition is committed, and otherwise with the next commit. Remembering a new request id is a change, and
+ * once if what it shows is committed, and otherwise with the next commit. Remembering a new request id is a change, and
  * so is restarting the idle time.
  *
  * <p>Each future completes on a virtual thread of its own, so a continuation may send and wait. The continuations of
@@ -110,7 +110,7 @@
  * <p>Without Spring, {@code Inspector.commits()} gives the counts and times of commits, and the reason why they fail.
  *
  * <p>One slow handler delays all commits of its domain. Reads of other types go on, unless their partition has an
- * uncommitted change. On pods, reads of that domain wait too.
+ * uncommitted change. On pods, calls to that domain may wait too.
  */
 @NullMarked
 package io.kay.commits;

@@ -18,6 +18,7 @@ import io.kay.commit.Commits;
 import io.kay.commits.CommitException;
 import io.kay.guard.Durations;
 import io.kay.guard.Invariants;
+import io.kay.remote.Lease;
 import io.kay.route.Scheduler;
 
 /**
@@ -26,7 +27,8 @@ import io.kay.route.Scheduler;
  *
  * <p>Where another process can take the domain over, an answer also needs proof that none had when it was asked. The
  * write of the open commit is such a proof. An answer that needs no part of that commit waits only for the store to
- * <em>confirm</em> the claim. That takes no cut, so no handler can hold it up.
+ * <em>confirm</em> the claim. That takes no cut, so no handler can hold it up. A lease that is valid after the read is a
+ * proof too, and then committed state needs no wait at all.
  *
  * <p>It asserts what that rests on: no output is released above the durable commit, commits are released in their order,
  * and none leaves one of its outputs behind.
@@ -66,6 +68,7 @@ public final class OutputGate implements Commits.Listener {
     /** Asks the store for a confirmation, and returns its number. Null if only commits confirm the claim. */
     private volatile @Nullable LongSupplier confirmations;
     private volatile Runnable sendConfirmations = () -> {};
+    private volatile @Nullable Lease lease;
     /** The last one that has passed. Written before the held outputs are read, as is the durable commit. */
     private volatile long confirmed = NO_CONFIRMATION;
     private volatile boolean replaying;
@@ -131,14 +134,42 @@ public final class OutputGate implements Commits.Listener {
         sharedWatermark = change();
     }
 
-    /** The commit that an answer needs, given the watermark of its partition. */
+    /** The commit that an output needs, given the watermark of its partition. It trusts no clock, so it also suits decisions. */
     public long neededFor(long watermark) {
         return fencesReads ? commits.open() : Math.max(watermark, sharedWatermark);
     }
 
-    /** The commit that an answer needs which may be stale. Call it after the state was read. */
-    public long neededForStale(long watermark, Duration staleness) {
-        return confirmedWithin.test(staleness) ? Math.max(watermark, sharedWatermark) : neededFor(watermark);
+    /**
+     * The commit that an answer needs. Call it after the state was read.
+     *
+     * @param staleness zero for a fresh answer
+     */
+    public long neededForRead(long watermark, Duration staleness) {
+        return (!staleness.isZero() && confirmedWithin.test(staleness)) || holdsLease()
+                ? Math.max(watermark, sharedWatermark)
+                : neededFor(watermark);
+    }
+
+    /** Only reads renew the lease, so an idle owner makes no statement for it. */
+    private boolean holdsLease() {
+        Lease own = lease;
+        Lease.State state = own == null ? Lease.State.OVER : own.check();
+        LongSupplier store = confirmations;
+        if (state == Lease.State.DUE_FOR_RENEWAL && store != null) {
+            var _ = store.getAsLong();
+            sendConfirmations();
+        }
+        return state != Lease.State.OVER;
+    }
+
+    /** Lets a lease stand for the confirmations of reads. While the system is built. */
+    public void readBy(Lease granted) {
+        lease = granted;
+    }
+
+    /** Whether reads can leave by a lease, whether or not that is valid at present. */
+    public boolean usesLease() {
+        return lease != null;
     }
 
     /**

@@ -32,7 +32,7 @@ import io.kay.route.Scheduler;
  * <ul>
  * <li><b>A send returns</b> when a durable commit contains its message, or what the handler made of it. A message to
  *     another domain is in a commit of this one then, and will arrive.
- * <li><b>An answer leaves</b> when the last commit that changes its partition is durable. So a read of committed state
+ * <li><b>An answer leaves</b> when the last change that it can show is durable. So a read of committed state
  *     waits for nothing. The ask itself returns at once: its answer is its acknowledgement.
  * <li><b>A frame</b> leaves when the commit that contains it is durable, and is confirmed when the receiver's is.
  * <li><b>Messages to pages and offloaded work</b> wait for the commit that contains their handler's turn.

@@ -11,6 +11,7 @@ import java.util.function.LongPredicate;
 
 import io.kay.commit.Commits;
 import io.kay.door.OutputGate;
+import io.kay.door.RemoteAnswers;
 import io.kay.inbox.Inbox;
 import io.kay.link.Departure;
 import io.kay.message.Block;
@@ -52,7 +53,7 @@ public final class HeldFrames implements Commits.Listener {
     /** A block of an inbox has become a frame. It counts there until it is sent, so that the inbox's limit holds. */
     Departure numbered(int to, Inbox inbox, Block block, LongPredicate askedByHandler) {
         boolean external = !outputs.acknowledgesQuestions() && TransientQuestions.flag(block, askedByHandler);
-        long commit = external ? OutputGate.NO_COMMIT : commits.open();
+        long commit = external || RemoteAnswers.areCleared(block) ? OutputGate.NO_COMMIT : commits.open();
         if (!TransientQuestions.isTransient(block)) {
             lastSent = commit;
         }

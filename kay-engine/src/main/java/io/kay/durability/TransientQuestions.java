@@ -28,13 +28,16 @@ public final class TransientQuestions {
      */
     static boolean flag(Block block, LongPredicate askedByHandler) {
         boolean allExternal = true;
-        for (int at = 0; at < block.end(); at += Envelope.length(block, at)) {
+        for (int first = 0; first < block.end(); first += BirthPair.span(block, first)) {
+            // A birth and its question are lost together or not at all.
+            int at = BirthPair.isAt(block, first) ? first + Envelope.length(block, first) : first;
             byte kind = Envelope.kind(block, at);
             boolean external = (kind == Envelope.QUESTION || Envelope.isAboutInstance(kind))
                     && Envelope.asker(block, at) == Envelope.ASKED_FROM_OUTSIDE
-                    && !BirthPair.isFollower(kind, Envelope.recipient(block, at))
+                    && (at != first || !BirthPair.isFollower(kind, Envelope.recipient(block, at)))
                     && !askedByHandler.test(Envelope.number(block, at));
             if (external || kind == Envelope.COLLECT || kind == Envelope.PAGE) {
+                Envelope.markTransient(block, first);
                 Envelope.markTransient(block, at);
             }
             allExternal &= external;

@@ -47,6 +47,7 @@ import io.kay.link.DomainCalls;
 import io.kay.link.DomainStreams;
 import io.kay.panic.Panics;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Lease;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
 import io.kay.reply.DomainAnswers;
@@ -232,6 +233,7 @@ final class Assembly {
         past.claim()
                 .ifPresent(claim -> gate.fenceReads(claim::isConfirmedWithin, claim.confirmations(gate::confirmed),
                         claim::sendConfirmations));
+        past.claim().map(ClaimedDomain::lease).filter(Lease::isUsed).ifPresent(gate::readBy);
         timers = new Timers(ingress, panics, lifeCycle, storage, execution.clock(name));
         ingress.overload().reviewBy(timers::after);
 

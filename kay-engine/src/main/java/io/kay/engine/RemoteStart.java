@@ -15,6 +15,7 @@ import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Lease;
 import io.kay.route.KeyFilter;
 import io.kay.storage.file.CacheDisk;
 import io.kay.storage.file.SnapshotDirectory;
@@ -54,8 +55,14 @@ final class RemoteStart {
 
     Assembly resume(Settings settings, ClaimedDomain claim) {
         try {
-            return build(settings, Persistence.open(in(claim.directory(), SnapshotSettings.Verification.START), null,
+            Assembly restored = build(settings, Persistence.open(
+                    in(claim.directory(), SnapshotSettings.Verification.START), null,
                     _ -> SnapshotDirectory.open(claim), Set.of()));
+            Lease lease = claim.lease();
+            if (lease != null) { // a restore changes nothing that is stored, so it counts towards the wait
+                lease.awaitPredecessors();
+            }
+            return restored;
         } catch (RuntimeException | Error e) {
             claim.close();
             throw e;

@@ -62,6 +62,7 @@ final class StoredCommitLog implements StoredState.Part {
     @Override
     public void stop(StoredState.Step step, boolean ran, ActorSystemStoppedException reason) {
         step.run("closing the commit log", () -> committer.close(reason));
+        step.run("releasing the lease", () -> claim().ifPresent(ClaimedDomain::releaseLease));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kay.KayException;
 import io.kay.door.Durability;
 import io.kay.door.Ingress;
 import io.kay.door.OutputGate;
+import io.kay.door.RemoteAnswers;
 import io.kay.inbox.Inbox;
 import io.kay.link.Bell;
 import io.kay.message.Block;
@@ -40,6 +41,9 @@ final class GatedInbox implements OutputGate.Output {
             long commit = durability.commitForPages();
             if (commit == Durability.UNGATED) {
                 return block;
+            }
+            if (RemoteAnswers.areCleared(block)) {
+                commit = OutputGate.NO_COMMIT;
             }
             held.add(new Held(block, commit));
             var _ = gate.hold(commit, this);

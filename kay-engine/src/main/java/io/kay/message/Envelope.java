@@ -2,6 +2,8 @@ package io.kay.message;
 
 import java.lang.foreign.MemorySegment;
 
+import io.kay.api.Internal;
+
 /**
  * The envelope before the payload of a message in a block: 16 bytes, for some kinds followed by more.
  *
@@ -83,6 +85,9 @@ public final class Envelope {
     /** Three bits of the flags: how often the message was parked. */
     private static final int ATTEMPTS_SHIFT = 3;
     private static final int ATTEMPTS = MAX_ATTEMPTS << ATTEMPTS_SHIFT;
+
+    /** Flag: the answer needs no further commit. It means nothing in another process. */
+    private static final byte CLEARED = 64;
 
     /** The asker of a question from outside. */
     public static final int ASKED_FROM_OUTSIDE = -1;
@@ -288,6 +293,18 @@ public final class Envelope {
     /** Marks a question that only its answer acknowledges. */
     public static void markTransient(Block block, int offset) {
         block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | TRANSIENT));
+    }
+
+    /** Whether an answer may leave its domain without a further commit. */
+    @Internal
+    public static boolean isCleared(Block block, int offset) {
+        return (block.getByte(offset + FLAGS) & CLEARED) != 0;
+    }
+
+    /** Marks an answer that shows only what is committed, and that its domain has given as the owner. */
+    @Internal
+    public static void markCleared(Block block, int offset) {
+        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | CLEARED));
     }
 
     /** How often the message was parked, up to {@link #MAX_ATTEMPTS}. */

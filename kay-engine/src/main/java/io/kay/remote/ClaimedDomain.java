@@ -47,6 +47,16 @@ public interface ClaimedDomain extends AutoCloseable {
         return false;
     }
 
+    /** {@return the lease of this claim, null if the store gives none} */
+    @Internal
+    default @Nullable Lease lease() {
+        return null;
+    }
+
+    /** Ends the lease for good, and lets the next owner start without waiting for it. {@link #close} waits for that note. */
+    @Internal
+    default void releaseLease() {}
+
     /** {@return why the store failed at the last attempt, empty if it answered} It does not wait. */
     default Optional<SnapshotException> failure() {
         return Optional.empty();

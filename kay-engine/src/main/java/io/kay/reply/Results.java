@@ -107,8 +107,7 @@ public final class Results {
 
     private long commitFor(long cause, Duration staleness) {
         long commit = durability.commitForAnswer(cause);
-        return staleness.isZero() || commit == Durability.UNGATED ? commit
-                : Math.min(commit, held.gate.neededForStale(cause, staleness));
+        return commit <= cause ? commit : Math.min(commit, held.gate.neededForRead(cause, staleness));
     }
 
     /** As {@link OutputGate#requestConfirmation}, for an answer that may be so stale. */

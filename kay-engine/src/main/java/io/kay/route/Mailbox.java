@@ -115,7 +115,12 @@ public final class Mailbox {
      * @param abandon called instead if the system stops first
      */
     public void execute(Runnable task, Consumer<Throwable> abandon) {
-        tasks.add(task, abandon);
+        execute(task, abandon, false);
+    }
+
+    /** The same for a task that may be known to need no commit. */
+    public void execute(Runnable task, Consumer<Throwable> abandon, boolean onlyReads) {
+        tasks.add(task, abandon, onlyReads);
         schedule(time.nanoTime());
     }
 

@@ -52,6 +52,7 @@ public final class Outbox {
     private final int[] touched;
     private int touchedCount;
     private int uses;
+    private int taken;
     private boolean births;
     private int origin;
     private @Nullable Moment moment;
@@ -554,6 +555,11 @@ public final class Outbox {
         return uses;
     }
 
+    /** Changes whenever an open block is given away. While it stays the same, those blocks have all that was written. */
+    public int taken() {
+        return taken;
+    }
+
     /** One of those lanes, in the order of their first messages. */
     public int touched(int index) {
         return touched[index];
@@ -568,6 +574,7 @@ public final class Outbox {
     /** Takes the open block of a lane away; null if it has no message, or must wait for the end of a call. */
     public @Nullable Block take(int lane) {
         Block block = open[lane];
+        taken++;
         if (inSavepoint && block != null) {
             hold(lane, block);
             return null;

@@ -22,7 +22,7 @@ public final class TaskQueue {
      */
     private final AtomicInteger count = new AtomicInteger();
 
-    private record Task(Runnable run, Consumer<Throwable> abandon) {}
+    private record Task(Runnable run, Consumer<Throwable> abandon, boolean onlyReads) {}
 
     private record Abandonment(Consumer<Throwable> abandon, Throwable reason) implements Runnable {
 
@@ -37,14 +37,14 @@ public final class TaskQueue {
      *
      * @param abandon called instead if the system stops first
      */
-    void add(Runnable task, Consumer<Throwable> abandon) {
-        tasks.offer(new Task(task, abandon));
+    void add(Runnable task, Consumer<Throwable> abandon, boolean onlyReads) {
+        tasks.offer(new Task(task, abandon, onlyReads));
         count.incrementAndGet();
     }
 
     /** As {@link #add}, for a task that changes nothing. */
     void addCopy(Runnable copy, Consumer<Throwable> abandon) {
-        copies.offer(new Task(copy, abandon));
+        copies.offer(new Task(copy, abandon, true));
         count.incrementAndGet();
     }
 
@@ -56,6 +56,12 @@ public final class TaskQueue {
     /** Whether a task waits that may change something. Owner only. */
     public boolean hasChanges() {
         return !isEmpty() && !tasks.isEmpty();
+    }
+
+    /** Whether {@link #runNext} is known to run a task that changes nothing after all. Owner only. */
+    public boolean nextOnlyReads() {
+        Task next = tasks.peek();
+        return next != null && next.onlyReads;
     }
 
     /** Runs the next task that may change something, if there is one. Owner only. */

@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
  * Lets an answer lack the changes of the last seconds, so that it need not wait for PostgreSQL. Put it on a public method
  * of a plain actor class, on the record of a question, or on a repository or one of its methods.
  *
- * <p>An ordinary read waits until the database confirms that its process still owns the state. This one leaves at once if
- * the last confirmation is recent enough. It is really stale only if another process has taken over since then. It shows
+ * <p>An ordinary read needs a lease, which lasts for half a second after the database has confirmed that its process owns the
+ * state. This one also accepts an older confirmation, and needs no lease. It is really stale only if another process has taken over since then. It shows
  * nothing that is not committed, and a call that changes something waits for its commit as always.
  *
  * <p>It applies to questions from outside handlers to one instance, and to queries. Without PostgreSQL it has no effect.

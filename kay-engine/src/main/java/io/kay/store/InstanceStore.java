@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,8 @@ public final class InstanceStore implements Rows {
     private @Nullable IntConsumer beforeRemoval;
     /** Null unless changes are tracked. */
     private @Nullable StoreChanges changes;
+    /** Null unless answers wait for commits. */
+    private @Nullable RecentRows recent;
     private final List<UnreadRows> readers = new ArrayList<>();
     private int count;
     private long deaths;
@@ -216,11 +219,25 @@ public final class InstanceStore implements Rows {
 
     /** Announces writes to a row, up to the next cut, {@link #touchOnly} or {@link #settle}. */
     public void touch(int row) {
+        noteRecent(row);
         if (!rows.isOpen(row)) {
             touchUnmarked(row);
             if (changes != null) {
                 changes.touched.add(row);
             }
+        }
+    }
+
+    private void noteRecent(int row) {
+        if (recent != null) {
+            recent.add(row);
+        }
+    }
+
+    /** Any row may be about to change. */
+    void noteAllRecent() {
+        if (recent != null) {
+            recent.addAll();
         }
     }
 
@@ -246,6 +263,7 @@ public final class InstanceStore implements Rows {
      * @return how many of them may be written, at least 1
      */
     public int touchOnly(int first, int number) {
+        noteAllRecent();
         if (number == 1) {
             touchUnmarked(first);
         } else { // a broadcast is about to replace the whole chunk
@@ -258,6 +276,7 @@ public final class InstanceStore implements Rows {
     void touchLate(long id) {
         int row = find(id);
         if (row != NONE) {
+            noteRecent(row);
             touchUnmarked(row);
             if (changes != null) {
                 changes.touched.markWhole(row);
@@ -380,6 +399,7 @@ public final class InstanceStore implements Rows {
         }
         int row = count;
         rows.ensure(row + 1);
+        noteRecent(row);
         touchUnmarked(row);
         if (changes != null) { // nothing stored has the bytes of new room, so comparing would miss some
             changes.touched.markWhole(row);
@@ -432,7 +452,7 @@ public final class InstanceStore implements Rows {
             readers.get(i).replace(row, last);
         }
         if (row != last) {
-            touch(row);
+            touch(row); // also for an instance that moves here with a change that is not committed
             copy(rows.chunk(last), offset(last), rows.chunk(row), offset(row));
             slots.set(localSlot(id(row)), row + 1);
             alarms.include(row);
@@ -468,6 +488,12 @@ public final class InstanceStore implements Rows {
             changes = new StoreChanges(this, budget);
         }
         changes.reset();
+    }
+
+    /** Notes from here on in which commit each row changes. Messages in batches may write to rows without a note. */
+    public RecentRows trackRows(LongSupplier openCommit) {
+        recent = new RecentRows(openCommit);
+        return recent;
     }
 
     /** Whether anything has changed since the last cut; true if that is not tracked. Also while a handler runs. */

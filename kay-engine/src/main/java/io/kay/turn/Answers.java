@@ -62,8 +62,17 @@ public final class Answers {
 
     /** A handler has answered. */
     public void answer(MessageType question, int asker, long number, Object answer) {
+        deliver(question, asker, number, answer, Completions.ANY_ROW);
+    }
+
+    /** The handler of a row has just returned an answer, which follows from no other row. */
+    public void answer(MessageType question, int asker, long number, Object answer, int row) {
+        deliver(question, asker, number, answer, turn.watermark().commitOf(row));
+    }
+
+    private void deliver(MessageType question, int asker, long number, Object answer, long ofRow) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().answer(completions, number, AnswerCopy.of(routing.blocks(), question, answer));
+            turn.completions().answer(completions, number, AnswerCopy.of(routing.blocks(), question, answer), ofRow);
         } else {
             turn.runner().outbox().answer(asker, question, number, answer);
         }
@@ -72,7 +81,7 @@ public final class Answers {
     /** Who has a key, or was born: the answer to a question about an instance; 0 if nobody. */
     public void instance(MessageType question, int asker, long number, long id) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
-            turn.completions().answer(completions, number, new Id<>(id));
+            turn.completions().answer(completions, number, new Id<>(id), Completions.ANY_ROW);
         } else {
             tell(question, asker, number, Envelope.INSTANCE, new InstanceOutcome(new Id<>(id), ""));
         }

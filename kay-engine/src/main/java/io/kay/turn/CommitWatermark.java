@@ -1,15 +1,22 @@
 package io.kay.turn;
 
+import java.time.Duration;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.door.OutputGate;
+import io.kay.door.RemoteAnswers;
 import io.kay.route.Outbox;
 import io.kay.store.InstanceStore;
+import io.kay.store.RecentRows;
 
 /**
  * The last commit that contains a change of one partition. Its answers wait for that commit, so reads of committed
  * state leave at once. A watermark that is too high costs a cut, but no write; one that is too low lets a crash contradict
  * an answer. Owner only, or at a cut.
+ *
+ * <p>The answer of one instance needs less: the last change of its own row, and the last commit with anything but changes
+ * of rows, such as a message that was sent or handled.
  */
 public final class CommitWatermark {
 
@@ -18,12 +25,17 @@ public final class CommitWatermark {
     /** Set before the first turn. */
     private Tracker tracker = new Tracker();
     private long commit = OutputGate.NO_COMMIT;
+    /** The last commit in which the partition has done more than change rows for questions. */
+    private long beyondRows = OutputGate.NO_COMMIT;
+    private @Nullable RecentRows recent;
     private boolean raised;
     private boolean unreadInCommit;
     private boolean passInCommit;
     /** That of the turn under way, null between turns; and its {@link Outbox#uses} when the watermark was last updated. */
     private @Nullable Outbox outbox;
     private int uses;
+    /** Its {@link Outbox#taken} when the turn began. */
+    private int taken;
 
     CommitWatermark(OutputGate gate, InstanceStore store) {
         this.gate = gate;
@@ -33,6 +45,7 @@ public final class CommitWatermark {
     /** Follows the turns from here on. Until then the watermark stays at {@link OutputGate#NO_COMMIT}. */
     public void track() {
         tracker = new Tracking();
+        recent = store.trackRows(gate::open);
     }
 
     /** The turn does more than read. Changed bytes of instances and sent messages are noticed without this. */
@@ -58,6 +71,11 @@ public final class CommitWatermark {
         return commit;
     }
 
+    /** A commit that has all changes of one row. */
+    public long commitOf(int row) {
+        return recent == null ? OutputGate.NO_COMMIT : recent.commitOf(row);
+    }
+
     void beginTurn(Runner runner) {
         tracker.beginTurn(runner);
     }
@@ -68,17 +86,27 @@ public final class CommitWatermark {
 
     /** A cut may fall within a turn, and makes the store forget what that has changed. */
     public void cut(boolean passUnderWay) {
-        if (outbox != null && takeChange(outbox)) {
-            commit = gate.open();
+        if (outbox != null) {
+            boolean effects = takeEffects(outbox);
+            if (effects || store.hasChanged()) {
+                advance(gate.open(), effects);
+            }
         }
         passInCommit = passUnderWay;
     }
 
-    private boolean takeChange(Outbox ofTurn) {
-        boolean changed = raised || unreadInCommit || passInCommit || ofTurn.uses() != uses || store.hasChanged();
+    private boolean takeEffects(Outbox ofTurn) {
+        boolean effects = raised || unreadInCommit || passInCommit || ofTurn.uses() != uses;
         raised = false;
         uses = ofTurn.uses();
-        return changed;
+        return effects;
+    }
+
+    private void advance(long open, boolean effects) {
+        commit = open;
+        if (effects) {
+            beyondRows = open;
+        }
     }
 
     /** Ignores the turns, as no commit will take their changes. */
@@ -102,18 +130,29 @@ public final class CommitWatermark {
         void beginTurn(Runner runner) {
             outbox = runner.outbox();
             uses = outbox.uses();
-            runner.completions().need(-1);
+            taken = outbox.taken();
+            runner.completions().need(-1, -1);
             // A turn in which the engine failed leaves its answers and messages to the worker's next one.
             raised |= !runner.completions().isEmpty() || outbox.touchedCount() > 0;
         }
 
         @Override
         void endTurn(Runner runner) {
-            if (takeChange(runner.outbox())) {
-                commit = gate.change();
+            Outbox written = runner.outbox();
+            boolean onlyAnswers = written.uses() != uses && gate.usesLease() && written.taken() == taken
+                    && RemoteAnswers.fill(written);
+            if (onlyAnswers) {
+                uses = written.uses();
+            }
+            boolean effects = takeEffects(written);
+            if (effects || store.hasChanged()) {
+                advance(gate.change(), effects);
+            }
+            if (onlyAnswers && gate.passes(gate.neededForRead(commit, Duration.ZERO))) {
+                RemoteAnswers.clear(written);
             }
             outbox = null;
-            runner.completions().need(commit);
+            runner.completions().need(commit, beyondRows);
         }
     }
 }

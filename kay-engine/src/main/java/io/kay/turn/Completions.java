@@ -20,6 +20,9 @@ import io.kay.reply.PendingAsks;
  */
 public final class Completions {
 
+    /** For an outcome that may follow from any instance of its partition, or from the lack of one. */
+    static final long ANY_ROW = Long.MAX_VALUE;
+
     private final PendingAsks asks;
     private final Runnable between;
     private final Outputs outputs;
@@ -27,6 +30,8 @@ public final class Completions {
     private final UndoableCall call;
     /** The commit that the answers need; negative if their turn did not reach its end. */
     private long watermark = -1;
+    /** What the answer of one instance needs, besides the changes of its row. */
+    private long beyondRows;
     private final ArrayDeque<Runnable> actions = new ArrayDeque<>();
     private final List<Runnable> answers = new ArrayList<>();
     /** Number of answers that are delivered or under way. */
@@ -37,15 +42,16 @@ public final class Completions {
     /** The number of the callback that runs, 0 if none does. Opaque: observers look at it repeatedly. */
     private final AtomicInteger callback = new AtomicInteger();
 
-    private record Answer(Completions of, AskFuture future, @Nullable Object answer,
-            @Nullable Throwable failure) implements Runnable {
+    /** @param ofRow the commit with the last change of the instance that has answered, or {@link #ANY_ROW} */
+    private record Answer(Completions of, AskFuture future, @Nullable Object answer, @Nullable Throwable failure,
+            long ofRow) implements Runnable {
 
         @Override
         public void run() {
             if (of.watermark < 0) {
                 future.release(answer, failure);
             } else {
-                future.release(answer, failure, of.watermark);
+                future.release(answer, failure, Math.min(of.watermark, Math.max(of.beyondRows, ofRow)));
             }
         }
     }
@@ -68,27 +74,28 @@ public final class Completions {
     }
 
     /** Delivers an answer to an external asker after the turn. */
-    void answer(Supplier<Completions> current, long ask, Object answer) {
-        add(current, ask, answer, null);
+    void answer(Supplier<Completions> current, long ask, Object answer, long ofRow) {
+        add(current, ask, answer, null, ofRow);
     }
 
     /** Delivers a failure to an external asker after the turn. */
     void fail(Supplier<Completions> current, long ask, Throwable failure) {
-        add(current, ask, null, failure);
+        add(current, ask, null, failure, ANY_ROW);
     }
 
-    private void add(Supplier<Completions> current, long ask, @Nullable Object answer, @Nullable Throwable failure) {
+    private void add(Supplier<Completions> current, long ask, @Nullable Object answer, @Nullable Throwable failure,
+            long ofRow) {
         if (call.isOpen()) { // taking the ask cannot be undone
-            call.whenKept(() -> current.get().take(ask, answer, failure)); // a held call changes its worker
+            call.whenKept(() -> current.get().take(ask, answer, failure, ofRow)); // a held call changes its worker
         } else {
-            take(ask, answer, failure);
+            take(ask, answer, failure, ofRow);
         }
     }
 
-    private void take(long ask, @Nullable Object answer, @Nullable Throwable failure) {
+    private void take(long ask, @Nullable Object answer, @Nullable Throwable failure, long ofRow) {
         AskFuture future = asks.take(ask);
         if (future != null) {
-            answers.add(new Answer(this, future, answer, failure));
+            answers.add(new Answer(this, future, answer, failure, ofRow));
         }
     }
 
@@ -103,8 +110,9 @@ public final class Completions {
     }
 
     /** Sets the commit that the answers of the turn need; negative for the open one. */
-    void need(long commit) {
+    void need(long commit, long exceptForRows) {
         watermark = commit;
+        beyondRows = exceptForRows;
     }
 
     /** Runs an action after the turn, before any answer is delivered. */

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
+import io.kay.remote.Lease;
+
 /** Keeps the commits of a system with threads from becoming durable, as a slow disk would, until it is closed. */
 public final class HeldCommits implements AutoCloseable {
 
@@ -17,6 +19,12 @@ public final class HeldCommits implements AutoCloseable {
         parts = system.parts();
         settle(system);
         Objects.requireNonNull(parts.stored.snapshots().orElseThrow().committer()).fence(() -> verdict.join().run());
+    }
+
+    /** Has reads wait for the fence as with a store, unless a lease is valid. */
+    public static void readBy(Engine system, Lease lease) {
+        system.parts().ingress.gate().fenceReads();
+        system.parts().ingress.gate().readBy(lease);
     }
 
     static void settle(Engine system) {

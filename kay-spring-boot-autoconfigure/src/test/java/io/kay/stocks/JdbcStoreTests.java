@@ -118,6 +118,14 @@ class JdbcStoreTests {
     }
 
     @Test
+    void readsUseALeaseUnlessItIsTurnedOff() {
+        pod.run(context -> assertThat(context.getBean(Engine.class).claim().orElseThrow().lease().isUsed()).isTrue());
+        pod.withPropertyValues("kay.reads.lease=false")
+                .run(context -> assertThat(context.getBean(Engine.class).claim().orElseThrow().lease().isUsed())
+                        .isFalse());
+    }
+
+    @Test
     void theStoreOpensAfterTheApplicationHasInitializedItsDatabase() {
         var byHand = pod.withPropertyValues("kay.store.jdbc.initialize-schema=false", "kay.store.jdbc.schema=");
         assertRefused(byHand, "has no tables of kay");

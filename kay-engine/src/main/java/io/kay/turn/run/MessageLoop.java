@@ -10,6 +10,7 @@ import io.kay.Panic;
 import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.dispatch.Dispatcher;
+import io.kay.door.RemoteAnswers;
 import io.kay.inbox.InboxReader;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -381,6 +382,9 @@ final class MessageLoop {
 
     private void handle(InboxReader from, Block block, int offset) {
         byte kind = Envelope.kind(block, offset);
+        if (RemoteAnswers.mayComeAgain(block, offset, routing.registry())) {
+            turn.watermark().raise();
+        }
         switch (kind) {
             case Envelope.MESSAGE, Envelope.TIMED -> broadcast(from, block, offset);
             case Envelope.SPAWN, Envelope.TRY_SPAWN, Envelope.FIND_OR_SPAWN -> spawn(from, block, offset);
@@ -541,7 +545,7 @@ final class MessageLoop {
         }
         Object answer = Answers.present(turn.dispatcher().answer(handler, question, turn.world()), type, asked);
         run.returned(row, false);
-        answers.answer(asked, Envelope.asker(block, offset), Envelope.number(block, offset), answer);
+        answers.answer(asked, Envelope.asker(block, offset), Envelope.number(block, offset), answer, row);
         run.keep(row, false);
     }
 

@@ -33,6 +33,7 @@ import io.kay.route.KeyedRecipient;
 import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
+import io.kay.route.TaskQueue;
 import io.kay.store.ChunkSink;
 import io.kay.store.IndexDefinition;
 import io.kay.store.InstanceStore;
@@ -365,8 +366,11 @@ public final class Partition implements Asker {
             betweenMessages = false;
         }
         turn.runner().standIfWanted();
-        while (mailbox.tasks().runNext()) {
-            turn.watermark().raise();
+        TaskQueue tasks = mailbox.tasks();
+        for (boolean reads = tasks.nextOnlyReads(); tasks.runNext(); reads = tasks.nextOnlyReads()) {
+            if (!reads) {
+                turn.watermark().raise();
+            }
             turn.runner().standIfWanted();
         }
         return copied;

@@ -135,7 +135,7 @@ final class Coordinator {
             transaction.progress = transaction.progress.undoneFrom(Note.ROOT);
         }
         for (long participant : transaction.progress.sites()) {
-            if (!site.isHere(participant)) {
+            if (!site.isHere(participant) || site.readsByLease(transaction.attempt)) {
                 transaction.voters.add(participant);
                 site.send(participant, new Note.Prepare(transaction.attempt, transaction.progress.undone()));
             }
@@ -170,6 +170,9 @@ final class Coordinator {
         close(transaction);
         if (transaction.root.isMetered() && !transaction.progress.undone().get(Note.ROOT)) {
             site.domain.counts.commits.increment();
+        }
+        if (site.readsByLease(attempt)) {
+            return; // all its branches have ended with their votes
         }
         DomainQueries.of(site.domain)
                 .announce(site, transaction.progress.sites(), new Note.Commit(attempt, transaction.progress.undone()));
@@ -219,7 +222,9 @@ final class Coordinator {
     private void close(Transaction transaction) {
         assert open.containsKey(transaction.attempt) : Invariants.broken("an attempt is decided once");
         open.remove(transaction.attempt);
-        site.turn.watermark().raise();
+        if (!site.readsByLease(transaction.attempt)) {
+            site.turn.watermark().raise();
+        }
     }
 
     void giveUp(Transaction transaction, Setback setback) {

@@ -135,7 +135,8 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
     @Override
     public TransactionReads reads() {
         if (reads == null) {
-            reads = new TransactionReads(registry, () -> attempt, this::exchange);
+            reads = new TransactionReads(registry, () -> attempt, this::exchange,
+                    isReadOnly() && system.ingress.gate().usesLease());
         }
         return reads;
     }

@@ -103,7 +103,12 @@ final class LambdaRoots {
                 sendLetters();
             }
             CompletableFuture<Response> last = response;
-            site.afterCommit(() -> last.complete(new Response(transaction.attempt, null, null)));
+            Response done = new Response(transaction.attempt, null, null);
+            if (site.readsByLease(transaction.attempt)) {
+                last.complete(done);
+            } else {
+                site.afterCommit(() -> last.complete(done));
+            }
         }
 
         /** They get a branch of their own, as one of the attempt on this partition has yet to hear the decision. */

@@ -124,7 +124,7 @@ public final class LambdaTransactions {
             turnAway.accept("is stopping");
         } else {
             mailbox.execute(() -> partitions.apply(mailbox).serve(request, response),
-                    _ -> turnAway.accept("has stopped"));
+                    _ -> turnAway.accept("has stopped"), request.attempt().readOnly());
         }
         return response;
     }

@@ -32,7 +32,7 @@ sealed interface Note {
 
     record Return(Attempt attempt, int caller, Progress progress, Outcome outcome) implements Note {}
 
-    /** Asks a participant in another domain for its vote. */
+    /** Asks a participant for its vote. */
     record Prepare(Attempt attempt, BitSet undone) implements Note {}
 
     /** Leaves after a commit has all that its sender has shown or prepared. */

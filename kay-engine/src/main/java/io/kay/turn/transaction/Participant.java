@@ -139,7 +139,12 @@ final class Participant {
     }
 
     private void voteAsReader(Attempt attempt) {
-        site.sendAfterCommit(attempt.root(), new Note.Vote(attempt, site.address, Note.Verdict.ONLY_READ));
+        Note.Vote vote = new Note.Vote(attempt, site.address, Note.Verdict.ONLY_READ);
+        if (site.readsByLease(attempt)) {
+            site.sendAfterRead(attempt.root(), vote);
+        } else {
+            site.sendAfterCommit(attempt.root(), vote);
+        }
     }
 
     private void vote(Branch branch) {

@@ -1,5 +1,6 @@
 package io.kay.turn.transaction;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ final class Site {
     /** Work that may run handlers, and so waits until no other handler or pass is under way. */
     final ArrayDeque<Runnable> ready = new ArrayDeque<>();
     private List<Runnable> uncommitted = new ArrayList<>();
+    private List<Runnable> ofReaders = new ArrayList<>();
 
     Site(TurnState turn, PartitionServices services, DomainTransactions domain) {
         this.turn = turn;
@@ -74,8 +76,27 @@ final class Site {
         uncommitted.add(action);
     }
 
+    /**
+     * Whether the sites of an attempt need only their leases, and no commit of the coordinator. Then those in its own domain
+     * vote too, as each alone knows whether what it has shown is committed.
+     */
+    boolean readsByLease(Attempt attempt) {
+        return attempt.readOnly() && services.sender().gate().usesLease();
+    }
+
+    /** As {@link #sendAfterCommit}, but a lease can prove that no other process had run when the turn ended. */
+    void sendAfterRead(long to, Note note) {
+        ofReaders.add(() -> domain.router.send(to, note));
+    }
+
     /** The watermark of the turn is known. */
     void endTurn() {
+        if (!ofReaders.isEmpty()) {
+            Actions votes = new Actions(ofReaders);
+            ofReaders = new ArrayList<>();
+            OutputGate gate = services.sender().gate();
+            var _ = gate.hold(gate.neededForRead(turn.watermark().commit(), Duration.ZERO), votes);
+        }
         if (uncommitted.isEmpty()) {
             return;
         }

@@ -28,6 +28,7 @@ public final class TransactionReads {
     private final Registry registry;
     private final Supplier<@Nullable Attempt> attempt;
     private final Function<Invocation, Outcome> exchange;
+    private final boolean byLease;
     private final Set<Object> named = new HashSet<>();
     /** An older build counts each read that it refuses as a call, so no read follows the first such. */
     private @Nullable NotLocked unsupported;
@@ -65,8 +66,11 @@ public final class TransactionReads {
      *
      * @param attempt gives null before the first call
      * @param exchange makes a call, and throws the signal of a setback
+     * @param byLease whether it only reads, and ends without a commit
      */
-    TransactionReads(Registry registry, Supplier<@Nullable Attempt> attempt, Function<Invocation, Outcome> exchange) {
+    TransactionReads(Registry registry, Supplier<@Nullable Attempt> attempt, Function<Invocation, Outcome> exchange,
+            boolean byLease) {
+        this.byLease = byLease;
         this.registry = registry;
         this.attempt = attempt;
         this.exchange = exchange;
@@ -79,7 +83,7 @@ public final class TransactionReads {
     /** Whether this domain coordinates it, so that its end waits for a commit of all that it has read here. */
     public boolean endsHere() {
         Attempt begun = attempt.get();
-        return begun != null && Id.domain(begun.root()) == registry.domain();
+        return begun != null && !byLease && Id.domain(begun.root()) == registry.domain();
     }
 
     /** Counts the names of what a query is about to lock, or throws {@link NotLocked} if they are too many. */

@@ -13,13 +13,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
-import io.kay.guard.Durations;
 import io.kay.guard.Invariants;
+import io.kay.remote.Lease;
+import io.kay.remote.Lease.Clocks;
+import io.kay.remote.Lease.Moment;
 
 /** What the owner of one domain has yet to write, and what it knows to be durable. Any thread. */
 final class Backlog {
 
     final Ownership ownership;
+    final Lease lease;
     final CompletableFuture<SnapshotException> lost = new CompletableFuture<>();
 
     private final Queue<byte[]> commits = new ArrayDeque<>();
@@ -44,19 +47,6 @@ final class Backlog {
     /** Volatile: set before the first request, and called by whichever thread makes a round. */
     private volatile LongConsumer onConfirmed = _ -> {};
 
-    /** A time by two clocks: the monotonic one stands still while a machine is suspended, and the other can be set back. */
-    record Moment(long nanos, long millis) {
-
-        static Moment now() {
-            return new Moment(System.nanoTime(), System.currentTimeMillis());
-        }
-
-        boolean isWithin(Duration time) {
-            return System.nanoTime() - nanos < Durations.nanos(time)
-                    && System.currentTimeMillis() - millis < Durations.millis(time);
-        }
-    }
-
     /**
      * A domain's part in one round of the {@link LogWriter}.
      *
@@ -75,7 +65,8 @@ final class Backlog {
         }
     }
 
-    Backlog(Ownership ownership) {
+    Backlog(Ownership ownership, Lease lease) {
+        this.lease = lease;
         this.ownership = ownership;
         this.head = ownership.seq();
         this.server = ownership.server();
@@ -118,7 +109,7 @@ final class Backlog {
 
     boolean isConfirmedWithin(Duration time) {
         Moment last = confirmed;
-        return last != null && last.isWithin(time);
+        return last != null && last.isWithin(time, Clocks.SYSTEM.now());
     }
 
     synchronized boolean hasPassed(long position, long check) {
@@ -163,6 +154,7 @@ final class Backlog {
     synchronized void close() {
         closed = true;
         confirmed = null;
+        var _ = lease.end();
         notifyAll();
     }
 
@@ -209,7 +201,7 @@ final class Backlog {
 
     synchronized Step next() {
         return new Step(this, head, snapshot, commits.peek(), hasUnsavedFiles() ? Map.copyOf(files) : Map.of(),
-                revision, checks, Moment.now());
+                revision, checks, Clocks.SYSTEM.now());
     }
 
     /** A statement is about to carry the first commit. Returns whether one has before. */

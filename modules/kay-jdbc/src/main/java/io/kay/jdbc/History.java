@@ -216,6 +216,7 @@ final class History {
             server = found;
             doubt();
             backlogs.forEach(Backlog::distrustFiles);
+            backlogs.forEach(backlog -> backlog.lease.revoke());
         }
         return server.equals(found);
     }

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Lease;
 import io.kay.remote.Pace;
 import io.kay.remote.StateCopies;
 import io.kay.storage.file.IdFile;
@@ -43,8 +44,8 @@ final class JdbcClaim implements ClaimedDomain {
     /** Volatile: one thread at a time makes commits, but not always the same. */
     private volatile long awaitedCheck;
 
-    JdbcClaim(Ownership ownership, LogWriter writer, Session transfers, Cache cache, Cache.Copy copy) {
-        this.backlog = new Backlog(ownership);
+    JdbcClaim(Backlog backlog, LogWriter writer, Session transfers, Cache cache, Cache.Copy copy) {
+        this.backlog = backlog;
         this.writer = writer;
         this.transfers = transfers;
         this.cache = cache;
@@ -79,6 +80,19 @@ final class JdbcClaim implements ClaimedDomain {
     @Override
     public boolean isConfirmedWithin(Duration time) {
         return backlog.isConfirmedWithin(time);
+    }
+
+    @Override
+    public Lease lease() {
+        return backlog.lease;
+    }
+
+    @Override
+    public void releaseLease() {
+        if (backlog.lease.end() && backlog.lease.delaysSuccessor() && !backlog.isClosed()) {
+            backlog.save(LeaseNote.FILE, LeaseNote.released(backlog.server()));
+            writer.wake();
+        }
     }
 
     @Override

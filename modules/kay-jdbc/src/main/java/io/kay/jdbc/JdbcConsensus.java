@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -25,6 +24,8 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
 import io.kay.guard.Interrupts;
+import io.kay.remote.Lease.Clocks;
+import io.kay.remote.Lease.Moment;
 
 /**
  * Lets the machines of a cluster agree in PostgreSQL, on one more connection. To propose is to insert the next row of
@@ -88,8 +89,13 @@ public final class JdbcConsensus implements Consensus {
     @SuppressWarnings("ArrayRecordComponent") // likewise
     private record Proposal(long token, byte[] body, long behind, long term, CompletableFuture<String> answer) {}
 
-    /** @param at when the heartbeat before it began */
-    private record View(Set<Peer> reachable, Leader leader, long at) {}
+    /**
+     * @param at when the heartbeat before it began
+     * @param allWait whether all machines are {@link WaitingPods}
+     */
+    private record View(Set<Peer> reachable, Leader leader, long at, boolean allWait) {}
+
+    private record Heartbeat(Peer peer, boolean recent, boolean waits) {}
 
     /**
      * Prepares the part of one machine.
@@ -103,6 +109,7 @@ public final class JdbcConsensus implements Consensus {
         this.session = store.session("membership");
         this.self = new Peer(settings.machine(), incarnation);
         this.detection = settings.detection();
+        store.pods().joinCluster();
     }
 
     /** Returns when the replica has all entries so far. It writes nothing before the first proposal. */
@@ -140,6 +147,7 @@ public final class JdbcConsensus implements Consensus {
 
     /** Returns whether it has tried to insert a row, whose fate only the next read tells. */
     private boolean poll(Sql sql, Replica replica) throws SQLException {
+        Moment begun = Clocks.SYSTEM.now();
         List<Row> rows = unread(sql);
         View last = view;
         if (last == null ? !proposals.isEmpty()
@@ -147,6 +155,10 @@ public final class JdbcConsensus implements Consensus {
             Row newest = rows.isEmpty() ? applied : rows.getLast();
             follow(store.history(), sql, newest.seq, newest.token);
             beat(sql); // before the entries, so that no machine is in the table without being seen
+        }
+        View present = view;
+        if (present != null && present.allWait) {
+            store.pods().allWaitedAt(begun);
         }
         var _ = apply(rows, replica);
         proposals.removeIf(one -> one.answer.isDone());
@@ -247,20 +259,26 @@ public final class JdbcConsensus implements Consensus {
         sql.update("insert into kay_machine (name, incarnation, seen) values (?, ?, clock_timestamp())"
                 + " on conflict (name, incarnation) do update set seen = excluded.seen", self.name(),
                 self.incarnation());
-        List<Map.Entry<Peer, Boolean>> machines = sql.query(
-                "select name, incarnation, seen > now() - ? * interval '1 ms' from kay_machine order by joined",
-                row -> Map.entry(new Peer(row.getString(1), row.getLong(2)), row.getBoolean(3)), detection.toMillis());
+        List<Heartbeat> machines = sql.query(
+                "select name, incarnation, seen > now() - ? * interval '1 ms', " + WaitingPods.IS_MARKED
+                        + " from kay_machine m order by joined",
+                row -> new Heartbeat(new Peer(row.getString(1), row.getLong(2)), row.getBoolean(3), row.getBoolean(4)),
+                detection.toMillis());
+        if (machines.stream().anyMatch(machine -> machine.peer.equals(self) && !machine.waits)) {
+            WaitingPods.mark(sql, self.name(), self.incarnation());
+        }
         View last = view;
         boolean gap = last != null && !isFresh(last);
         if (gap) {
             judgesFrom = System.nanoTime() + detection.toNanos();
         }
         boolean judges = begun - judgesFrom >= 0;
-        List<Peer> alive = machines.stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).toList();
+        List<Peer> alive = machines.stream().filter(Heartbeat::recent).map(Heartbeat::peer).toList();
         String leader = alive.isEmpty() ? self.name() : alive.getFirst().name();
         long term = last == null ? 1 : last.leader.term() + (gap || !last.leader.name().equals(leader) ? 1 : 0);
-        view = new View(Set.copyOf(judges ? alive : machines.stream().map(Map.Entry::getKey).toList()),
-                new Leader(leader, term), begun);
+        view = new View(Set.copyOf(judges ? alive : machines.stream().map(Heartbeat::peer).toList()),
+                new Leader(leader, term), begun,
+                machines.stream().allMatch(machine -> machine.waits || machine.peer.equals(self)));
         if (judges && alive.size() < machines.size() && leader.equals(self.name())) {
             sql.update("delete from kay_machine where seen < now() - ? * interval '1 ms'", 2 * detection.toMillis());
         }

@@ -24,6 +24,7 @@ import io.kay.api.Internal;
 import io.kay.guard.Interrupts;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
+import io.kay.remote.Lease;
 import io.kay.storage.start.DomainFiles;
 import io.kay.storage.start.StateLocation;
 
@@ -47,6 +48,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     private final JdbcStoreSettings settings;
     private final Cache cache;
     private final boolean offline;
+    private final boolean usesLeases;
     private final Sessions sessions;
     private final Session claims;
     private final Session transfers;
@@ -54,7 +56,8 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     private final AtomicBoolean hasClaimed = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private JdbcStore(DataSource source, JdbcStoreSettings settings, boolean offline) {
+    private JdbcStore(DataSource source, JdbcStoreSettings settings, boolean offline, boolean usesLeases) {
+        this.usesLeases = usesLeases;
         this.offline = offline;
         this.settings = settings;
         this.cache = new Cache(settings.cache());
@@ -86,7 +89,19 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
      *     tables have another version, application or number of domains. Nothing is changed then
      */
     public static JdbcStore open(DataSource source, JdbcStoreSettings settings) {
-        return Interrupts.setAside(() -> new JdbcStore(source, settings, false));
+        return Interrupts.setAside(() -> new JdbcStore(source, settings, false, true));
+    }
+
+    /**
+     * As {@link #open}, but each read waits until the database has confirmed that this process still owns the state. So no
+     * answer depends on a clock. Use it where a machine can be paused together with its clocks.
+     *
+     * @param source as for {@link #open}
+     * @param settings where and for whom state is kept
+     * @return the store; close it after its systems
+     */
+    public static JdbcStore openWithoutLease(DataSource source, JdbcStoreSettings settings) {
+        return Interrupts.setAside(() -> new JdbcStore(source, settings, false, false));
     }
 
     /** A further connection, which the caller closes. */
@@ -96,6 +111,10 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
 
     History history() {
         return writer.history();
+    }
+
+    WaitingPods pods() {
+        return writer.pods();
     }
 
     /** {@return the settings with which it was opened} */
@@ -154,10 +173,14 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
 
     @Override
     public ClaimedDomain claim(int domain, long granted) {
-        Ownership ownership = claims.call("Domain " + domain + " cannot be claimed", sql -> sql.transaction(_ -> {
+        record Taken(Ownership ownership, boolean waits) {}
+        Taken taken = claims.call("Domain " + domain + " cannot be claimed", sql -> sql.transaction(_ -> {
             admit(sql, domain);
-            return Ownership.take(sql, domain, granted);
+            Ownership own = Ownership.take(sql, domain, granted);
+            return new Taken(own, LeaseNote.takeOver(sql, own, usesLeases));
         }));
+        Ownership ownership = taken.ownership;
+        Lease lease = new Lease(Lease.Clocks.SYSTEM, usesLeases, taken.waits);
         if (!hasClaimed.getAndSet(true)) { // not at the opening, as a dry run and an export change nothing
             var _ = claims.call("The settings of kay's tables cannot be read",
                     sql -> VacuumSettings.ensure(sql, settings));
@@ -165,7 +188,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         Cache.Copy copy = download(domain, ownership);
         LOG.info("Domain {} was claimed in PostgreSQL in epoch {}, {}", domain, ownership.epoch(),
                 StateLocation.hasState(copy.directory()) ? "with its state" : "and begins empty");
-        return new JdbcClaim(ownership, writer, transfers, cache, copy);
+        return new JdbcClaim(new Backlog(ownership, lease), writer, transfers, cache, copy);
     }
 
     private void admit(Sql sql, int domain) throws SQLException {
@@ -265,7 +288,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
     @Internal
     @SuppressWarnings("doclint:missing")
     public static JdbcStore offline(JdbcStoreSettings settings) {
-        return new JdbcStore(new NoDatabase(), settings, true);
+        return new JdbcStore(new NoDatabase(), settings, true, false);
     }
 
     private static final class NoDatabase extends PGSimpleDataSource {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.jdbc.Backlog.Step;
+import io.kay.remote.Lease.Moment;
 
 /**
  * Appends for all domains of a store, in rounds of one statement, so that they share a flush. A pod makes its rounds
@@ -77,6 +78,7 @@ final class LogWriter implements AutoCloseable {
     private final Duration timeout;
     private final History history = new History();
     private final ClaimCheck claims = new ClaimCheck();
+    private final WaitingPods pods = new WaitingPods();
     private final Outage outage = new Outage();
     private final Thread thread = Thread.ofPlatform().name("kay-store").daemon().unstarted(this::run);
     /** Volatile: written before the thread is woken. */
@@ -142,6 +144,10 @@ final class LogWriter implements AutoCloseable {
 
     History history() {
         return history;
+    }
+
+    WaitingPods pods() {
+        return pods;
     }
 
     /** Why the last round failed. */
@@ -296,11 +302,19 @@ final class LogWriter implements AutoCloseable {
         outage.end(System.nanoTime()); // before a caller learns of its commit, and asks
         for (Step step : steps) {
             if (step.commit() == null || appended.contains(step.ownership().domain())) {
-                history.note(server, () -> step.backlog().done(step));
+                history.note(server, () -> done(step));
                 step.backlog().reportChecks();
             }
         }
         return true;
+    }
+
+    private void done(Step step) {
+        Moment start = pods.startOfLease(step.begun());
+        if (start != null) { // first, so that the next read of a caller that is released finds it
+            step.backlog().lease.grant(start);
+        }
+        step.backlog().done(step);
     }
 
     private static List<Integer> appendOne(Sql sql, String server, Step step) throws SQLException {

@@ -4,15 +4,16 @@
  * <p>All promises of commits hold as long as the database keeps what it has committed. The store needs commits, and
  * excludes the journal. The snapshot settings apply, except for the directory and the number to keep.
  *
- * <p>Each answer waits for the database: a change for its commit, and a read for a {@code select} that confirms the
- * claim. All who wait share one statement. Reads and an idle system write nothing, but the first call to an empty
+ * <p>A change waits for its commit. A read leaves at once for half a second after the database has confirmed the claim, and
+ * otherwise waits for a {@code select} that does. {@link io.kay.jdbc.JdbcStore#openWithoutLease} has each read wait.
+ * All who wait share one statement. Reads and an idle system write nothing, but the first call to an empty
  * domain may store a snapshot, even if it is a read. A watched answer causes a statement only when it has changed.
  *
  * <h2>When a start claims</h2>
  *
  * <p>A start downloads the state, checks by a dry run that it can read it, and claims it. The claim fences the former
  * owner, whether that is dead, frozen or running. Its calls fail with {@code Another system has taken over domain}, and
- * its health stays down.
+ * its health stays down. Unless it has stopped normally, the start then waits 560 ms for its lease to end.
  *
  * <p>The builder's {@code build()} claims at once. For an {@code Engine} bean of your own, use
  * {@code buildUnclaimed()}. In Spring, kay claims when the context starts: after all beans are made, the constructors

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.remote.Lease;
 
 /** These claims have no writer, whose own check each second might notice a change first. */
 @FromTier(Tier.CI)
@@ -30,7 +31,8 @@ class ClaimCheckTest extends StoreFixture {
     }
 
     private Backlog claim(int domain) {
-        return new Backlog(session.call("No claim", sql -> sql.transaction(_ -> Ownership.take(sql, domain, 1))));
+        return new Backlog(session.call("No claim", sql -> sql.transaction(_ -> Ownership.take(sql, domain, 1))),
+                new Lease(Lease.Clocks.SYSTEM, false, false));
     }
 
     private boolean passes(boolean full) {

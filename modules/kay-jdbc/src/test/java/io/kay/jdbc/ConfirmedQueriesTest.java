@@ -84,24 +84,6 @@ class ConfirmedQueriesTest extends StoreFixture {
         return Query.from(system.actors(Story.class)).orderBy(new Ordering<Story>("day", true)).limit(3);
     }
 
-    /** Counts the statements that read a claim. */
-    private <T> T counting(Class<T> type, T target) {
-        return type.cast(
-                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, (_, method, values) -> {
-                    if (method.getName().equals("prepareStatement") && values[0].toString().contains("kay_domain d")) {
-                        checks.incrementAndGet();
-                    }
-                    try {
-                        Object result = method.invoke(target, values);
-                        return method.getName().equals("getConnection")
-                                ? counting(Connection.class, (Connection) result)
-                                : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
-    }
-
     /** It tries again, as the store also checks its claims once a second. */
     private void assertOneStatement(Runnable query) {
         await().untilAsserted(() -> {
@@ -113,7 +95,7 @@ class ConfirmedQueriesTest extends StoreFixture {
 
     @Test
     void aPodAnswersByOneStatementWhileAHandlerOfAnotherTypeBlocks() {
-        JdbcStore store = store(counting(DataSource.class, database), settings().domains(DOMAINS));
+        JdbcStore store = storeWithoutLease(CountingSource.of(database, checks), settings().domains(DOMAINS));
         ClusterSettings settings = ClusterSettings
                 .of("a", List.of("a"), "127.0.0.1", FreePorts.two(), new Discovery.Jdbc(database), Path.of(""))
                 .times(LONG, LONG, Duration.ofSeconds(1));
@@ -140,7 +122,7 @@ class ConfirmedQueriesTest extends StoreFixture {
 
     @Test
     void aDeposedProcessAnswersNoList() {
-        Query<Story> newest = newest(closing(builder().store(store()).start()));
+        Query<Story> newest = newest(closing(builder().store(storeWithoutLease()).start()));
         assertThat(newest.list(Shown.class).join()).hasSize(3);
 
         store().claim(0, 0).close();

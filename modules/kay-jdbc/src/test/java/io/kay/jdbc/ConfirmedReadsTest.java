@@ -54,7 +54,7 @@ class ConfirmedReadsTest extends StoreFixture {
                 .workers(2)
                 .askTimeout(LONG)
                 .commits(true)
-                .store(store())
+                .store(storeWithoutLease())
                 .start());
         depots = system.actors(Depot.class);
         depots.of(1L).hear();

@@ -27,6 +27,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.jdbc.DatabaseProxy.Fault;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Lease;
 
 /** What happens when an owner, the network or the database fails. */
 @FromTier(Tier.CI)
@@ -86,7 +87,7 @@ class FailuresTest extends StoreFixture {
                 () -> claims.call("No claim", sql -> sql.transaction(_ -> Ownership.take(sql, 0, 0)));
         Ownership owner = claim.get();
         for (int takeover = 0; takeover < 200; takeover++) {
-            Backlog backlog = new Backlog(owner);
+            Backlog backlog = new Backlog(owner, new Lease(Lease.Clocks.SYSTEM, false, false));
             writer.add(backlog);
             AtomicLong acknowledged = new AtomicLong();
             CompletableFuture<Void> appending = new CompletableFuture<>();

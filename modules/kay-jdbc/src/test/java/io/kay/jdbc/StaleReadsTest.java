@@ -48,7 +48,7 @@ class StaleReadsTest extends StoreFixture {
     }
 
     private ClusteredSystem pod() {
-        return closing(Shelves.pod(store(database, settings().domains(Shelves.DOMAINS))));
+        return closing(Shelves.pod(storeWithoutLease(database, settings().domains(Shelves.DOMAINS))));
     }
 
     private static void assertWaiting(List<CompletableFuture<Long>> answers) {
@@ -91,7 +91,7 @@ class StaleReadsTest extends StoreFixture {
 
     @Test
     void inOneProcess() {
-        onlyStaleReadsOfCommittedStateNeedNoStatement(closing(Shelves.builder().store(store()).start()));
+        onlyStaleReadsOfCommittedStateNeedNoStatement(closing(Shelves.builder().store(storeWithoutLease()).start()));
     }
 
     @Test

@@ -75,6 +75,14 @@ abstract class StoreFixture {
         return closing(JdbcStore.open(source, settings));
     }
 
+    JdbcStore storeWithoutLease() {
+        return storeWithoutLease(database, settings());
+    }
+
+    JdbcStore storeWithoutLease(DataSource source, JdbcStoreSettings settings) {
+        return closing(JdbcStore.openWithoutLease(source, settings));
+    }
+
     static ActorSystemBuilder tallies() {
         return new ActorSystemBuilder().actorType(Tally.class)
                 .workers(1)

@@ -30,7 +30,8 @@ final class StoreOpening {
         if ("onRefresh".equalsIgnoreCase(SpringProperties.getProperty("spring.context.exit"))) {
             return JdbcStore.offline(settings());
         }
-        JdbcStore store = JdbcStore.open(source, settings());
+        JdbcStore store = KayReadProperties.of(environment).lease() ? JdbcStore.open(source, settings())
+                : JdbcStore.openWithoutLease(source, settings());
         try {
             if (wanted.exportTo() != null) {
                 store.exportTo(wanted.exportTo());

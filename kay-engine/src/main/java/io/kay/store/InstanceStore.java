@@ -234,13 +234,6 @@ public final class InstanceStore implements Rows {
         }
     }
 
-    /** Any row may be about to change. */
-    void noteAllRecent() {
-        if (recent != null) {
-            recent.addAll();
-        }
-    }
-
     private void touchUnmarked(int row) {
         if (!columnar || !rows.isPending(row)) {
             rows.touchUnmarked(row, offset(row), layout.stride());
@@ -263,7 +256,9 @@ public final class InstanceStore implements Rows {
      * @return how many of them may be written, at least 1
      */
     public int touchOnly(int first, int number) {
-        noteAllRecent();
+        if (recent != null) {
+            recent.addAll();
+        }
         if (number == 1) {
             touchUnmarked(first);
         } else { // a broadcast is about to replace the whole chunk

@@ -104,21 +104,12 @@ final class TailStore extends Tails implements IndexMarks {
 
     @Override
     protected void touch(int ref, int at, int length) {
-        noteUnexpectedWrite();
         sizeClass(ref).touch(index(ref), at, length);
     }
 
     @Override
     protected void clear(int ref, int at, int length) {
-        noteUnexpectedWrite();
         sizeClass(ref).clear(index(ref), at, length);
-    }
-
-    /** A handler that was expected only to read has not announced its row. */
-    private void noteUnexpectedWrite() {
-        if (areRowsUntouched()) {
-            instances.noteAllRecent();
-        }
     }
 
     @Override

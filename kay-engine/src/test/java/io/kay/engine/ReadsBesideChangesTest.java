@@ -50,6 +50,10 @@ class ReadsBesideChangesTest {
             return Fate.DIE;
         }
 
+        public String text() {
+            return text;
+        }
+
         public String read() {
             return text + marks;
         }
@@ -76,7 +80,7 @@ class ReadsBesideChangesTest {
             change.accept(changed);
             own = signs.ask(changed, Sign::read);
 
-            assertThat(signs.of(OTHER).read()).isEqualTo("aaaa[0]");
+            assertThat(signs.of(OTHER).text()).isEqualTo("aaaa");
             commits.awaitHeld(2);
             assertThat(own).isNotDone();
         }

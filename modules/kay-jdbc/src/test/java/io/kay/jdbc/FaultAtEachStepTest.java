@@ -145,6 +145,8 @@ class FaultAtEachStepTest {
         JdbcStore store = pod.open();
         Engine system = pod.start(store);
         Id<Tally> id = fill(system, 3).getFirst();
+        // The first commit is a snapshot. Its removal goes on, and would count as steps in some runs only.
+        await().until(() -> !system.snapshots().orElseThrow().isUnderWay());
         return switch (operation) {
             case SNAPSHOT -> new Prepared(store, () -> system.snapshot().join(), 6);
             case EXPORT -> new Prepared(store, () -> {

@@ -111,7 +111,7 @@ public final class Relayed implements Durability {
         return UNGATED;
     }
 
-    /** An answer takes a round trip to the database at least. */
+    /** Most answers take a round trip to the database or to another pod. */
     @Override
     public boolean maySpinForAnswer() {
         return false;

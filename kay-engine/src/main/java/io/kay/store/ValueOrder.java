@@ -63,7 +63,7 @@ public final class ValueOrder {
             }
             case DURATION -> nanos(((Duration) value).toSeconds(), ((Duration) value).toNanosPart());
             case UUID -> ((UUID) value).getMostSignificantBits();
-            default -> firstChars((String) value);
+            default -> value instanceof String text ? firstChars(text) : 0;
         };
     }
 

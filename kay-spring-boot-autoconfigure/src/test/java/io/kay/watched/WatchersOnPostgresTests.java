@@ -135,7 +135,10 @@ class WatchersOnPostgresTests {
     }
 
     private ClusteredSystem pod(String name) {
-        JdbcStore store = closing(JdbcStore.open(counting(DataSource.class, plain), settings().domains(2)));
+        return pod(name, closing(JdbcStore.open(counting(DataSource.class, plain), settings().domains(2))));
+    }
+
+    private ClusteredSystem pod(String name, JdbcStore store) {
         ClusterSettings settings = ClusterSettings
                 .of(name, List.of(name), "127.0.0.1", FreePorts.two(), new Discovery.Jdbc(plain), Path.of(""))
                 .times(LONG, LONG, Duration.ofMillis(1));
@@ -339,7 +342,7 @@ class WatchersOnPostgresTests {
 
     @Test
     void aRepositoryThatMayBeStaleAnswersWhileNoStatementEnds() throws SQLException {
-        Engine system = pod("only").system();
+        Engine system = pod("only", closing(JdbcStore.openWithoutLease(plain, settings().domains(2)))).system();
         system.ask(new Scoreboard.Open(1), new Scoreboard.Score()).join();
         Scores scores = KayRepositories.create(system, Scores.class);
         assertThat(scores.countByPointsGreaterThan(0)).isOne();

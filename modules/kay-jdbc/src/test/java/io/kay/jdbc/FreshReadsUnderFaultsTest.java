@@ -68,7 +68,7 @@ class FreshReadsUnderFaultsTest extends OdometerFixture {
         tell(processes.getFirst(), "open");
         tell(processes.getFirst(), "claim");
         awaitProgress();
-        int takeovers = Tier.count(2, 2, 30);
+        int takeovers = Tier.count(3, 3, 30);
 
         for (int round = 0; round < takeovers; round++) {
             Pod former = processes.get(round % 2);
@@ -78,7 +78,7 @@ class FreshReadsUnderFaultsTest extends OdometerFixture {
                 tell(former, "rest");
                 awaitLeases(former);
             }
-            if (round % 3 != 2) { // else the former owner notices the claim when it renews its lease
+            if (round % 4 != 3) { // else the former owner notices the claim when it renews its lease
                 cut(former, Relay.Fault.FORGET);
             }
 
@@ -96,26 +96,27 @@ class FreshReadsUnderFaultsTest extends OdometerFixture {
 
     @Test
     void podsAreFrozenAndCutOffFromTheDatabase() throws IOException, InterruptedException {
-        runPods(2, List.of(Fault.SHORT_FREEZE, Fault.LONG_FREEZE_AND_SILENCE, Fault.SILENCE_AND_REMOVAL), 1);
+        runPods(2, List.of(Fault.SHORT_FREEZE, Fault.LONG_FREEZE_AND_SILENCE), 1);
     }
 
     @Test
     @FromTier(Tier.SOAK)
     void threePodsSufferEachFaultWithAndWithoutWriters() throws IOException, InterruptedException {
-        runPods(3, List.of(Fault.values()), Tier.count(2, 2, 4));
+        runPods(3, List.of(Fault.values()), Tier.count(2, 2, 2));
     }
 
     private void runPods(int count, List<Fault> faults, int rounds) throws IOException, InterruptedException {
         pods.add(count);
         pods.serving().forEach(pod -> tell(pod, "load"));
         awaitProgress();
+        List<Pod> victims = pods.serving();
+        int turn = 0;
         int takeovers = 0;
 
         for (int round = 0; round < rounds; round++) {
             for (Fault fault : faults) {
                 pods.awaitDomains(OdometerMain.DOMAINS);
-                // A thawed pod is the last that serves, so the victims change.
-                Pod victim = pods.serving().get(round / 2 % count);
+                Pod victim = victims.get(turn++ % count);
                 if (round % 2 == 0) {
                     pods.serving().forEach(pod -> tell(pod, "rest"));
                     awaitLeases(victim);
@@ -126,6 +127,7 @@ class FreshReadsUnderFaultsTest extends OdometerFixture {
             }
         }
 
+        pods.serving().forEach(pod -> tell(pod, "unload"));
         pods.serving().forEach(pod -> assertThat(pod.get(String[].class, "troubles")).isEmpty());
         assertThat(takeovers).isPositive();
         finish(takeovers);

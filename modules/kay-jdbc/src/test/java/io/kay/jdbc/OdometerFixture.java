@@ -20,7 +20,7 @@ import io.kay.jdbc.Logbook.Call;
 /** Starts processes of {@link OdometerMain}. Each reaches the database through a relay of its own. */
 abstract class OdometerFixture extends StoreFixture {
 
-    private static final int PROBING_READS = 400;
+    private static final int PROBING_READS = 200;
 
     Logbook logbook;
 

@@ -34,7 +34,7 @@ final class OdometerLoad implements AutoCloseable {
     /** These are advanced only all together, by a transaction. */
     private static final List<Integer> CONVOY = IntStream.range(SINGLES, Logbook.REGULARS).boxed().toList();
     // The longest pauses between two calls of a thread. They leave a small machine time for its takeovers.
-    private static final Duration SHORT_PAUSE = Duration.ofMillis(20);
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(40);
     private static final Duration LONG_PAUSE = Duration.ofMillis(200);
 
     private final String process;

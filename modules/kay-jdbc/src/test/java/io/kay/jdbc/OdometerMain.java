@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,6 +112,7 @@ final class OdometerMain {
             }
             case "stop" -> stop();
             case "load" -> startLoad();
+            case "unload" -> endLoad();
             case "rest" -> Objects.requireNonNull(load).restWriters();
             case "write" -> Objects.requireNonNull(load).resumeWriters();
             case "read" -> read(Integer.parseInt(command[1]));
@@ -160,15 +162,17 @@ final class OdometerMain {
                 .toArray(String[]::new);
     }
 
+    private void endLoad() {
+        Optional.ofNullable(load).ifPresent(OdometerLoad::close);
+    }
+
     /** A pod ends its load first, as it is taken out of the load balancer before its stop. */
     private void stop() {
-        try (var _ = store; var _ = pod == null ? system : pod; var _ = load) {
-            load = null;
-            system = null;
-            pod = null;
-            store = null;
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
+        if (pod == null) {
+            Optional.ofNullable(system).ifPresent(Engine::close);
         }
+        endLoad();
+        Optional.ofNullable(pod).ifPresent(ClusteredSystem::close);
+        Optional.ofNullable(store).ifPresent(JdbcStore::close);
     }
 }

@@ -35,9 +35,9 @@ import io.kay.guard.Invariants;
 final class OdometerMain {
 
     static final int DOMAINS = 4;
-    /** The shortest that a cluster accepts. */
-    static final Duration DETECTION = Duration.ofSeconds(2);
 
+    /** The shortest that a cluster accepts. */
+    private static final Duration DETECTION = Duration.ofSeconds(2);
     private static final Duration PATIENCE = Duration.ofMillis(100);
     private static final Duration LONG = Duration.ofMinutes(2);
 
@@ -64,6 +64,7 @@ final class OdometerMain {
 
     /** Takes options of the form {@code --name=value}. */
     public static void main(String[] arguments) throws IOException {
+        // A pod gets no options for its JVM, and must not outlive a test that is killed.
         ClassLoader.getSystemClassLoader().setPackageAssertionStatus("io.kay", true);
         var _ = ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> Runtime.getRuntime().halt(1));
         Map<String, String> options = Arrays.stream(arguments)
@@ -166,7 +167,10 @@ final class OdometerMain {
         Optional.ofNullable(load).ifPresent(OdometerLoad::close);
     }
 
-    /** A pod ends its load first, as it is taken out of the load balancer before its stop. */
+    /**
+     * A pod ends its load first, as it is taken out of the load balancer before its stop. A single process has been deposed
+     * by now, and only the stop of its system ends its open calls before their timeout.
+     */
     private void stop() {
         if (pod == null) {
             Optional.ofNullable(system).ifPresent(Engine::close);

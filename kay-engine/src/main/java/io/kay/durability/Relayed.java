@@ -111,10 +111,10 @@ public final class Relayed implements Durability {
         return UNGATED;
     }
 
-    /** Most answers take a round trip to the database or to another pod. */
+    /** A read of this machine needs no round trip. A virtual thread that spins takes the carrier of other callers. */
     @Override
     public boolean maySpinForAnswer() {
-        return false;
+        return !Thread.currentThread().isVirtual();
     }
 
     @Override

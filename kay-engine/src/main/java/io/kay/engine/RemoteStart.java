@@ -59,7 +59,9 @@ final class RemoteStart {
                     in(claim.directory(), SnapshotSettings.Verification.START), null,
                     _ -> SnapshotDirectory.open(claim), Set.of()));
             Lease lease = claim.lease();
-            if (lease != null) { // a restore changes nothing that is stored, so it counts towards the wait
+            // A restore changes nothing that is stored, so it counts towards the wait. A pod waits itself, as it
+            // restores further domains meanwhile.
+            if (lease != null && settings.place().pod() == null) {
                 lease.awaitPredecessors();
             }
             return restored;

@@ -95,6 +95,7 @@ class FreshReadsUnderFaultsTest extends OdometerFixture {
     }
 
     @Test
+    @FromTier(Tier.SOAK)
     void podsAreFrozenAndCutOffFromTheDatabase() throws IOException, InterruptedException {
         runPods(2, List.of(Fault.SHORT_FREEZE, Fault.LONG_FREEZE_AND_SILENCE), 1);
     }

@@ -160,6 +160,18 @@ class LeasedReadsTest extends StoreFixture {
                 .hasMessageContaining("Another system has taken over domain 0");
     }
 
+    @Test
+    void aPodRunsADomainOnlyAfterItsWaitForTheFormerOwner() {
+        JdbcStore crashed = countingStore(Shelves.DOMAINS);
+        IntStream.range(0, Shelves.DOMAINS).forEach(domain -> crashed.claim(domain, 0).close());
+
+        ClusteredSystem pod = pod();
+
+        await().pollInterval(Duration.ofMillis(1)).until(() -> !pod.systems().isEmpty());
+        assertThat(pod.systems()).as("each may release its lease, so it has waited")
+                .allMatch(domain -> Objects.requireNonNull(domain.claim().orElseThrow().lease()).end());
+    }
+
     /** A claim without a lease of its own delays its successor only if it has to wait itself. */
     private boolean nextClaimWaits() {
         try (ClaimedDomain claim = storeWithoutLease().claim(0, 0)) {

@@ -201,6 +201,9 @@ final class PodDomain {
     }
 
     private State built(Step step, Built built) {
+        if (built.system.awaitsLease()) {
+            return state;
+        }
         ClusterDomain domain = step.domain();
         if (isTarget(step) && domain.isRestoring() && isSameRun(domain.runBy(pod), built) && !built.system.hasEnded()) {
             entries.want(new Restored(number, domain.epoch(), pod), step.now());

@@ -36,6 +36,11 @@ public interface PodRuntime {
         /** Its part of {@link PodRuntime#memoryHeld}. */
         long memoryHeld();
 
+        /** Whether a former owner may still answer by its lease. Until then it must be neither connected nor started. */
+        default boolean awaitsLease() {
+            return false;
+        }
+
         /** Lets it accept and commit messages. May be repeated. */
         void connect(ClusterTable table);
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -35,6 +36,7 @@ import io.kay.link.DomainIdentity;
 import io.kay.persistence.Snapshots;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
+import io.kay.remote.Lease;
 import io.kay.route.KeyFilter;
 import io.kay.storage.commit.PodCommits;
 import io.kay.store.ChunkStorage;
@@ -252,6 +254,7 @@ final class StoreRuntime implements PodRuntime {
         private final ClaimedDomain claim;
         private final String label;
         private final Neighbours neighbours;
+        private final CompletableFuture<?> formerLeases;
 
         /** Whether it was connected, or may no longer be. Guarded by this. */
         private boolean linked;
@@ -270,6 +273,16 @@ final class StoreRuntime implements PodRuntime {
             system.endpoint().onStop(this::disconnect);
             system.endpoint().calls().serve(SHORTEN_LOG, nothing -> snapshots.shortenLog().handle((_, _) -> nothing));
             var _ = waking(claim.lost());
+            Lease lease = claim.lease();
+            formerLeases = lease == null ? CompletableFuture.completedFuture(true) : beside(system.domain(), () -> {
+                lease.awaitPredecessors();
+                return true;
+            });
+        }
+
+        @Override
+        public boolean awaitsLease() {
+            return formerLeases.state() != Future.State.SUCCESS;
         }
 
         private void own(ClusterTable table) {

@@ -16,6 +16,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.link.DomainIdentity;
+import io.kay.remote.Lease;
 import io.kay.storage.file.Disk;
 
 /** Simulated domains of {@link Purse}s on two pods, which commit in rounds to one database. */
@@ -29,6 +30,7 @@ final class PodDomains implements AutoCloseable {
     final List<Domain> domains = new ArrayList<>();
     private final Path root;
     private final Consumer<RoundEvent> seen;
+    private final boolean usesLeases;
     private long starts;
 
     /** A domain, through all its owners. */
@@ -79,7 +81,7 @@ final class PodDomains implements AutoCloseable {
                     .domain(new DomainIdentity(number, incarnation, starts << 20, Map.of()))
                     .snapshots(SnapshotSettings.in(cache).onShutdown(false))
                     .commits(true)
-                    .claimed(pods.get(pod).store.claim(stored, cache))
+                    .claimed(pods.get(pod).store.claim(stored, cache, usesLeases))
                     .execution(stepped)
                     .build();
         }
@@ -99,9 +101,15 @@ final class PodDomains implements AutoCloseable {
             start();
         }
 
-        /** Another pod claims the domain. The owner runs on, and learns of that only by a statement. */
+        /**
+         * Another pod claims the domain. The owner runs on, and learns of that only by a statement. With leases, it counts
+         * as deposed once that pod has waited.
+         */
         void depose() {
             var _ = stored.fence();
+            if (usesLeases) {
+                ClockProbe.skip(simulation, Lease.WAIT);
+            }
             deposed = true;
         }
 
@@ -134,9 +142,10 @@ final class PodDomains implements AutoCloseable {
     }
 
     /** Each pod is the machine of the same number. All domains but one begin on the first. */
-    PodDomains(long seed, Path parent, Consumer<RoundEvent> seen) throws IOException {
+    PodDomains(long seed, Path parent, boolean usesLeases, Consumer<RoundEvent> seen) throws IOException {
         this.simulation = Simulation.seeded(seed);
         this.root = Files.createTempDirectory(parent, "pods").toRealPath();
+        this.usesLeases = usesLeases;
         this.seen = seen;
         for (int i = 0; i < DOMAINS; i++) {
             Domain domain = new Domain();

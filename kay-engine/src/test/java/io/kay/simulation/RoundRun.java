@@ -56,8 +56,17 @@ final class RoundRun {
 
     /** Throws if a seed shows a fault; else returns what has happened. */
     static Set<RoundEvent> run(long seed, Path directory) throws IOException {
+        return run(seed, directory, false);
+    }
+
+    /** The same with owners that read by leases. */
+    static Set<RoundEvent> runWithLeases(long seed, Path directory) throws IOException {
+        return run(seed, directory, true);
+    }
+
+    private static Set<RoundEvent> run(long seed, Path directory, boolean usesLeases) throws IOException {
         Set<RoundEvent> seen = EnumSet.noneOf(RoundEvent.class);
-        try (PodDomains cluster = new PodDomains(seed, directory, seen::add)) {
+        try (PodDomains cluster = new PodDomains(seed, directory, usesLeases, seen::add)) {
             new RoundRun(cluster, new SplittableRandom(seed), seen).run();
         }
         return seen;

@@ -26,6 +26,11 @@ class RoundRunsTest {
     }
 
     @Test
+    void thatAlsoHoldsWithLeases(@TempDir Path directory) {
+        Seeds.of(RoundRunsTest.class, 1, 2, 150).forEach(seed -> RoundRun.runWithLeases(seed, directory));
+    }
+
+    @Test
     void theRunsBringAboutEachEvent(@TempDir Path directory) throws IOException {
         Set<RoundEvent> missing = EnumSet.allOf(RoundEvent.class);
         for (long seed = 0; seed < MOST_SEEDS_FOR_ALL_EVENTS && !missing.isEmpty(); seed++) {

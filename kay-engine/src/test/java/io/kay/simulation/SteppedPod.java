@@ -16,6 +16,7 @@ final class SteppedPod implements StepSource {
 
     private static final int LONGEST_HANDLER_STEPS = 200;
 
+    final ProcessClocks clocks;
     final SteppedStore store;
     private final Schedule schedule;
     private final Consumer<RoundEvent> seen;
@@ -23,6 +24,8 @@ final class SteppedPod implements StepSource {
     private final SteppedLoop rounds;
     private final List<Member> members = new ArrayList<>();
     private boolean inRoundStep;
+    /** Whether the process stands still. */
+    boolean frozen;
 
     // Of the round under way
     private int steps;
@@ -74,12 +77,17 @@ final class SteppedPod implements StepSource {
         boolean awaitsCommit() {
             return commits.isWanted();
         }
+
+        long durableCommit() {
+            return commits.durable();
+        }
     }
 
     SteppedPod(Schedule schedule, Consumer<RoundEvent> seen) {
         this.schedule = schedule;
         this.seen = seen;
-        this.store = new SteppedStore(schedule.decisions(), seen, this::whileADomainWaits);
+        this.clocks = new ProcessClocks(schedule.time());
+        this.store = new SteppedStore(schedule.decisions(), seen, clocks, this::whileADomainWaits);
         this.rounds = new SteppedLoop(schedule.time(), round::delay, this::roundStep);
         schedule.add(this);
     }
@@ -128,6 +136,9 @@ final class SteppedPod implements StepSource {
 
     @Override
     public void addPossible(List<Runnable> possible) {
+        if (frozen) {
+            return;
+        }
         store.addPossible(possible);
         if (roundCanStep()) {
             possible.add(this::stepRounds);

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.remote.ClaimedDomain;
+import io.kay.remote.Lease;
 import io.kay.remote.Pace;
 
 /**
@@ -30,6 +31,7 @@ final class SteppedStore {
 
     private final DecisionSource decisions;
     private final Consumer<RoundEvent> seen;
+    private final Lease.Clocks clocks;
     private final Runnable meanwhile;
     private final List<Claim> claims = new ArrayList<>();
     /** What other threads do when a claim is lost. */
@@ -38,6 +40,9 @@ final class SteppedStore {
     private boolean roundWaits;
     private boolean failing;
     private boolean dead;
+    private long answers;
+    /** Whether statements stay where they are. A thread that blocks for one gets it all the same, as nothing else could run. */
+    boolean hangs;
     /** The probability that a statement fails. */
     double failure;
     /** What happens to the next thin snapshot; null if nothing does. After a crash, its claim writes nothing more. */
@@ -45,13 +50,15 @@ final class SteppedStore {
 
     /** @param commit null if the claim is only checked */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Row(Claim claim, int head, byte @Nullable [] commit, long checks) {}
+    private record Row(Claim claim, int head, byte @Nullable [] commit, long checks, boolean releases) {}
 
     private final class Statement {
 
         final boolean ofRound = roundWaits;
-        final List<Row> rows =
-                claims.stream().map(claim -> new Row(claim, claim.head, claim.commits.peek(), claim.checks)).toList();
+        final Lease.Moment sent = clocks.now();
+        final List<Row> rows = claims.stream()
+                .map(claim -> new Row(claim, claim.head, claim.commits.peek(), claim.checks, claim.releases))
+                .toList();
         final boolean fails = decisions.happens(failure);
         final List<Row> passed = new ArrayList<>();
         boolean executed;
@@ -64,6 +71,9 @@ final class SteppedStore {
             }
             rows.stream().filter(row -> row.claim.isOwner()).forEach(passed::add);
             for (Row row : passed) {
+                if (row.releases) {
+                    row.claim.stored.releaseLease();
+                }
                 if (row.commit != null) {
                     row.claim.stored.append(row.head, row.commit);
                     if (fails) {
@@ -78,22 +88,24 @@ final class SteppedStore {
         void answer() {
             roundWaits &= !ofRound && !fails;
             failing = fails;
+            answers++;
             if (!fails) {
-                rows.forEach(row -> row.claim.answered(row, passed.contains(row)));
+                rows.forEach(row -> row.claim.answered(row, passed.contains(row), sent));
             }
         }
     }
 
     /** @param meanwhile what happens while a thread waits for a statement */
-    SteppedStore(DecisionSource decisions, Consumer<RoundEvent> seen, Runnable meanwhile) {
+    SteppedStore(DecisionSource decisions, Consumer<RoundEvent> seen, Lease.Clocks clocks, Runnable meanwhile) {
         this.decisions = decisions;
         this.seen = seen;
+        this.clocks = clocks;
         this.meanwhile = meanwhile;
     }
 
     /** As {@link io.kay.remote.DomainStore#claim}, into an empty cache. */
-    ClaimedDomain claim(StoredDomain stored, Path cache) throws IOException {
-        Claim claim = new Claim(stored, cache);
+    ClaimedDomain claim(StoredDomain stored, Path cache, boolean usesLease) throws IOException {
+        Claim claim = new Claim(stored, cache, usesLease);
         stored.download(cache);
         claims.add(claim);
         return claim;
@@ -113,6 +125,16 @@ final class SteppedStore {
         return statement != null && statement.ofRound && statement.executed;
     }
 
+    /** Whether the database has executed a statement whose answer has not arrived. */
+    boolean awaitsAnswer() {
+        return statement != null && statement.executed;
+    }
+
+    /** The number of statements that have returned. */
+    long answers() {
+        return answers;
+    }
+
     /** The process is gone. The database may still execute a statement that was sent. */
     void kill() {
         if (statement != null && !statement.executed && decisions.happens(1.0 / 2)) {
@@ -122,7 +144,8 @@ final class SteppedStore {
     }
 
     void addPossible(List<Runnable> steps) {
-        if (statement != null || roundWaits || claims.stream().anyMatch(claim -> !claim.hasPassed(claim.checks))) {
+        if (!hangs && (statement != null || roundWaits
+                || claims.stream().anyMatch(claim -> !claim.hasPassed(claim.checks)))) {
             steps.add(this::step);
         }
         if (!notices.isEmpty()) {
@@ -130,7 +153,8 @@ final class SteppedStore {
         }
     }
 
-    private void step() {
+    /** Sends a statement, has it executed, or takes its answer. */
+    void step() {
         Statement current = statement;
         if (current == null) {
             statement = new Statement();
@@ -156,30 +180,36 @@ final class SteppedStore {
         private final StoredDomain stored;
         private final Path cache;
         private final int epoch;
+        private final Lease lease;
         private final Loss lost = new Loss();
         private final Queue<byte[]> commits = new ArrayDeque<>();
         private int head;
         private long checks;
         private long passedChecks;
         private long awaitedCheck;
+        /** Whether the release of the lease has yet to be written. */
+        private boolean releases;
         private LongConsumer onConfirmed = _ -> {};
 
-        Claim(StoredDomain stored, Path cache) {
+        Claim(StoredDomain stored, Path cache, boolean usesLease) {
             this.stored = stored;
             this.cache = cache;
             this.epoch = stored.fence();
             this.head = stored.head();
+            this.lease = new Lease(clocks, usesLease, stored.takeOverLease(usesLease));
         }
 
         boolean isOwner() {
             return !dead && stored.isOwnedIn(epoch);
         }
 
-        void answered(Row row, boolean passed) {
+        void answered(Row row, boolean passed, Lease.Moment sent) {
             if (!passed) {
                 lose();
                 return;
             }
+            lease.grant(sent);
+            releases &= !row.releases;
             if (row.commit != null) {
                 commits.remove();
                 head++;
@@ -189,6 +219,7 @@ final class SteppedStore {
         }
 
         private void lose() {
+            releases = false;
             close();
             lost.complete(new SnapshotException("The domain was taken over"));
         }
@@ -221,6 +252,16 @@ final class SteppedStore {
         @Override
         public CompletableFuture<SnapshotException> lost() {
             return lost;
+        }
+
+        @Override
+        public Lease lease() {
+            return lease;
+        }
+
+        @Override
+        public void releaseLease() {
+            releases = lease.end() && lease.delaysSuccessor() && claims.contains(this);
         }
 
         @Override
@@ -320,6 +361,10 @@ final class SteppedStore {
 
         @Override
         public void close() {
+            while (releases && !dead) {
+                step();
+            }
+            var _ = lease.end();
             claims.remove(this);
         }
     }

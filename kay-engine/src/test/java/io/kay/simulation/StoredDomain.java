@@ -26,10 +26,27 @@ final class StoredDomain {
     private int position;
     private byte @Nullable [] ids;
     private int epoch;
+    /** Whether an owner has announced a lease, or a wait for one, and has not released it. */
+    private boolean leaseIsHeld;
 
     /** Deposes the owner, and returns the epoch of the next one. */
     int fence() {
         return ++epoch;
+    }
+
+    /**
+     * Notes the lease of a new owner, in the transaction of its claim. An owner that must wait holds the note too.
+     *
+     * @return whether a former owner may still have a lease
+     */
+    boolean takeOverLease(boolean usesLease) {
+        boolean waits = leaseIsHeld;
+        leaseIsHeld |= usesLease;
+        return waits;
+    }
+
+    void releaseLease() {
+        leaseIsHeld = false;
     }
 
     boolean isOwnedIn(int ownersEpoch) {

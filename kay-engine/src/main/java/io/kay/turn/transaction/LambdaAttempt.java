@@ -286,6 +286,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
     @Override
     public @Nullable Object invoke(Object to, @Nullable Object question) {
         requireNoSetback();
+        domain.lifeCycle.requireBefore(LifeCycle.Phase.STOPPED); // a system that has stopped has no memory for the call
         if (to instanceof Creation creation) {
             return domain.keys.create(creation, this);
         }

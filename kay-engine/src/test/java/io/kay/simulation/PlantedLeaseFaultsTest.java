@@ -1,0 +1,88 @@
+package io.kay.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.kay.fixtures.FaultyClasses;
+import io.kay.fixtures.FaultyClasses.Change;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+/** The history of a {@link LeaseRun} alone shows mistakes in reading by a lease. Each is planted in the bytecode. */
+@FromTier(Tier.CI)
+class PlantedLeaseFaultsTest {
+
+    private static final int SEEDS = 30;
+    private static final String END_OF_TURN = "turn.CommitWatermark$Tracking#endTurn";
+    /** The engine scans only plain classes whose origin it knows. In any other, each call would wait as a write does. */
+    private static final Change KNOWN_ORIGINS =
+            new Change("guard.ActorClasses#file", "getProtectionDomain", "remote.LeaseFaults#originOf");
+
+    @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
+    enum Fault {
+
+        A_SUCCESSOR_DOES_NOT_WAIT(Tier.CI, new Change("engine.RemoteStart#resume", "awaitPredecessors", "")),
+        A_RELEASE_SKIPS_AN_EARLIER_LEASE(Tier.CI, new Change("remote.Lease#end", "nanosToWait", "")),
+        /** Each store grants its leases itself, so this one lies in the simulated store. */
+        A_LEASE_COUNTS_FROM_THE_END_OF_ITS_STATEMENT(Tier.CI,
+                new Change("simulation.SteppedStore$Claim#answered", "grant", "remote.LeaseFaults#grantFromNow")),
+        THE_LEASE_IS_CHECKED_BEFORE_THE_LAST_READ(Tier.CI,
+                new Change("turn.transaction.Participant#join", "now",
+                        "turn.transaction.ReaderFaults#checkAtFirstRead"),
+                new Change("turn.transaction.Participant#voteAsReader", "sendAfterRead",
+                        "turn.transaction.ReaderFaults#voteAsChecked")),
+        THE_WAIT_LEAVES_NO_ROOM_FOR_DRIFT(Tier.SOAK,
+                new Change("remote.Lease#<init>", "toNanos", "remote.LeaseFaults#waitWithoutMargin")),
+        ONLY_THE_MONOTONIC_CLOCK_ENDS_A_LEASE(Tier.SOAK,
+                new Change("remote.Lease#check", "isWithin", "remote.LeaseFaults#isWithinByMonotonicClock")),
+        ONLY_THE_WALL_CLOCK_ENDS_A_LEASE(Tier.SOAK,
+                new Change("remote.Lease#check", "isWithin", "remote.LeaseFaults#isWithinByWallClock")),
+        NO_CHANGE_OF_A_ROW_IS_NOTED(Tier.SOAK, new Change("store.InstanceStore#noteRecent", "add", "")),
+        AN_ANSWER_IS_CLEARED_BEFORE_ITS_COMMIT(Tier.SOAK,
+                new Change(END_OF_TURN, "neededForRead", "remote.LeaseFaults#neededWithoutChanges")),
+        AN_ANSWER_IS_CLEARED_WITHOUT_A_LEASE(Tier.SOAK,
+                new Change(END_OF_TURN, "neededForRead", "remote.LeaseFaults#neededWithoutLease")),
+        A_READER_VOTES_BEFORE_THE_COMMIT_OF_WHAT_IT_HAS_SHOWN(Tier.SOAK,
+                new Change("turn.transaction.Site#endTurn", "neededForRead",
+                        "remote.LeaseFaults#neededWithoutChanges"));
+
+        private final Tier tier;
+        private final List<Change> changes;
+
+        Fault(Tier tier, Change... changes) {
+            this.tier = tier;
+            this.changes = Stream.concat(Stream.of(KNOWN_ORIGINS), Stream.of(changes)).toList();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFaultIsFound(Fault fault, @TempDir Path directory) throws Exception {
+        assumeTrue(fault.tier.runs(), "A higher tier plants this fault");
+        FaultyClasses classes = new FaultyClasses("io.kay.", fault.changes);
+        Method run = classes.loadClass(LeaseRun.class.getName()).getDeclaredMethod("run", long.class, Path.class);
+        run.setAccessible(true);
+        for (long seed = 0; seed < SEEDS; seed++) {
+            try {
+                run.invoke(null, seed, directory);
+            } catch (InvocationTargetException found) {
+                assertThat(found).cause().isInstanceOf(classes.loadClass(CallHistory.Violation.class.getName()));
+                var _ = LeaseRun.run(seed, directory); // only the fault fails it
+                System.out.println(fault + " is found by seed " + seed + ": " + found.getCause().getMessage());
+                return;
+            }
+        }
+        throw new AssertionError(
+                fault + " is not found by the seeds below " + SEEDS + "; " + classes.planted() + " calls were changed");
+    }
+}

@@ -54,6 +54,7 @@ final class IneffectiveProperties {
     private void checkPersistence(KayProperties properties) {
         if (text("kay.store.type").isEmpty()) {
             report("kay.store", "without kay.store.type. Write kay.store.type=jdbc, or directory if that is meant");
+            report("kay.reads", "without PostgreSQL, as only reads from there use a lease. Remove it");
         }
         if (properties.store().isJdbc()) {
             report("kay.snapshot.keep", "with kay.store.type=jdbc, which keeps one. Back the database up instead");

@@ -193,7 +193,7 @@ class KayPropertiesTests {
                 "kay.journal.file-size", "kay.journal.interval", "kay.journal.sync", "kay.machine", "kay.max-body-size",
                 "kay.max-message-size", "kay.memory-limit", "kay.name", "kay.packages",
                 "kay.panic.health-scope", "kay.panic.scope", "kay.panic.types", "kay.partitions",
-                "kay.problem-details.enabled", "kay.read-only", "kay.shutdown.drain-timeout", "kay.slow-handler",
+                "kay.problem-details.enabled", "kay.read-only", "kay.reads.lease", "kay.shutdown.drain-timeout", "kay.slow-handler",
                 "kay.snapshot.directory", "kay.snapshot.discard-fields", "kay.snapshot.discard-messages",
                 "kay.snapshot.discard-on-mismatch", "kay.snapshot.discard-types", "kay.snapshot.dry-run",
                 "kay.snapshot.interval",

@@ -54,6 +54,7 @@ class PropertyWarningsTests {
             kay.cluster: {voters: [a], port: 1}      | kay.cluster.port, kay.cluster.voters have no effect without
             kay.browser.path: /pages                 | Write kay.browser.enabled=true
             kay.cluster.enabled: 1                   | kay.cluster.enabled is [1], which leaves it off
+            kay.reads.lease: false                   | kay.reads.lease has no effect without PostgreSQL
             kay.snapshot.keep: 5                     | kay.snapshot.keep has no effect as no snapshot is taken
             management.endpoint.kay.roles: ADMIN     | without management.endpoint.kay.show-values=when-authorized
             kay.journal: {enabled: true, interval: 1s}                  | without kay.journal.sync=interval

@@ -32,8 +32,12 @@ public record Translation(short tag, String name, MessageCodec.Kind kind, String
          */
         byte[] call(byte[] payload, boolean asked);
 
-        /** Converts an answer for the sender of the call. */
-        byte[] answer(byte[] answer);
+        /**
+         * Converts an answer for the sender of the call.
+         *
+         * @param toHandler whether a handler gets it, which could store or send on what is left of it
+         */
+        byte[] answer(byte[] answer, boolean toHandler);
     }
 
     /**

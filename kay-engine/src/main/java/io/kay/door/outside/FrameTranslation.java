@@ -108,7 +108,7 @@ final class FrameTranslation {
         if (!(messages.of(translation.tag()).codec() instanceof QuestionCodec<?, ?> question)) {
             throw new InconvertibleException("it is no question in this version");
         }
-        byte[] answer = translation.outward().answer(payload);
+        byte[] answer = translation.outward().answer(payload, false);
         var _ = question.checkAnswer(EncodedMessage.open(answer), 0, answer.length);
         return answer;
     }

@@ -103,10 +103,16 @@ final class RolloutCalls {
     }
 
     private void obstacles(Signature sender, Signature receiver, String way) {
-        for (VersionRules.Obstacle each : VersionRules.ofCall(sender, receiver).obstacles()) {
+        for (VersionRules.Obstacle each : VersionRules.ofCall(sender, receiver, true).obstacles()) {
             fails(sender, way, (each.always() ? "because " : "if ") + each.reason(), each.remedy());
         }
-        for (VersionRules.Obstacle each : VersionRules.ofAnswer(receiver, sender).obstacles()) {
+        List<VersionRules.Obstacle> ofAnyAsker = VersionRules.ofAnswer(receiver, sender).obstacles();
+        for (VersionRules.Obstacle each : VersionRules.ofAnswer(receiver, sender, true).obstacles()) {
+            if (!ofAnyAsker.contains(each)) {
+                fails(sender, way, "if a handler calls it and " + each.reason(), each.remedy());
+            }
+        }
+        for (VersionRules.Obstacle each : ofAnyAsker) {
             fails(sender, way, each.always() ? "because " + each.reason()
                     : "if " + each.reason() + ". It may have taken effect then", each.remedy());
         }

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ public record Signature(String name, List<String> formerNames, MessageCodec.Kind
     }
 
     /** The class whose method a record stands for; null for any other message. */
-    private static @Nullable Class<?> plainClassOf(Class<?> call) {
+    static @Nullable Class<?> plainClassOf(Class<?> call) {
         int end = call.getName().indexOf(StoredName.PLAIN + "$");
         try {
             return end < 0 ? null : Class.forName(call.getName().substring(0, end), false, call.getClassLoader());
@@ -73,6 +74,11 @@ public record Signature(String name, List<String> formerNames, MessageCodec.Kind
 
     private static String withoutKey(String schema) {
         return schema.endsWith(KEYED) ? schema.substring(0, schema.length() - KEYED.length()) : schema;
+    }
+
+    Signature withRoundTrips(Set<String> components) {
+        return new Signature(name, formerNames, kind, essential, requestId, schema, answerSchema,
+                ValueShape.withRoundTrips(call, components), ValueShape.withRoundTrips(answer, components));
     }
 
     boolean isKeyed() {

@@ -62,14 +62,15 @@ public final class StoredCalls {
 
     /** Those of this build, without the messages that never leave their domain. */
     static List<Signature> signatures(Registry registry) {
-        return registry.messages()
+        List<? extends MessageCodec<?>> codecs = registry.messages()
                 .all()
                 .stream()
                 .map(MessageType::codec)
                 .filter(codec -> !OnlineMigration.Call.class.isAssignableFrom(codec.type())
                         && !isOfParking(codec.name()))
-                .map(codec -> DESCRIBED.computeIfAbsent(codec, Signature::of))
                 .toList();
+        return RoundTrips.mark(codecs.stream().map(codec -> DESCRIBED.computeIfAbsent(codec, Signature::of)).toList(),
+                codecs);
     }
 
     static boolean isOfParking(String messageClass) {

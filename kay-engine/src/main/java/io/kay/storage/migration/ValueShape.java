@@ -7,7 +7,9 @@ import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,8 @@ final class ValueShape {
     private static final String RENAMED = "renamed ";
     /** The highest number of the migrations of the class that has the method. */
     private static final String MIGRATIONS = "migrations";
+    /** The names of its components that can make {@link RoundTrips}, with commas between them. */
+    private static final String ROUND_TRIPS = "round trips";
 
     final Schema root;
     private final IdentityHashMap<Schema, String> paths = new IdentityHashMap<>();
@@ -86,6 +90,28 @@ final class ValueShape {
     boolean hasOtherMigrationsThan(ValueShape other) {
         String own = hints.get(MIGRATIONS);
         return own != null && !own.equals(other.hints.getOrDefault(MIGRATIONS, own));
+    }
+
+    /** Adds the hint for those of the given names that a shape has. An empty text stays empty. */
+    static String withRoundTrips(String text, Set<String> names) {
+        List<String> own = text.isEmpty() ? List.of()
+                : new ValueShape(text).componentNames(true).stream().filter(names::contains).toList();
+        return own.isEmpty() ? text : text + ";" + ROUND_TRIPS + "=" + String.join(",", own);
+    }
+
+    boolean makesRoundTrips(Schema.Component part) {
+        return List.of(hints.getOrDefault(ROUND_TRIPS, "").split(",", -1)).contains(part.name());
+    }
+
+    /** The names of the components at any depth, with or without those of the root, which are a call's parameters. */
+    Set<String> componentNames(boolean withRoot) {
+        Set<String> names = new TreeSet<>();
+        paths.forEach((schema, path) -> {
+            if (schema instanceof Schema.Composite whole && (withRoot || !path.isEmpty())) {
+                whole.components().forEach(part -> names.add(part.name()));
+            }
+        });
+        return names;
     }
 
     private void addHints(String path, Schema schema, Backfills backfills) {

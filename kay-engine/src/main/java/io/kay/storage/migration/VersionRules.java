@@ -39,6 +39,8 @@ import io.kay.state.FieldKind;
  * <ul>
  * <li>A component that only the reader has is absent, or has its {@code @Backfill}. It is never zero by default.
  * <li>An answer loses a component that only the writer has. A call does only if that is absent or its {@code @Backfill}.
+ * <li>Rules may also guard {@link RoundTrips}. Then no record in a call gains such a component, and an answer loses one
+ *     only as a call would.
  * <li>A value that the reader's type lacks, such as a new constant, fails only the message that contains it.
  * </ul>
  *
@@ -74,20 +76,28 @@ public final class VersionRules {
     private final ValueShape writer;
     private final ValueShape reader;
     private final boolean ofAnswer;
+    private final boolean guardsRoundTrips;
     private final List<Obstacle> obstacles = new ArrayList<>();
     /** By the paths of two records. A record that contains itself finds its own step here. */
     private final Map<List<String>, Step> records = new HashMap<>();
     private Step whole = (_, _, _) -> {};
 
-    private VersionRules(String writer, String reader, boolean ofAnswer) {
+    private VersionRules(String writer, String reader, boolean ofAnswer, boolean guardsRoundTrips) {
         this.writer = new ValueShape(writer);
         this.reader = new ValueShape(reader);
         this.ofAnswer = ofAnswer;
+        this.guardsRoundTrips = guardsRoundTrips;
     }
 
     /** The rules for the calls, messages or births of a class. */
     public static VersionRules ofCall(Signature sender, Signature receiver) {
-        VersionRules rules = new VersionRules(sender.call(), receiver.call(), false);
+        return ofCall(sender, receiver, false);
+    }
+
+    /** A birth is never guarded, as it replaces no stored value. */
+    static VersionRules ofCall(Signature sender, Signature receiver, boolean guardsRoundTrips) {
+        VersionRules rules = new VersionRules(sender.call(), receiver.call(), false,
+                guardsRoundTrips && receiver.kind() != MessageCodec.Kind.SPAWNING);
         if (sender.essential() != receiver.essential() || sender.isKeyed() != receiver.isKeyed()
                 || (sender.kind() == MessageCodec.Kind.SPAWNING) != (receiver.kind() == MessageCodec.Kind.SPAWNING)) {
             var _ = rules.never("only in one version it is @Essential, creates an instance, or has a key", NEW_METHOD);
@@ -99,10 +109,14 @@ public final class VersionRules {
 
     /** The rules for the answers to a question. */
     public static VersionRules ofAnswer(Signature answerer, Signature asker) {
+        return ofAnswer(answerer, asker, false);
+    }
+
+    static VersionRules ofAnswer(Signature answerer, Signature asker, boolean guardsRoundTrips) {
         if (!answerer.answer().isEmpty() && !asker.answer().isEmpty()) {
-            return ofValue(answerer.answer(), asker.answer());
+            return new VersionRules(answerer.answer(), asker.answer(), true, guardsRoundTrips).compare();
         }
-        VersionRules rules = new VersionRules(NOTHING, NOTHING, true);
+        VersionRules rules = new VersionRules(NOTHING, NOTHING, true, false);
         if (asker.kind() == MessageCodec.Kind.QUESTION) {
             boolean waitsForTheEnd = answerer.kind() == MessageCodec.Kind.QUESTION && asker.answer().isEmpty();
             rules.whole = waitsForTheEnd ? (_, _, out) -> out.write(1) // void travels as true
@@ -113,7 +127,7 @@ public final class VersionRules {
 
     /** The rules for an answer or a refusal, by the texts of two {@link ValueShape}s. */
     static VersionRules ofValue(String writer, String reader) {
-        return new VersionRules(writer, reader, true).compare();
+        return new VersionRules(writer, reader, true, false).compare();
     }
 
     private VersionRules compare() {
@@ -454,20 +468,27 @@ public final class VersionRules {
         Set<Integer> used = new HashSet<>();
         for (Component wanted : to.components()) {
             int source = source(wanted, from, to);
-            parts.add(source < 0 || !used.add(source) ? new Part(0, added(wanted.schema()))
+            parts.add(source < 0 || !used.add(source) ? new Part(0, added(wanted, reader.path(to).isEmpty()))
                     : new Part(source, value(given.get(source).schema(), wanted.schema())));
         }
         for (int i = 0; i < given.size(); i++) {
-            if (!ofAnswer && !used.contains(i)) {
+            if (!used.contains(i) && (!ofAnswer || (guardsRoundTrips && writer.makesRoundTrips(given.get(i))))) {
                 parts.add(new Part(i, lost(given.get(i).schema())));
             }
         }
         return step;
     }
 
-    private Step added(Schema component) {
-        byte[] bytes = substitute(component);
-        return bytes == null ? onlyInOne(reader, component) : (_, _, out) -> out.writeBytes(bytes);
+    private Step added(Component component, boolean isParameter) {
+        byte[] bytes = substitute(component.schema());
+        if (bytes == null) {
+            return onlyInOne(reader, component.schema());
+        } else if (guardsRoundTrips && !ofAnswer && !isParameter && reader.makesRoundTrips(component)) {
+            return failing(sometimes("it passes a record without " + name(reader, component.schema())
+                    + ", which only one version has, and could erase the stored value",
+                    "repeat the call after the rollout, or keep the record as it was and add another"));
+        }
+        return (_, _, out) -> out.writeBytes(bytes);
     }
 
     private Step lost(Schema component) {

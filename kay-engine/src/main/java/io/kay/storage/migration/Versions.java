@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.link.PeerMessages;
 import io.kay.link.Translation;
+import io.kay.message.MessageCodec;
+import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.route.HandlerLists;
 
@@ -33,7 +35,11 @@ public final class Versions {
 
     /** One line for each message class of this build, by tag. */
     public static String describe(MessageTypes messages) {
-        return messages.all().stream().map(type -> Signature.of(type.codec()).line()).collect(Collectors.joining("\n"));
+        List<? extends MessageCodec<?>> codecs = messages.all().stream().map(MessageType::codec).toList();
+        return RoundTrips.mark(codecs.stream().map(Signature::of).toList(), codecs)
+                .stream()
+                .map(Signature::line)
+                .collect(Collectors.joining("\n"));
     }
 
     /** Reads what {@link #describe} has written. */
@@ -77,17 +83,25 @@ public final class Versions {
             Signature mine = counterpart(other, own);
             if (mine != null && !mine.isSameAs(other) && other.equals(counterpart(mine, others))) {
                 translations.put(tag, new Translation((short) own.indexOf(mine), other.name(), other.kind(),
-                        other.schema(), other.answerSchema(), new Way(other, mine), new Way(mine, other)));
+                        other.schema(), other.answerSchema(), new Way(other, mine, false), new Way(mine, other, true)));
                 keys = HandlerLists.withAlias(keys, other.name(), mine.name());
             }
         }
         return equal.withKeys(keys).with(translations);
     }
 
-    private record Way(VersionRules calls, VersionRules answers) implements Translation.Way {
+    /**
+     * A round trip is refused where a sender can be told: before a message leaves, or if it is asked. Any other message
+     * would only wait, and get the same {@code @Backfill} after the update. So a handler, whose messages nobody
+     * refuses, gets no answer that has lost such a value in the first place.
+     */
+    private record Way(VersionRules calls, VersionRules answers, VersionRules refusableCalls,
+            VersionRules answersToHandlers, boolean outward) implements Translation.Way {
 
-        Way(Signature sender, Signature receiver) {
-            this(VersionRules.ofCall(sender, receiver), VersionRules.ofAnswer(receiver, sender));
+        Way(Signature sender, Signature receiver, boolean outward) {
+            this(VersionRules.ofCall(sender, receiver), VersionRules.ofAnswer(receiver, sender),
+                    VersionRules.ofCall(sender, receiver, true), VersionRules.ofAnswer(receiver, sender, true),
+                    outward);
         }
 
         @Override
@@ -101,12 +115,12 @@ public final class Versions {
             if (asked) {
                 answers.requirePossible();
             }
-            return calls.convert(payload);
+            return (asked || outward ? refusableCalls : calls).convert(payload);
         }
 
         @Override
-        public byte[] answer(byte[] answer) {
-            return answers.convert(answer);
+        public byte[] answer(byte[] answer, boolean toHandler) {
+            return (toHandler ? answersToHandlers : answers).convert(answer);
         }
     }
 }

@@ -12,7 +12,7 @@ import io.kay.route.Tracing;
 import io.kay.turn.Bytes;
 import io.kay.turn.CallContext;
 
-/** Whether a lambda or a handler makes a call, and in which trace. Only watches and traces use it. */
+/** Whether a lambda or a handler makes a call, and in which trace. */
 record CallSource(boolean lambda, @Nullable TraceContext trace) {
 
     /** Also stands for each call from the release Elm, which sends no source. */

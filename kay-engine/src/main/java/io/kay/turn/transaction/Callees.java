@@ -72,12 +72,12 @@ final class Callees {
     }
 
     /** The caller {@linkplain Frame#undoEffects takes the ids back} unless it keeps the write set. */
-    Result run(Invocation call, Target target, Frame frame, boolean readOnly) {
+    Result run(Invocation call, Target target, Frame frame, boolean readOnly, boolean ofHandler) {
         Frame.Returned kept = frame.resume(target);
         if (kept != null) {
             return claim(kept.result(), kept.changes(), frame);
         }
-        Run run = new Run(call, target, frame, readOnly);
+        Run run = new Run(call, target, frame, readOnly, ofHandler);
         Result result = runHandler(run, frame);
         if (result.writes() == null || run.uniqueChanges.isEmpty()) {
             return result;
@@ -140,6 +140,7 @@ final class Callees {
         private final Target target;
         private final Frame frame;
         private final boolean readOnly;
+        private final boolean ofHandler;
         private final CalleeWorld world;
         private final List<UniqueValues.Change> uniqueChanges = new ArrayList<>(0);
         private int row = InstanceStore.NONE;
@@ -149,11 +150,12 @@ final class Callees {
         private boolean dies;
         private boolean changed;
 
-        Run(Invocation call, Target target, Frame frame, boolean readOnly) {
+        Run(Invocation call, Target target, Frame frame, boolean readOnly, boolean ofHandler) {
             this.call = call;
             this.target = target;
             this.frame = frame;
             this.readOnly = readOnly;
+            this.ofHandler = ofHandler;
             this.world = new CalleeWorld(site, frame, parts);
         }
 
@@ -239,7 +241,7 @@ final class Callees {
             Object answer = asked.codec().requestIdName() == null ? answer(asked, decoded)
                     : parts.requests().call(row, asked, decoded, () -> answer(asked, decoded));
             changed = dies || turn.hasChanged(row);
-            return Outcome.answer(site.blocks(), question, answer);
+            return Outcome.answer(site.blocks(), question, answer, ofHandler);
         }
 
         /** The cleared mark is a part of the write set, so it counts exactly if the migration does. */

@@ -277,7 +277,7 @@ final class IncomingCalls {
             }
             site.turn.probe().resume(context);
             store.tails().pinLayout(lock().hasKeptRun());
-            Callees.Result result = callees.run(invocation, found, frame, attempt.readOnly());
+            Callees.Result result = callees.run(invocation, found, frame, attempt.readOnly(), !note.source().lambda());
             store.tails().pinLayout(false);
             site.turn.probe().endReading();
             CallReport ofRun = site.turn.run().takeReport();

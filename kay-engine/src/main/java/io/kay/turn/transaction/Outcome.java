@@ -62,13 +62,13 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
      * An answer in the form that its caller reads. If that runs another version which has no such value, this throws while
      * the call can still be undone.
      */
-    static Outcome answer(BlockShelf blocks, EncodedMessage question, Object answer) {
+    static Outcome answer(BlockShelf blocks, EncodedMessage question, Object answer, boolean toHandler) {
         Outcome own = answer(blocks, question.type(), answer);
         if (!(question instanceof EncodedMessage.Converted foreign)) {
             return own;
         }
         try {
-            return new Outcome(Kind.ANSWER, foreign.translation.inward().answer(own.bytes), null);
+            return new Outcome(Kind.ANSWER, foreign.translation.inward().answer(own.bytes, toHandler), null);
         } catch (InconvertibleException e) {
             throw new Throttled.Unavailable("The call of " + question.type().codec().name() + " is undone, as its"
                     + " caller runs another version of the application: " + e.getMessage());

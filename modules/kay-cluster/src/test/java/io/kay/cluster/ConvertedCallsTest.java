@@ -236,6 +236,49 @@ class ConvertedCallsTest {
         assertThat(club.points()).isEqualTo(before);
     }
 
+    /** Runs a test on a card of the new pod, whose address has a country that the old pod does not know. */
+    private static void withCardAbroad(Runnable test) {
+        old.call("issue in Ulm");
+        try {
+            assertThat(old.call("home for a handler")).isEqualTo("Ulm");
+            updated.call("move abroad", old.far);
+            test.run();
+        } finally {
+            old.call("close");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            write back         | without to.country
+            send back          | without to.country
+            fill               | without all[][].tax
+            resize             | without to.height
+            rename             | without to.initial
+            home for a handler | country in the answer differs
+            """)
+    void aValueThatHasLostAComponentDoesNotComeBack(String call, String reason) {
+        withCardAbroad(() -> {
+            assertThatThrownBy(() -> old.call(call)).hasMessageContaining(reason);
+            assertThatThrownBy(() -> old.call("transaction: " + call)).hasMessageContaining("another version");
+
+            assertThat(updated.call("home", old.far)).hasToString("Address[city=Linz, country=AT]");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "transaction: "})
+    void callsThatCanEraseNothingStillPass(String way) {
+        withCardAbroad(() -> {
+            assertThat(old.call(way + "home")).hasToString("Address[city=Linz]");
+            assertThat(old.call(way + "find")).isEqualTo("Search[text=tea, most=10]");
+            old.call(way + "fill nothing");
+            old.call(way + "move out");
+
+            assertThat(updated.call("home", old.far)).isNull();
+        });
+    }
+
     @Test
     void anAskerDoesWithoutWhatItDoesNotKnow() {
         assertThat(old.call("new number in the answer")).hasToString("Stats[visits=1]");

@@ -106,6 +106,10 @@ class PlantedVersionFaultsTest {
                             Signature.stored("", asker.kind(), asker.answer(), null));
         }
 
+        public static VersionRules asCall(Signature answerer, Signature asker, boolean guardsRoundTrips) {
+            return asCall(answerer, asker);
+        }
+
         public static byte[] zeroForBackfill(VersionRules rules, Schema component) throws Exception {
             byte[] right = (byte[]) right(rules, "substitute", component);
             return right != null && component instanceof Schema.Fixed ? new byte[right.length] : right;

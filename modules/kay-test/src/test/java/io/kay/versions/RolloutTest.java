@@ -94,6 +94,29 @@ class RolloutTest {
         public int points() { return points; }
     }
 
+    record Town(String city) {}
+
+    record Place(String city, @Backfill("DE") String country) {}
+
+    @ActorType(name = "Member")
+    static class InTown {
+        private @Nullable Town home;
+
+        public @Nullable Town home() { return home; }
+
+        public void move(Town to) { home = to; }
+    }
+
+    @ActorType(name = "Member")
+    @Formerly("io.kay.versions.RolloutTest.InTown")
+    static class InPlace {
+        private @Nullable Place home;
+
+        public @Nullable Place home() { return home; }
+
+        public void move(Place to) { home = to; }
+    }
+
     @TempDir private Path directory;
 
     private ActorSystemBuilder builder(Class<?> version) {
@@ -127,6 +150,15 @@ class RolloutTest {
                 ".*a query of Member fails if it uses the new field visits. Remedy: .*",
                 "The rollout can be undone only .*discard-messages=.*Visit",
                 "The rollout can be undone only .*discard-fields=.*Member.visits.*"), dryRun(First.class, Grown.class));
+    }
+
+    @Test
+    void aCallThatCouldEraseANewComponentIsListed() {
+        assertLinesMatch(List.of(
+                ".*Home fails from an old pod to a new one if a handler calls it and country in the answer differs.*",
+                ".*Move fails from a new pod to an old one if to.country differs from its @Backfill.*",
+                ".*Move fails from an old pod to a new one if it passes a record without to.country.*Remedy: .*",
+                ">> undoing >>"), dryRun(InTown.class, InPlace.class));
     }
 
     @Test

@@ -88,8 +88,8 @@ public final class Faults {
     }
 
     static Callees.Result sending(Callees callees, Invocation call, Callees.Target target, Frame frame,
-            boolean readOnly) {
-        Callees.Result result = callees.run(call, target, frame, readOnly);
+            boolean readOnly, boolean ofHandler) {
+        Callees.Result result = callees.run(call, target, frame, readOnly, ofHandler);
         if (result.writes() != null) {
             WriteSet sends = new WriteSet();
             sends.letters.addAll(result.writes().letters);

@@ -19,7 +19,7 @@ public @interface GeneratedVersion {
     /** The oldest version that this engine runs. */
     int OLDEST = 2;
     /** The newest version that this engine's processor writes. */
-    int CURRENT = 8;
+    int CURRENT = 9;
 
     /** The version of the code. */
     int value();

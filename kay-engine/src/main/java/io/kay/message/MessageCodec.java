@@ -189,8 +189,7 @@ public abstract class MessageCodec<M> {
      * byte outside it, and allocates no more than the message's size justifies. Runs no user code: the constructors of
      * records run in {@link #read}, and may throw there.
      *
-     * <p>Accepts all that {@link #write} writes, unless a record contains itself more than {@link BlockCheck#MAX_DEPTH}
-     * levels deep. Allocates nothing unless it throws.
+     * <p>Accepts all that {@link #bound} accepts and {@link #write} writes. Allocates nothing unless it throws.
      *
      * <p>Codecs override it unless all messages have one size and may consist of any bytes.
      *

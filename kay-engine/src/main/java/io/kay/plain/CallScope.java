@@ -79,8 +79,16 @@ public final class CallScope {
 
     /** Whether a mutable value would be stored as other bytes than the stored one. Its class need not have {@code equals}. */
     public static <T> boolean differs(ValueCodec<T> codec, @Nullable T value, @Nullable T stored) {
-        return (value == null || stored == null) ? (value != null || stored != null)
-                : !Arrays.equals(codec.encode(value), codec.encode(stored));
+        if (value == null || stored == null) {
+            return value != null || stored != null;
+        }
+        byte[] before;
+        try {
+            before = codec.encode(stored);
+        } catch (IllegalArgumentException _) { // a value from before the limit of nesting can still be read
+            return DeepValues.unlimited(() -> !Arrays.equals(codec.encode(value), codec.encode(stored)));
+        }
+        return !Arrays.equals(codec.encode(value), before);
     }
 
     /** Copies an answer, which may contain views. */

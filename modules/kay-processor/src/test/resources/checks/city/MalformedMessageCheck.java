@@ -275,7 +275,9 @@ class MalformedMessageCheck {
         int end = Route__Codec.INSTANCE.write(deepest, block, 0);
         assertThat(Route__Codec.INSTANCE.check(block, 0, end)).isEqualTo(end);
 
-        int tooDeep = Route__Codec.INSTANCE.write(new Route("", List.of(deepest)), block, 0);
+        Route deeper = new Route("", List.of(deepest));
+        assertThatThrownBy(() -> Route__Codec.INSTANCE.bound(deeper)).hasMessageContaining("more than 256 levels");
+        int tooDeep = Route__Codec.INSTANCE.write(deeper, block, 0);
         assertRefused(() -> Route__Codec.INSTANCE.check(block, 0, tooDeep),
                 "Route: records are nested more than " + BlockCheck.MAX_DEPTH + " levels deep");
     }

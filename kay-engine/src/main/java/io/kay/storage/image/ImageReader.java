@@ -47,6 +47,7 @@ import io.kay.storage.migration.Migrations;
 import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.migration.StoredRequests;
 import io.kay.storage.migration.TypeMigration;
+import io.kay.storage.migration.ValueCheck;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.StoredSection;
@@ -152,14 +153,17 @@ public final class ImageReader {
         }
         refuse();
         ClockChanges.restore(commits, partitions.timers().ticks());
+        ValueCheck values = new ValueCheck(snapshot, report);
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
             if (now == null) {
                 gone(type);
             } else {
                 type(type, now);
+                values.check(now, type.layout(), partitions.of(now).stream().map(Partition::store).toList());
             }
         }
+        values.requireAccepted();
         replies();
         new TimersReader(partitions.timers(), snapshot, commits, messages, gone).read();
         report.forEach(line -> LOG.info("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), line));

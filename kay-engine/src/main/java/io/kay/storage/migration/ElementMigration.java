@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.kay.SnapshotException;
+import io.kay.form.ValueType;
 import io.kay.message.schema.Schema;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
@@ -158,10 +159,14 @@ final class ElementMigration {
     }
 
     private BitSet duplicates(ValuePieces elements) {
-        List<StateField> parts = FieldSchemas.parts(now);
-        return Duplicates.among(elements.count(),
-                findings.backfills().type(Backfills.path(now.name(), Backfills.ELEMENT)),
-                index -> StoredTrees.of(parts, FieldBytes.ofElement(now, entry(elements, index).value())));
+        return duplicates(now, findings.backfills().type(Backfills.path(now.name(), Backfills.ELEMENT)), elements);
+    }
+
+    /** The indexes of the elements of a stored list that equal an earlier one. */
+    static BitSet duplicates(StateField list, ValueType element, ValuePieces elements) {
+        List<StateField> parts = FieldSchemas.parts(list);
+        return Duplicates.among(elements.count(), element, index -> StoredTrees.of(parts,
+                FieldBytes.ofElement(list, entries(list, elements.element(index)).getFirst().value())));
     }
 
     /** Only constants, bytes and shorts change their order, so the keys fit the heap. */
@@ -214,7 +219,7 @@ final class ElementMigration {
                 components.convert(FieldBytes.ofElement(before, stored.value()), size).toElement(now));
     }
 
-    private static List<SlottedPage.Entry> entries(StateField field, byte[] content) {
+    static List<SlottedPage.Entry> entries(StateField field, byte[] content) {
         if (field.kind().isSlotted()) {
             return SlottedPage.read(content);
         }

@@ -57,6 +57,19 @@ public final class FieldChanges {
         }
     }
 
+    /** Counts by the same rules, but apart, for a conversion that may have to be repeated. */
+    FieldChanges forOneValue() {
+        FieldChanges own = new FieldChanges();
+        own.backfills = backfills;
+        own.backfilledBefore = backfilledBefore;
+        return own;
+    }
+
+    void addCounts(FieldChanges other) {
+        other.dropped.forEach((path, count) -> dropped.merge(path, count, Long::sum));
+        other.duplicates.forEach(this::duplicates);
+    }
+
     /** Counts the elements that a set has not taken. */
     void duplicates(String path, long count) {
         if (count > 0) {

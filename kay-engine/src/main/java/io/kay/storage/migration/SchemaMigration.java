@@ -1,6 +1,7 @@
 package io.kay.storage.migration;
 
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import io.kay.message.schema.Schema.Option;
 import io.kay.message.schema.Schema.Recursion;
 import io.kay.message.schema.Schema.Sequence;
 import io.kay.message.schema.SchemaParser;
+import io.kay.plain.DeepValues;
 
 /**
  * Maps the stored schema of a message or an answer to its current one, by the rules of {@link LayoutMigration}: components
@@ -167,7 +169,21 @@ public final class SchemaMigration {
 
     /** The same for a value with a name, whose dropped parts are counted in a given place. */
     Converted convert(String name, MemorySegment stored, int limit, FieldChanges counted) {
-        return new ValueConverter(this, stored, limit, counted).convert(name, old, now);
+        try {
+            return convertOnce(name, stored, limit, counted);
+        } catch (StackOverflowError _) { // another thread may not be able to read the stored memory
+            MemorySegment copy = MemorySegment.ofArray(stored.toArray(ValueLayout.JAVA_BYTE));
+            return DeepValues.unlimited(() -> convertOnce(name, copy, limit, counted));
+        }
+    }
+
+    private Converted convertOnce(String name, MemorySegment stored, int limit, FieldChanges counted) {
+        FieldChanges own = drops ? counted.forOneValue() : counted;
+        Converted converted = new ValueConverter(this, stored, limit, own).convert(name, old, now);
+        if (drops) {
+            counted.addCounts(own);
+        }
+        return converted;
     }
 
     /** Whether a component has no successor, or a set may lose duplicates. */

@@ -32,6 +32,8 @@ final class StoredTrees {
                 whole.components().forEach(part -> parts.put(part.name(), of(part.schema(), block)));
                 yield parts;
             }
+            case Schema.Sequence(Schema.Fixed(FieldKind kind)) when kind == FieldKind.BYTE ->
+                new ValueTrees.Bytes(block.nextBytes());
             case Schema.Sequence(Schema element) -> {
                 List<@Nullable Object> elements = new ArrayList<>();
                 for (int left = block.nextInt(); left > 0; left--) {
@@ -54,7 +56,7 @@ final class StoredTrees {
             StateField rest = field.rest();
             if (field.isFlag() && element.isZero(field)) {
                 put(parts, field.subject(), null);
-            } else if (!field.isHidden()) {
+            } else if (!field.isHidden() && FieldBytes.isPresent(field, element.bytes())) {
                 put(parts, field.name(), rest == null ? of(field, element)
                         : Map.of("first", of(field, element), "rest", of(rest, element)));
             }
@@ -67,8 +69,7 @@ final class StoredTrees {
         if (field.isPacked()) {
             return Objects.requireNonNull(of(FieldSchemas.of(field), PackedCodec.open(bytes)));
         }
-        return field.kind() != FieldKind.BYTES ? Scalars.read(field, bytes)
-                : IntStream.range(0, bytes.length).mapToObj(i -> Byte.toString(bytes[i])).toList();
+        return field.kind() != FieldKind.BYTES ? Scalars.read(field, bytes) : new ValueTrees.Bytes(bytes);
     }
 
     @SuppressWarnings("unchecked") // a name that a path goes through is that of a record

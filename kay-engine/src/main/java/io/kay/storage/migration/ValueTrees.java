@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +43,22 @@ final class ValueTrees {
     private static final List<Object> ZEROS = List.of("", BigDecimal.ZERO, Instant.EPOCH, Duration.ZERO,
             LocalDate.EPOCH, new UUID(0, 0), Id.none(), Answer.ofBits(0, 0));
 
+    /** The tree of some bytes, which takes no object for each. */
+    static final class Bytes extends AbstractList<String> {
+
+        private final byte[] bytes;
+
+        Bytes(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public String get(int index) { return Byte.toString(bytes[index]); }
+
+        @Override
+        public int size() { return bytes.length; }
+    }
+
     private ValueTrees() {}
 
     static @Nullable Object of(ValueType type, @Nullable Object value) {
@@ -69,7 +85,7 @@ final class ValueTrees {
             case KeyAddress<?> address -> of(ValueTypes.of(address.key() instanceof Enum<?> constant
                     ? constant.getDeclaringClass()
                     : address.key().getClass()), address.key());
-            case byte[] bytes -> IntStream.range(0, bytes.length).mapToObj(i -> Byte.toString(bytes[i])).toList();
+            case byte[] bytes -> new Bytes(bytes);
             case Id<?> _,Answer<?> _ -> ZERO;
             default -> ValueTexts.of(value);
         };
@@ -137,7 +153,8 @@ final class ValueTrees {
         } else if (tree instanceof HandleBits(long first, long second)) {
             return type == Id.class ? new Id<>(first) : Answer.ofBits(first, second);
         } else if (type == byte[].class) {
-            return create(new ValueType.Sequence(type, ValueTypes.of(byte.class)), tree);
+            return tree instanceof Bytes stored ? stored.bytes.clone()
+                    : create(new ValueType.Sequence(type, ValueTypes.of(byte.class)), tree);
         } else if (type.isPrimitive()) {
             return Array.get(Array.newInstance(type, 1), 0);
         }

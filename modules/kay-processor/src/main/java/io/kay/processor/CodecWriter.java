@@ -184,7 +184,7 @@ final class CodecWriter {
         MethodSpec.Builder method = overriding("bound").returns(int.class).addParameter(type, "message");
         Shape.Composite shape = message.shape();
         if (shape.isRecursive()) {
-            return method.addStatement("return $L", records.bound(shape, CodeBlock.of("message"))).build();
+            return method.addStatement("return $L", records.bound(shape, CodeBlock.of("message"), "1")).build();
         }
         CodeBlock.Builder code = CodeBlock.builder();
         records.cursorCode(code).boundComponents(shape, "message");

@@ -25,18 +25,22 @@ final class CursorCode {
     private final NameAllocator names;
     private final RecordMethods records;
     private final EnumConstants enums;
+    private final String nesting;
     private final List<String> indexes = new ArrayList<>();
     private int depth;
 
     /**
      * @param code where statements go
      * @param names knows the names that the method already uses
+     * @param nesting an expression for the depth of a recursive record that the method measures
      */
-    CursorCode(CodeBlock.Builder code, NameAllocator names, RecordMethods records, EnumConstants enums) {
+    CursorCode(CodeBlock.Builder code, NameAllocator names, RecordMethods records, EnumConstants enums,
+            String nesting) {
         this.code = code;
         this.names = names;
         this.records = records;
         this.enums = enums;
+        this.nesting = nesting;
     }
 
     /** An expression that gets the next value, after the statements it needs. */
@@ -320,7 +324,8 @@ final class CursorCode {
         switch (shape) {
             case Shape.Text _ -> addToBound(CodeBlock.of("$T.stringBound($L)", Names.BLOCK, present));
             case Shape.Decimal _ -> addToBound(CodeBlock.of("$T.bound($L, $S)", Names.DECIMALS, present, path));
-            case Shape.Composite composite when !composite.isFixed() -> addToBound(records.bound(composite, present));
+            case Shape.Composite composite when !composite.isFixed() ->
+                addToBound(records.bound(composite, present, nesting));
             case Shape.Sequence sequence -> boundSequence(sequence, local(shape, present, name), path, name);
             case Shape.Mapping mapping -> boundMapping(mapping, local(shape, present, name), path, name);
             case Shape.Option option -> ifPresent(option, local(shape, present, name), path, name, this::boundElement);

@@ -25,9 +25,10 @@ final class PackedCodecs {
 
     /** The codec of a value, which errors call by its path. */
     // Packed0.INSTANCE
-    CodeBlock instance(Shape content, String path) {
+    CodeBlock instance(Shape.Origin.Packed packed, String path) {
         ClassName next = definition.nestedClass("Packed" + codecs.size());
-        TypeSpec codec = codecs.computeIfAbsent(path + Schemas.identity(content), _ -> write(next, content, path));
+        TypeSpec codec = codecs.computeIfAbsent(path + Schemas.identity(packed.content()) + packed.levelsAround(),
+                _ -> write(next, packed, path));
         return CodeBlock.of("$T.INSTANCE", definition.nestedClass(codec.name()));
     }
 
@@ -37,12 +38,13 @@ final class PackedCodecs {
 
     // private static final class Packed0 extends PackedCodec<…> {
     //     static final Packed0 INSTANCE = new Packed0();
-    private static TypeSpec write(ClassName name, Shape content, String path) {
+    private static TypeSpec write(ClassName name, Shape.Origin.Packed packed, String path) {
+        Shape content = packed.content();
         EnumConstants enums = new EnumConstants();
         RecordMethods records = new RecordMethods(enums);
         CodeBlock value = CodeBlock.of("value");
         CodeBlock.Builder bound = CodeBlock.builder();
-        CursorCode measuring = records.cursorCode(bound);
+        CursorCode measuring = records.cursorCode(bound, String.valueOf(packed.levelsAround() + 1));
         bound.addStatement("int bound = $L", measuring.constantBound(content));
         measuring.bound(content, value, path, "values");
         CodeBlock.Builder put = CodeBlock.builder();

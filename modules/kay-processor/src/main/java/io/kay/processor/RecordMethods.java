@@ -78,40 +78,36 @@ final class RecordMethods {
         return CodeBlock.of("$L(block, $L)", name, value);
     }
 
-    /** An expression for the bytes of a record that is not null. */
+    /**
+     * An expression for the bytes of a record that is not null. Each value is measured before it is written, so this is
+     * the one place that limits its nesting.
+     *
+     * @param depth as in {@link #verify}
+     */
     // boundItem(present(message.item(), "Put.item"))
+    //
+    // Nesting.ofObject(depth, "Address");
     //
     // private static int boundItem(Basket.Item value) {
     //     int bound = 4;
     //     bound = Block.boundSum(bound, Block.stringBound(present(value.name(), "Item.name")));
     //     return bound;
     // }
-    CodeBlock bound(Shape.Composite composite, CodeBlock value) {
+    CodeBlock bound(Shape.Composite composite, CodeBlock value, String depth) {
         String name = "bound" + suffix(composite);
+        boolean recursive = composite.isRecursive();
         write(name, method -> {
             method.returns(int.class).addParameter(composite.type(), "value");
             CodeBlock.Builder code = CodeBlock.builder();
-            cursorCode(code).boundComponents(composite, "value");
-            code.addStatement("return bound");
-            method.addCode(composite.isMutable() && composite.isRecursive() ? refusingCycles(composite, code.build())
-                    : code.build());
+            if (recursive) {
+                method.addParameter(int.class, "depth");
+                code.addStatement("$T.$L(depth, $S)", Names.BLOCK.peerClass("Nesting"),
+                        composite.isMutable() ? "ofObject" : "ofRecord", composite.simpleName());
+            }
+            cursorCode(code, recursive ? "depth + 1" : "1").boundComponents(composite, "value");
+            method.addCode(code.build()).addStatement("return bound");
         });
-        return CodeBlock.of("$L($L)", name, value);
-    }
-
-    /** Unlike records, objects can refer to each other. Each value is measured before it is written, so one check is enough. */
-    // ValueClass.enter(Invoice.Address.class, BlockCheck.MAX_DEPTH);
-    // try { … } finally { ValueClass.leave(); }
-    private static CodeBlock refusingCycles(Shape.Composite composite, CodeBlock measuring) {
-        return CodeBlock.builder()
-                .addStatement("$T.enter($T.class, $T.MAX_DEPTH)", CompositeCode.VALUE_CLASS,
-                        CompositeCode.raw(composite.type()), Names.BLOCK_CHECK)
-                .beginControlFlow("try")
-                .add(measuring)
-                .nextControlFlow("finally")
-                .addStatement("$T.leave()", CompositeCode.VALUE_CLASS)
-                .endControlFlow()
-                .build();
+        return CodeBlock.of("$L($L$L)", name, value, recursive ? ", " + depth : "");
     }
 
     /**
@@ -158,9 +154,17 @@ final class RecordMethods {
 
     /** For a method of the codec whose parameters are called as those of {@code MessageCodec}. */
     CursorCode cursorCode(CodeBlock.Builder code) {
+        return cursorCode(code, "1");
+    }
+
+    /** @param depth an expression for the depth of a recursive record that the method measures */
+    CursorCode cursorCode(CodeBlock.Builder code, String depth) {
         NameAllocator names = new NameAllocator();
         List.of("block", "offset", "value", "message", "answer", "bound").forEach(names::newName);
-        return new CursorCode(code, names, this, enums);
+        if (depth.startsWith("depth")) {
+            var _ = names.newName("depth");
+        }
+        return new CursorCode(code, names, this, enums, depth);
     }
 
     private String suffix(Shape.Composite composite) {

@@ -124,7 +124,7 @@ final class RowCode {
     }
 
     private CodeBlock codec(Shape.Origin.Packed packed, String path) {
-        return elements.packed().instance(packed.content(), qualified(path));
+        return elements.packed().instance(packed, qualified(path));
     }
 
     /** Writes a value. All checks come before the first write, so no record is stored in part. */

@@ -227,8 +227,12 @@ sealed interface Shape {
         /** By a converter, from the only component. Layouts and schemas store the name of the form. */
         record Converted(ClassName converter, String form, boolean isMutable) implements Origin {}
 
-        /** In state, from the only component: the bytes that a message would have for the content. */
-        record Packed(Shape content) implements Origin {}
+        /**
+         * In state, from the only component: the bytes that a message would have for the content.
+         *
+         * @param levelsAround how many levels of a value that contains itself lie outside these bytes
+         */
+        record Packed(Shape content, int levelsAround) implements Origin {}
     }
 
     /**

@@ -243,9 +243,12 @@ final class ShapeReader {
         if (!Names.isOfPlain(where) || usage == Usage.KEY) {
             return unsupported(type, where, path);
         }
-        return nested(Usage.PACKED).read(type, where, path)
+        ShapeReader inner = nested(Usage.PACKED);
+        Optional<Shape> packed = inner.read(type, where, path);
+        int levels = (int) enclosing.stream().flatMap(Optional::stream).filter(inner.composites::containsKey).count();
+        return packed
                 .map(content -> storedAs(
-                        new Shape.Composite(content.type(), "Packed", new Shape.Origin.Packed(content)),
+                        new Shape.Composite(content.type(), "Packed", new Shape.Origin.Packed(content, levels)),
                         new Shape.Growing(ArrayTypeName.of(TypeName.BYTE), GrowingKind.BYTES, Optional.empty())));
     }
 

@@ -78,7 +78,8 @@
  * <h2>While versions differ</h2>
  *
  * <p>Messages and answers are converted between versions, by the {@code @Formerly} and {@code @Backfill} of both. A version
- * cannot read a message if it lacks the class or its handler, or if the conversion would lose or invent a value.
+ * cannot read a message if it lacks the class or its handler, or if the conversion would lose or invent a value. A
+ * record that lacks a component of the other version counts as such a loss, if its sender could have read it before.
  *
  * <ul>
  * <li>If a thread sends, asks or sets a timer with such a message, it gets an {@link io.kay.UnknownMessageException},

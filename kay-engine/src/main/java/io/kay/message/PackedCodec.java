@@ -25,7 +25,7 @@ public abstract class PackedCodec<T> {
         return Arrays.copyOf(bytes, block.cursor());
     }
 
-    public final T fromStored(byte[] stored) {
+    public T fromStored(byte[] stored) {
         return next(open(stored));
     }
 

@@ -36,7 +36,7 @@ final class PackedCodecs {
         return codecs.values();
     }
 
-    // private static final class Packed0 extends PackedCodec<…> {
+    // private static final class Packed0 extends DeepCodec<…> {
     //     static final Packed0 INSTANCE = new Packed0();
     private static TypeSpec write(ClassName name, Shape.Origin.Packed packed, String path) {
         Shape content = packed.content();
@@ -53,7 +53,7 @@ final class PackedCodecs {
         CodeBlock result = records.cursorCode(next).next(content, "values");
         return TypeSpec.classBuilder(name)
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .superclass(ParameterizedTypeName.get(Names.BLOCK.peerClass("PackedCodec"), content.type()))
+                .superclass(ParameterizedTypeName.get(ClassName.get("io.kay.plain", "DeepCodec"), content.type()))
                 .addField(FieldSpec.builder(name, "INSTANCE", Modifier.STATIC, Modifier.FINAL)
                         .initializer("new $T()", name)
                         .build())

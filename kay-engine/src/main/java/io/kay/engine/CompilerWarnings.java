@@ -1,8 +1,6 @@
 package io.kay.engine;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.guard.ActorClasses;
+
 /**
  * Repeats what the compiler has warned of in an actor type, since few people read the output of a build that passes.
  * The processor's class {@code Warnings} writes and describes the files. Any thread.
@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
 final class CompilerWarnings {
 
     private static final Logger LOG = LoggerFactory.getLogger(CompilerWarnings.class);
-    private static final String SUFFIX = ".kay-warnings";
 
     /** The classes whose files were read. A pod builds a system for each domain, and types may share a superclass. */
     private static final Set<Class<?>> READ = Collections.newSetFromMap(new WeakHashMap<>());
@@ -45,9 +44,8 @@ final class CompilerWarnings {
 
     private static void log(Class<?> type) {
         String name = type.getName();
-        try (InputStream file = type.getResourceAsStream("/" + name.replace('.', '/') + SUFFIX)) {
-            String text = file == null ? "" : new String(file.readAllBytes(), StandardCharsets.UTF_8);
-            for (String line : text.lines().toList()) {
+        try {
+            for (String line : ActorClasses.warnings(type)) {
                 if (line.startsWith(">")) {
                     logOnce(line.substring(1), type.getClassLoader());
                 } else {

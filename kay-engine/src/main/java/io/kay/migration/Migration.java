@@ -22,8 +22,10 @@ import java.lang.annotation.Target;
  * the instance. If it throws, the start is refused and nothing has changed. It may use beans, but no other instance.
  * It should have no effect outside its instance, as dry runs and failed starts call it too.
  *
- * <p>Each parameter receives the stored field of its name, which the class need no longer have. If the method returns a
- * record, later migrations receive its components as if they were stored fields.
+ * <p>Each parameter receives a copy of the stored field of its name, which the class need no longer have, as the
+ * earlier migrations have left it. Where that is unclear after a skipped release, the start is refused. If the method
+ * returns a record, later migrations receive its components as if they were stored fields. A method that changes a
+ * parameter without storing the result gets the compiler's warning, and refuses the start unless that is suppressed.
  *
  * <h2>During the start</h2>
  *

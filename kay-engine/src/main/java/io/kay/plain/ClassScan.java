@@ -10,6 +10,7 @@ import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -140,6 +141,32 @@ public final class ClassScan {
         return reach(method).stream()
                 .flatMap(each -> ofState(each).stream())
                 .anyMatch(access -> access.name().equals(name) && !access.writes());
+    }
+
+    /** Whether the methods with a name may read a field, also in code that the scan cannot follow. */
+    boolean mayRead(String method, String name) {
+        return !complete || escapes(reach(method)) || reads(method, name);
+    }
+
+    /** Whether a method always assigns or clears a field first, so that its result never depends on the old value. */
+    boolean replaces(Method method, String name) {
+        String signature = method.getName()
+                + MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString();
+        MethodScan scan = methods.values()
+                .stream()
+                .flatMap(declared -> Stream.ofNullable(declared.get(signature)))
+                .findFirst()
+                .orElse(null);
+        if (scan == null || !complete || escapes(reach(method.getName()))) {
+            return false;
+        }
+        Set<String> users = new HashSet<>(scan.calls);
+        users.removeIf(call -> {
+            Set<MethodScan> reached = new HashSet<>();
+            follow(call, reached);
+            return reached.stream().flatMap(each -> ofState(each).stream()).noneMatch(it -> it.name().equals(name));
+        });
+        return scan.beginsByReplacing(name, users);
     }
 
     /** Whether the methods with a name may read a field that is no state, such as a bean. */

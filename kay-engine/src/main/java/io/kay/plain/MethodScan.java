@@ -14,6 +14,7 @@ import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.ConvertInstruction;
+import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -51,6 +52,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -334,6 +336,74 @@ final class MethodScan {
         for (int i = 0; i < kind.slotSize(); i++) {
             stack.add(value == null ? Slot.OTHER : value);
         }
+    }
+
+    /**
+     * Whether each path through the method assigns or clears a field before it does anything else with it.
+     *
+     * @param users those of the {@link #calls} that may use the field
+     */
+    boolean beginsByReplacing(String field, Set<String> users) {
+        Set<Integer> seen = new HashSet<>();
+        for (Deque<Integer> open = new ArrayDeque<>(List.of(0)); !open.isEmpty();) {
+            int at = open.pop();
+            if (!seen.add(at)) {
+                continue;
+            }
+            Access access = accesses.get(at);
+            if (access == null || access.foreign() || !access.name().equals(field)) {
+                if (code.get(at) instanceof ReturnInstruction || users.contains(callee(code.get(at)))) {
+                    return false;
+                }
+                successors(at).forEach(open::push);
+            } else if (!access.writes() && !callee(code.get(at + 1)).equals("clear()V")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The name and descriptor of the method that an instruction calls or makes a lambda of; otherwise empty. */
+    private static String callee(Instruction instruction) {
+        return switch (instruction) {
+            case InvokeInstruction invoke -> invoke.name().stringValue() + invoke.type().stringValue();
+            case InvokeDynamicInstruction dynamic when dynamic.bootstrapArgs().size() > 1
+                    && dynamic.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc target ->
+                target.methodName() + target.lookupDescriptor();
+            default -> "";
+        };
+    }
+
+    /** The numbers of the instructions that may run after one, also by an exception. */
+    private List<Integer> successors(int at) {
+        List<Label> targets = new ArrayList<>();
+        for (ExceptionCatch handler : method.code().orElseThrow().exceptionHandlers()) {
+            if (number(handler.tryStart()) <= at && at < number(handler.tryEnd())) {
+                targets.add(handler.handler());
+            }
+        }
+        boolean goesOn = switch (code.get(at)) {
+            case BranchInstruction branch -> {
+                targets.add(branch.target());
+                yield branch.opcode().name().startsWith("IF");
+            }
+            case TableSwitchInstruction table -> {
+                table.cases().forEach(each -> targets.add(each.target()));
+                targets.add(table.defaultTarget());
+                yield false;
+            }
+            case LookupSwitchInstruction lookup -> {
+                lookup.cases().forEach(each -> targets.add(each.target()));
+                targets.add(lookup.defaultTarget());
+                yield false;
+            }
+            case Instruction other -> !(other instanceof ThrowInstruction);
+        };
+        return Stream.concat(targets.stream().map(this::number), goesOn ? Stream.of(at + 1) : Stream.of()).toList();
+    }
+
+    private int number(Label label) {
+        return labels.getOrDefault(label, code.size());
     }
 
     String name() {

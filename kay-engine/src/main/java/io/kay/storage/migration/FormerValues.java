@@ -22,6 +22,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
+import io.kay.guard.UserCode;
 import io.kay.state.StateReader;
 import io.kay.upgrade.Backfill;
 
@@ -39,14 +40,51 @@ final class FormerValues {
         }
     };
 
+    /** A value does not have the shape of a type. Any other exception comes from a constructor or a converter. */
+    private static final class Misfit extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1;
+
+        Misfit(String message) {
+            super(message);
+        }
+    }
+
     private FormerValues() {}
+
+    /** Whether a type contains a record or a converter, whose code may reject a stored value. */
+    static boolean mayReject(ValueType type, Set<ValueType> seen) {
+        return switch (type.present()) {
+            case ValueType.Sequence all -> mayReject(all.element(), seen);
+            case ValueType.Mapping map -> mayReject(map.value(), seen);
+            case ValueType.Converted converted -> !converted.form().isOfJdk();
+            case ValueType.Composite whole -> whole.type().isRecord() || (seen.add(whole)
+                    && whole.components().stream().anyMatch(part -> mayReject(part.type(), seen)));
+            default -> false;
+        };
+    }
+
+    /** Whether a constructor or converter of a type throws when it is given a value. */
+    static boolean rejects(ValueType type, @Nullable Object shown) {
+        Throwable thrown = attempt("", type, shown).failure();
+        return thrown != null && !(thrown instanceof Misfit);
+    }
+
+    /** As {@link #of}, but only a lack of memory is thrown. */
+    static UserCode.Outcome<Object> attempt(String path, ValueType type, @Nullable Object shown) {
+        UserCode.Outcome<Object> outcome = UserCode.call(() -> of(path, type, shown));
+        if (outcome.failure() instanceof OutOfMemoryError full) {
+            throw full;
+        }
+        return outcome;
+    }
 
     /** Throws an {@link IllegalArgumentException} that names the path if the type cannot hold the value. */
     static @Nullable Object of(String path, ValueType type, @Nullable Object shown) {
         if (type instanceof ValueType.Option option) {
             return option.wrap(shown == null ? null : of(path, option.element(), shown));
         } else if (shown == null) {
-            throw new IllegalArgumentException("The stored " + path + " is absent; declare it as @Nullable");
+            throw new Misfit("The stored " + path + " is absent; declare it as @Nullable");
         }
         return switch (type) {
             case ValueType.Simple simple -> simple(path, simple, shown);
@@ -88,7 +126,7 @@ final class FormerValues {
                     : of(path + "." + name, part.type(), parts.get(name)));
         }
         if (!unused.isEmpty()) {
-            throw new IllegalArgumentException("The stored " + path + " has " + unused + ", which "
+            throw new Misfit("The stored " + path + " has " + unused + ", which "
                     + whole.type().getSimpleName() + " lacks; take a record with the components " + parts.keySet());
         }
         return whole.create(values);
@@ -128,7 +166,7 @@ final class FormerValues {
     private static IllegalArgumentException mismatch(String path, ValueType type, Object shown) {
         String stored = shown instanceof List ? "List"
                 : shown instanceof Map ? "Map or record" : shown.getClass().getSimpleName();
-        return new IllegalArgumentException("The stored " + path + " has the type " + stored + ", not "
+        return new Misfit("The stored " + path + " has the type " + stored + ", not "
                 + type.type().getSimpleName() + "; give the parameter the type that the field had");
     }
 }

@@ -1,12 +1,13 @@
 package io.kay.storage.migration;
 
 import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,84 +19,140 @@ import io.kay.form.ValueTypes;
 import io.kay.hidden.Hidden;
 import io.kay.plain.MigrationMethod;
 import io.kay.route.RegisteredType;
-import io.kay.state.InstanceBytes;
 import io.kay.state.StateLayout;
-import io.kay.upgrade.Backfill;
 
 /**
- * One migration that is due, and where its arguments come from. An argument is what it would be if each earlier migration
- * had had a release of its own. So the first of these counts: what an earlier migration has returned, the present field
- * of the same type, the stored field, and the parameter's {@code @Backfill} or absence. One thread.
+ * One migration that is due. It refuses the start where its result could differ from the one that it would have in a
+ * release of its own, or where it would lose a value without saying so. One thread.
  */
 final class MigrationStep {
 
     final MigrationMethod method;
-    private final List<Argument> arguments = new ArrayList<>();
+    private final List<MigrationArgument> arguments = new ArrayList<>();
     private final ValueType.@Nullable Composite result;
-
-    /**
-     * @param stored null if no field of its name is stored
-     * @param present null unless the class has the field with the parameter's type
-     * @param takenBefore whether an earlier migration of this start has had the field as a parameter
-     */
-    private record Argument(ValueType.Component parameter, String storedName, TakenFields.@Nullable Part stored,
-            TakenFields.@Nullable Part present, boolean takenBefore) {}
+    /** The collections that it takes in a former type, which start empty as they would else have each element twice. */
+    private final List<MigrationArgument> refilled = new ArrayList<>();
+    /** The collections that it is the first to work on, without having emptied them. */
+    private final List<MigrationArgument> filled = new ArrayList<>();
+    /** The arguments of later migrations whose fields it reads, although those may not have their values yet. */
+    private final List<MigrationArgument> readEarly = new ArrayList<>();
+    /** By name, the fields that it may change and a later migration takes. */
+    private final Map<String, TakenFields.Part> watched = new HashMap<>();
+    /** The answers of the scan of its code, which are needed for each instance. */
+    private final Map<Field, Boolean> replaced = new HashMap<>();
 
     MigrationStep(RegisteredType<?> type, MigrationMethod method, StateLayout old, List<MigrationStep> earlier) {
         this.method = method;
+        method.warningOfLostChange().ifPresent(warning -> {
+            throw new SnapshotException(type.name() + ": " + method + " has not run, and nothing was changed, as the"
+                    + " compiler has warned: " + warning);
+        });
         Class<?> returned = method.method().getReturnType();
         this.result = ValueTypes.of(returned, type.type()) instanceof ValueType.Composite whole ? whole : null;
-        Set<String> names = TakenFields.names(old);
-        names.removeIf(name -> name.startsWith("#"));
         for (ValueType.Component parameter : ((ValueType.Composite) ValueTypes.of(method.parameters(), type.type()))
                 .components()) {
-            Optional<Field> successor = TakenFields.successor(type.type(), parameter.name());
-            String name = Stream.concat(Stream.of(parameter.field()), successor.stream())
-                    .flatMap(FormerValues::names)
-                    .filter(names::contains)
-                    .findFirst()
-                    .orElse(parameter.name());
-            Argument argument = new Argument(parameter, name,
-                    names.contains(name) ? TakenFields.Part.of(old, Set.of(name)) : null,
-                    successor.filter(field -> field.getGenericType().equals(parameter.field().getGenericType()))
-                            .map(field -> TakenFields.Part.of(type.definition().layout(), Set.of(field.getName())))
-                            .filter(part -> !part.layout().fields().isEmpty())
-                            .orElse(null),
-                    earlier.stream().flatMap(MigrationStep::taken).anyMatch(name::equals));
-            if (argument.stored == null && argument.present == null && !(parameter.type() instanceof ValueType.Option)
-                    && !parameter.field().isAnnotationPresent(Backfill.class)
-                    && earlier.stream().noneMatch(step -> step.returns(name))) {
-                throw new SnapshotException(type.name() + ": " + method + " takes " + name
-                        + ", but the stored fields are " + names + ". Correct the parameter's name. If only a skipped"
-                        + " release had that field, give the parameter @Backfill or @Nullable, or let an earlier"
-                        + " migration return it in a record");
-            }
+            MigrationArgument argument = new MigrationArgument(type, method, parameter, old, earlier);
             arguments.add(argument);
+            if (argument.field != null && argument.isStored()) {
+                plan(argument, argument.field, earlier);
+            }
         }
     }
 
-    private boolean returns(String name) {
-        return result != null && result.components().stream().anyMatch(part -> part.name().equals(name));
+    private void plan(MigrationArgument argument, Field field, List<MigrationStep> earlier) {
+        List<MigrationStep> unaware = earlier.stream().takeWhile(step -> !step.sets(field)).toList();
+        unaware.stream().filter(step -> step.readsOnlyField(field)).forEach(step -> step.readEarly.add(argument));
+        if (method.fills(field) && !argument.hasPresentType
+                && (!replaces(field) || earlier.stream().noneMatch(step -> step.uses(field)))) {
+            refilled.add(argument);
+        }
+        if (method.fills(field) && !replaces(field) && unaware.size() == earlier.size()) {
+            filled.add(argument);
+        }
+    }
+
+    /** Refuses a result that is meant for a field of the class, but does not get there before it is needed. */
+    static void requireResultsUsed(RegisteredType<?> type, List<MigrationStep> steps) {
+        for (int i = 0; i < steps.size(); i++) {
+            MigrationStep step = steps.get(i);
+            List<MigrationStep> later = steps.subList(i + 1, steps.size());
+            step.returned().flatMap(name -> TakenFields.successor(type.type(), name).stream()).forEach(field -> {
+                List<MigrationStep> unaware = later.stream().takeWhile(each -> !each.sets(field)).toList();
+                if (!step.mayChange(field) && (unaware.size() == later.size()
+                        || unaware.stream().anyMatch(each -> each.readsOnlyField(field)))) {
+                    throw new SnapshotException(type.name() + ": " + step.method + " returns " + field.getName()
+                            + ", but a result only goes to the parameters of later migrations, so the field would"
+                            + " lack it. Nothing was changed. Let " + step.method.name() + " assign this."
+                            + field.getName() + " too");
+                }
+            });
+        }
+    }
+
+    /** The stored fields that no migration takes, and whose values the first one that uses them replaces. */
+    static Stream<String> overwritten(Class<?> actor, StateLayout old, List<MigrationStep> steps) {
+        return steps.isEmpty() ? Stream.of()
+                : TakenFields.names(old)
+                        .stream()
+                        .filter(name -> steps.stream().flatMap(MigrationStep::taken).noneMatch(name::equals))
+                        .filter(name -> TakenFields.successor(actor, name)
+                                .flatMap(field -> steps.stream()
+                                        .filter(step -> step.uses(field))
+                                        .findFirst()
+                                        .filter(step -> step.replaces(field)))
+                                .isPresent());
+    }
+
+    boolean mayChange(Field field) {
+        return method.mayChange(List.of(field.getName()));
+    }
+
+    boolean replaces(Field field) {
+        return replaced.computeIfAbsent(field, method::replaces);
+    }
+
+    private boolean uses(Field field) {
+        return mayChange(field) || method.mayRead(field);
+    }
+
+    private boolean takes(Field field) {
+        return arguments.stream().anyMatch(argument -> field.equals(argument.field));
+    }
+
+    /** Whether a field has its value after this migration, even if the conversion could not give it one. */
+    private boolean sets(Field field) {
+        return replaces(field) || (takes(field) && mayChange(field));
+    }
+
+    private boolean readsOnlyField(Field field) {
+        return method.mayRead(field) && !takes(field);
+    }
+
+    /** Has it note for each instance whether it changes a field. */
+    void watch(Field field, TakenFields.Part part) {
+        watched.put(field.getName(), part);
+    }
+
+    /** The names of the components of its result. */
+    Stream<String> returned() {
+        return result == null ? Stream.of() : result.components().stream().map(ValueType.Component::name);
     }
 
     /** The names of the stored fields that it takes. */
     Stream<String> taken() {
-        return arguments.stream().filter(argument -> argument.stored != null).map(Argument::storedName);
+        return arguments.stream().filter(MigrationArgument::isStored).map(argument -> argument.storedName);
     }
 
-    /** Those that it takes in their former type to fill their successors, which would else have each element twice. */
+    /** Those whose successors start empty. */
     Stream<String> refilled() {
-        return arguments.stream()
-                .filter(argument -> argument.stored != null && argument.present == null)
-                .map(Argument::storedName)
-                .filter(name -> TakenFields.successor(method.actor(), name).filter(method::fills).isPresent());
+        return refilled.stream().map(argument -> argument.storedName);
     }
 
     /** Those whose parameters hide something. */
     Stream<String> hidden() {
         return arguments.stream()
                 .filter(argument -> hides(argument.parameter, new HashSet<>()))
-                .map(Argument::storedName);
+                .map(argument -> argument.storedName);
     }
 
     private static boolean hides(ValueType.Component part, Set<ValueType> seen) {
@@ -113,43 +170,57 @@ final class MigrationStep {
         };
     }
 
-    /**
-     * Migrates the instance in a row. Throws what the user's code throws.
-     *
-     * @param unconverted the stored fields whose values are not in the row
-     * @param returned what the earlier migrations have returned for this instance, to which this one adds
-     */
-    void run(MigrationCalls calls, int row, InstanceBytes stored, Set<String> unconverted,
-            Map<String, @Nullable Object> returned) {
+    /** Migrates an instance. Throws what the user's code throws, or a {@link MigratedInstance.Refusal}. */
+    void run(MigrationCalls calls, TakenFields fields, MigratedInstance instance) {
+        for (MigrationArgument later : readEarly) {
+            if (instance.unconverted.contains(later.storedName)) {
+                throw new MigratedInstance.Refusal(method + " reads " + later.parameter.name() + ", which gets its"
+                        + " value only from a later migration. " + later.wayOut(method));
+            }
+        }
         @Nullable
         Object[] values = new Object[arguments.size()];
         for (int i = 0; i < values.length; i++) {
-            Argument argument = arguments.get(i);
-            ValueType.Component parameter = argument.parameter;
-            if (returned.containsKey(parameter.name())) {
-                values[i] = returned.get(parameter.name());
-            } else if (argument.present != null
-                    && (argument.takenBefore || !unconverted.contains(argument.storedName))) {
-                values[i] = read(parameter, argument.present, InstanceConversion.instance(calls.store, row));
-            } else {
-                values[i] = read(parameter, argument.stored, stored);
+            values[i] = arguments.get(i).value(instance);
+        }
+        Map<String, List<ByteBuffer>> before = new HashMap<>();
+        watched.forEach((name, field) -> before.put(name, field.bytes(instance.current())));
+        Object value = calls.call(method.number(), instance.row, values);
+        watched.forEach((name, field) -> {
+            if (!field.bytes(instance.current()).equals(before.get(name))) {
+                instance.noteChange(this, name);
+            }
+        });
+        for (MigrationArgument collection : filled) {
+            if (instance.unconverted.contains(collection.storedName)
+                    && fields.lacksElements(collection.storedName, instance)) {
+                throw new MigratedInstance.Refusal(method + " would lose elements. " + whyEmpty(collection));
             }
         }
-        Object value = calls.call(method.number(), row, values);
         if (result != null) {
             Object record = Objects.requireNonNull(value, "It has returned null; return a record");
             for (ValueType.Component part : result.components()) {
-                returned.put(part.name(), result.get(record, part));
+                instance.returned.put(part.name(), result.get(record, part));
             }
         }
     }
 
-    private static @Nullable Object read(ValueType.Component parameter, TakenFields.@Nullable Part field,
-            InstanceBytes instance) {
-        Object shown = field == null ? null : field.read(instance).sequencedValues().getFirst();
-        boolean lacking = field == null || (shown == null && !(parameter.type() instanceof ValueType.Option));
-        Backfill backfill = lacking ? parameter.field().getAnnotation(Backfill.class) : null;
-        return backfill != null ? FormerValues.parse(parameter.type(), backfill.value())
-                : FormerValues.of(parameter.name(), parameter.type(), shown);
+    /** Sentences for the end of a failure, which a collection that was unexpectedly empty may have caused. */
+    String emptyCollections(MigratedInstance instance) {
+        return String.join("", filled.stream()
+                .filter(collection -> instance.unconverted.contains(collection.storedName))
+                .map(collection -> ". " + whyEmpty(collection))
+                .toList());
+    }
+
+    private String whyEmpty(MigrationArgument collection) {
+        String field = "this." + Objects.requireNonNull(collection.field).getName();
+        return field + " starts empty, as "
+                + (collection.hasPresentType ? "kay cannot convert all its elements"
+                        : "the method takes it in a former type")
+                + ". If the method puts in all that is to stay, begin it with " + field + ".clear()"
+                + (collection.hasPresentType ? ""
+                        : ". To change only some elements, where kay can convert all, remove the parameter or give it"
+                                + " the field's type");
     }
 }

@@ -2,6 +2,7 @@ package io.kay.storage.migration;
 
 import java.lang.foreign.MemorySegment;
 import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -19,6 +21,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
 import io.kay.guard.ActorClasses;
 import io.kay.route.RegisteredType;
 import io.kay.state.InstanceBytes;
@@ -31,7 +35,8 @@ import io.kay.store.InstanceStore;
 /**
  * Converts stored instances whose migrations take some fields as parameters. Such a field never refuses the start and is
  * no loss. If the class still has it, it keeps each value that can be converted, as a migration may only read it or
- * repair some of its values. Otherwise it starts as a new field does. One thread.
+ * repair some of its values. Otherwise it starts as a new field does, and so does a value that a constructor of the
+ * present type rejects. One thread.
  */
 final class TakenFields {
 
@@ -39,10 +44,10 @@ final class TakenFields {
     private final StateLayout now;
     private final Comparison comparison;
     private final Set<String> taken;
-    /** The taken fields that have no successor, or one whose type has no conversion. */
+    /** The fields whose stored values are in no converted row. */
     private final Set<String> unconverted = new HashSet<>();
-    /** For each other taken field, the conversion of it alone. */
-    private final Map<String, Conversion> probes = new HashMap<>();
+    /** The taken fields whose type has a conversion. */
+    private final Map<String, Probe> probes = new HashMap<>();
     /** By the fields that are left out. */
     private final Map<Set<String>, Conversion> conversions = new HashMap<>();
     private final Conversion usual;
@@ -54,6 +59,18 @@ final class TakenFields {
     }
 
     private record Conversion(Part from, LayoutMigration layout, InstanceConversion instances) {}
+
+    /**
+     * The conversion of one field alone.
+     *
+     * @param checked its present type; null if that runs no code which could reject a value
+     */
+    private record Probe(Conversion alone, Part to, @Nullable ValueType checked) {
+
+        boolean rejects(@Nullable Object shown) {
+            return checked != null && FormerValues.rejects(checked, shown);
+        }
+    }
 
     /**
      * Some fields of a layout, at their offsets.
@@ -84,27 +101,65 @@ final class TakenFields {
         SequencedMap<String, Object> read(InstanceBytes whole) {
             return cut(whole).read();
         }
+
+        /** The value of a part that is one field of the class. */
+        @Nullable
+        Object value(InstanceBytes whole) {
+            return read(whole).sequencedValues().getFirst();
+        }
+
+        /** A copy to compare with a later one. It leaves out the references to growing values, which may move. */
+        List<ByteBuffer> bytes(InstanceBytes whole) {
+            List<ByteBuffer> bytes = new ArrayList<>();
+            layout.fields()
+                    .stream()
+                    .filter(field -> !field.hasTail())
+                    .forEach(field -> bytes.add(ByteBuffer.wrap(whole.row(), field.offset(), field.size())));
+            image(whole).contents().forEach(content -> bytes.add(ByteBuffer.wrap(content)));
+            return bytes;
+        }
+
+        /** Whether all its bytes are zero. A record that rejects those reads as null. */
+        boolean isBlank(InstanceBytes whole) {
+            return bytes(whole).stream().allMatch(bytes -> bytes.equals(ByteBuffer.allocate(bytes.remaining())));
+        }
     }
 
-    /** @param refilled the taken fields whose successors start empty in any case */
-    TakenFields(RegisteredType<?> type, StateLayout old, Set<String> taken, Set<String> refilled,
+    /**
+     * Plans the conversions.
+     *
+     * @param refilled the taken fields whose successors start empty in any case
+     * @param replaced other fields, whose values a migration replaces before any has read them
+     */
+    TakenFields(RegisteredType<?> type, StateLayout old, Set<String> taken, Set<String> refilled, Set<String> replaced,
             Comparison comparison) {
         this.old = old;
         this.now = type.definition().layout();
         this.comparison = comparison;
         this.taken = taken;
         for (String name : taken) {
-            Conversion alone = successor(type.type(), name)
-                    .map(field -> conversion(Set.of(name), Part.of(now, Set.of(field.getName())).layout))
-                    .orElse(null);
-            if (alone == null || refilled.contains(name) || !alone.layout.refusal().isEmpty()) {
+            successor(type.type(), name).ifPresent(field -> {
+                Part to = Part.of(now, Set.of(field.getName()));
+                Conversion alone = conversion(Set.of(name), to.layout);
+                if (alone.layout.refusal().isEmpty() && !to.layout.fields().isEmpty()) {
+                    probes.put(name, new Probe(alone, to, checked(field, type.type())));
+                }
+            });
+            if (!probes.containsKey(name) || refilled.contains(name)) {
                 unconverted.add(name);
-            } else {
-                probes.put(name, alone);
             }
         }
-        usual = without(unconverted);
+        usual = without(Set.copyOf(unconverted));
         untaken = without(taken);
+        // Loading such a field for its migration would construct a value that nobody needs, and that may throw.
+        replaced.stream()
+                .filter(name -> checked(successor(type.type(), name).orElseThrow(), type.type()) != null)
+                .forEach(unconverted::add);
+    }
+
+    private static @Nullable ValueType checked(Field field, Class<?> actor) {
+        ValueType type = ValueTypes.ofField(field, actor);
+        return FormerValues.mayReject(type, new HashSet<>()) ? type : null;
     }
 
     /** The field of the class that has or had a name. */
@@ -163,29 +218,78 @@ final class TakenFields {
         }
     }
 
-    /** Converts an instance into a blank row, and returns the taken fields whose values are not in that row. */
-    Set<String> convert(InstanceBytes stored, InstanceStore to, int row) {
+    /** Converts an instance into a blank row. */
+    MigratedInstance convert(InstanceBytes stored, InstanceStore to, int row) {
+        Set<String> left = unconverted;
         try {
-            usual.instances.convert(usual.from.cut(stored), to, row);
-            return unconverted;
+            convertWithout(left, stored, to, row);
         } catch (SnapshotException _) { // unless a taken field is the cause, the second try throws it again
-            Set<String> left = new HashSet<>(taken);
-            left.removeIf(name -> fits(probes.get(name), to.id(row), stored));
-            Conversion rest = without(left);
-            rest.instances.convert(rest.from.cut(stored), to, row);
-            return left;
+            left = new HashSet<>(left);
+            for (String name : probes.keySet()) {
+                if (!left.contains(name) && converted(name, to.id(row), stored) == null) {
+                    left.add(name);
+                }
+            }
+            convertWithout(left, stored, to, row);
+        }
+        Map<String, Part> rejected = new HashMap<>();
+        for (Map.Entry<String, Probe> each : probes.entrySet()) {
+            Probe probe = each.getValue();
+            if (probe.checked != null && !left.contains(each.getKey())) {
+                InstanceBytes converted = InstanceConversion.instance(to, row);
+                if (probe.rejects(probe.to.value(converted)) && !probe.to.isBlank(converted)) {
+                    rejected.put(each.getKey(), probe.to);
+                }
+            }
+        }
+        if (!rejected.isEmpty()) {
+            left = new HashSet<>(left);
+            left.addAll(rejected.keySet());
+            convertWithout(left, stored, to, row);
+        }
+        return new MigratedInstance(stored, to, row, left, rejected);
+    }
+
+    private void convertWithout(Set<String> left, InstanceBytes stored, InstanceStore to, int row) {
+        Conversion rest = without(left);
+        rest.instances.convert(rest.from.cut(stored), to, row);
+    }
+
+    /** One taken field in the present layout; null if its value cannot be converted. */
+    private @Nullable InstanceBytes converted(String name, long id, InstanceBytes stored) {
+        Probe probe = Objects.requireNonNull(probes.get(name));
+        try {
+            RowImage image = probe.alone.layout.convert(id, probe.alone.from.image(stored));
+            return new InstanceBytes(probe.to.layout, image.row(),
+                    image.contents().stream().map(MemorySegment::ofArray).toList());
+        } catch (SnapshotException _) {
+            return null;
         }
     }
 
-    private static boolean fits(@Nullable Conversion probe, long id, InstanceBytes stored) {
+    /**
+     * Whether a collection that has started empty lacks an element or key that kay could have kept for it. Where only
+     * some elements have a conversion, it can merely compare the sizes.
+     */
+    boolean lacksElements(String name, MigratedInstance instance) {
+        Probe probe = probes.get(name);
         if (probe == null) {
             return false;
         }
-        try {
-            var _ = probe.layout.convert(id, probe.from.image(stored));
-            return true;
-        } catch (SnapshotException _) {
+        Collection<?> before = elements(Part.of(old, Set.of(name)).value(instance.stored));
+        Object made = probe.to.value(instance.current());
+        // A single value that becomes a list had no elements. A record is shown as a map, but never becomes one.
+        if (before.isEmpty() || (before instanceof Set && made instanceof List)) {
             return false;
         }
+        Collection<?> after = elements(made);
+        InstanceBytes converted = converted(name, instance.id(), instance.stored);
+        Object kept = converted == null ? null : converted.read().sequencedValues().getFirst();
+        return kept == null || probe.rejects(kept) ? after.size() < before.size()
+                : !new HashSet<Object>(after).containsAll(elements(kept));
+    }
+
+    private static Collection<?> elements(@Nullable Object shown) {
+        return shown instanceof Map<?, ?> map ? map.keySet() : shown instanceof List<?> list ? list : List.of();
     }
 }

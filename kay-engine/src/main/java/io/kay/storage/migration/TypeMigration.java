@@ -2,6 +2,7 @@ package io.kay.storage.migration;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -55,8 +56,10 @@ public final class TypeMigration {
         this.beans = due.stream().anyMatch(MigrationMethod::needsConstructor) ? beans : null;
         this.time = time;
         due.forEach(method -> steps.add(new MigrationStep(type, method, old, steps)));
+        MigrationStep.requireResultsUsed(type, steps);
         fields = new TakenFields(type, old, steps.stream().flatMap(MigrationStep::taken).collect(Collectors.toSet()),
-                steps.stream().flatMap(MigrationStep::refilled).collect(Collectors.toSet()), comparison);
+                steps.stream().flatMap(MigrationStep::refilled).collect(Collectors.toSet()),
+                MigrationStep.overwritten(type.type(), old, steps).collect(Collectors.toSet()), comparison);
     }
 
     /** How instances change before their migrations run. */
@@ -113,11 +116,10 @@ public final class TypeMigration {
                 }
                 MigrationCalls calls = new MigrationCalls(type.definition(), beans, to, time);
                 OpenTransaction.forbidding(MigrationCalls.ALONE, () -> to.takeOver(from, row -> {
-                    InstanceBytes instance = InstanceConversion.instance(from, row);
-                    Set<String> unconverted = fields.convert(instance, to, row);
+                    MigratedInstance instance = fields.convert(InstanceConversion.instance(from, row), to, row);
                     if (!unborn.contains(to.id(row))) {
                         uniques.forEach(values -> values.beforeMigration(to, row));
-                        run(calls, row, instance, unconverted);
+                        run(calls, instance);
                         uniques.forEach(values -> requireUnique(values, to, row));
                         report().offer(from, to, row);
                     }
@@ -126,16 +128,31 @@ public final class TypeMigration {
         }
     }
 
-    private void run(MigrationCalls calls, int row, InstanceBytes stored, Set<String> unconverted) {
-        Map<String, @Nullable Object> returned = new HashMap<>();
+    private void run(MigrationCalls calls, MigratedInstance instance) {
         for (MigrationStep step : steps) {
-            Throwable thrown = UserCode.attempt(() -> step.run(calls, row, stored, unconverted, returned));
+            Throwable thrown = UserCode.attempt(() -> step.run(calls, fields, instance));
             if (thrown instanceof OutOfMemoryError full) { // the start explains which limit to raise
                 throw full;
+            } else if (thrown instanceof MigratedInstance.Refusal) {
+                throw refusal(instance, String.valueOf(thrown.getMessage()));
             } else if (thrown != null) {
-                throw report().failure(step.method, stored, calls, row, thrown);
+                SnapshotException failure = report().failure(step.method, instance.stored, calls, instance.row, thrown);
+                throw new SnapshotException(failure.getMessage() + step.emptyCollections(instance), failure.getCause());
             }
         }
+        for (String name : instance.unrepaired()) {
+            Field field = TakenFields.successor(type.type(), name).orElseThrow();
+            if (steps.stream().noneMatch(step -> step.replaces(field))) {
+                throw refusal(instance, "the present type of " + field.getName() + " rejects the stored value, and no"
+                        + " migration has set another. Let the one that takes it assign this." + field.getName()
+                        + " in each instance");
+            }
+        }
+    }
+
+    private SnapshotException refusal(MigratedInstance instance, String reason) {
+        return new SnapshotException(
+                report().name(instance.id()) + ": " + reason + ". The start is refused, and nothing was changed");
     }
 
     private void requireUnique(MigratedUniques values, InstanceStore store, int row) {
@@ -191,7 +208,7 @@ public final class TypeMigration {
             int row = store.spawn(id);
             MigrationCalls calls = new MigrationCalls(type.definition(), beans, store, time);
             OpenTransaction.forbidding(MigrationCalls.ALONE,
-                    () -> run(calls, row, stored, fields.convert(stored, store, row)));
+                    () -> run(calls, fields.convert(stored, store, row)));
             byte[] bytes = now.copy(store.chunk(row), store.offset(row));
             Map<StateField, MemorySegment> values = new HashMap<>();
             for (StateField field : now.growing()) {

@@ -42,6 +42,7 @@ final class PlainChecks {
         new FinalValueCheck(mirrors, source, parts, sharedFields, warnings).check();
         new CollectionClassCheck(mirrors, source, parts, warnings).check();
         new ChangedParameterCheck(source, parts, warnings).check();
+        MigrationParameterCheck.check(mirrors, source, type, warnings);
         new ReferenceCheck(mirrors, source, parts, warnings).check(type);
         new RepeatedHandlerCheck(mirrors, source, parts, asynchronous, warnings, warnsOfUnrepeatable).check(type);
     }

@@ -72,6 +72,7 @@ import io.kay.storage.commit.Committer;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.image.ClockChanges;
 import io.kay.storage.image.PanicChanges;
+import io.kay.storage.image.SpentKeyNotes;
 import io.kay.storage.image.StateChanges;
 import io.kay.storage.image.StreamChanges;
 import io.kay.storage.image.StreamsReader;
@@ -396,6 +397,7 @@ final class Assembly {
     private StoredState restore(Persistence persistence, StoredMessages messages, Optional<Journaled> journaled) {
         Restore restore =
                 new Restore(this, persistence, messages, journaled.isPresent() || !persistence.journal().isEmpty());
+        SpentKeyNotes.connect(persistence.ids(), partitions);
         if (journaled.isPresent() && durability instanceof JournalToCommits handover) {
             restore.beginJournal(journaled.get(), handover);
         } else if (journaled.isPresent()) {

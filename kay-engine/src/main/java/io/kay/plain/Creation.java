@@ -30,6 +30,11 @@ public record Creation(ActorTypeDefinition<?> type, Class<?> keyClass, long from
                 .findFirst();
     }
 
+    /** The highest generated number. For a long, that is JavaScript's {@code Number.MAX_SAFE_INTEGER}. */
+    public static long highest(Class<?> keyClass) {
+        return keyClass == Integer.class ? Integer.MAX_VALUE : (1L << 53) - 1;
+    }
+
     public boolean isNumbered() {
         return Number.class.isAssignableFrom(keyClass);
     }

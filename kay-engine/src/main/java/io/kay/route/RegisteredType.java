@@ -15,8 +15,10 @@ import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
+import io.kay.plain.Creation;
 import io.kay.state.KeyFormat;
 import io.kay.store.SlotReservations;
+import io.kay.store.SpentKeys;
 
 /** An actor type in one system: its number, its partitions' mailboxes, and the numbers of its handlers. Any thread. */
 public final class RegisteredType<A> {
@@ -38,6 +40,8 @@ public final class RegisteredType<A> {
     /** Null if the instances have no key. */
     private final @Nullable KeyFormat keyFormat;
     private final Sharding sharding;
+    /** Null unless kay generates numbers as keys. */
+    private final @Nullable SpentKeys spentKeys;
     /** Those of all domains but the youngest, or none. Volatile: set by the cluster, read by any sender. */
     private volatile List<KeyFilter> keyFilters = List.of();
     private final Mailbox[] mailboxes;
@@ -75,6 +79,10 @@ public final class RegisteredType<A> {
         reservations = new SlotReservations(domain, number, definition.name(), key == null ? 1 : count);
         this.homes = homes;
         sharding = new Sharding(definition, keyFormat);
+        spentKeys = key == null || !Number.class.isAssignableFrom(key.type()) ? null
+                : Creation.declaredBy(definition)
+                        .map(generated -> new SpentKeys(generated.from(), Creation.highest(key.type())))
+                        .orElse(null);
         mailboxes = new Mailbox[count];
         Arrays.setAll(mailboxes, index -> factory.mailbox(this, index, firstLane + index));
     }
@@ -147,6 +155,11 @@ public final class RegisteredType<A> {
 
     // Keys
 
+    /** The numbers that must not become generated keys in this domain; null if the type generates no numbers. */
+    public @Nullable SpentKeys spentKeys() {
+        return spentKeys;
+    }
+
     /** One of the messages that spawn instances. */
     public MessageType birth() {
         return Objects.requireNonNull(birth, name());
@@ -186,6 +199,12 @@ public final class RegisteredType<A> {
     public int firstHome(MemorySegment bytes, long end) {
         long shard = shardHash(bytes, end);
         return keyFilters.isEmpty() || mayBeOlder(KeySuffix.hash(bytes, end)) ? homes.first(shard) : homes.last(shard);
+    }
+
+    /** As {@link #keyed}, but in the oldest domain that may ever have had the key, whatever its filter says. */
+    public long keyedInOldest(byte[] suffix) {
+        MemorySegment bytes = MemorySegment.ofArray(suffix);
+        return keyedIn(homes.first(shardHash(bytes, suffix.length)), KeySuffix.hash(bytes, suffix.length));
     }
 
     private boolean mayBeOlder(long hash) {

@@ -106,6 +106,11 @@ public final class KeyFormat {
         return bytes;
     }
 
+    /** The value of a key that is one number. */
+    public static long number(byte[] key) {
+        return MemorySegment.ofArray(key).get(RowAccess.LONG, 0);
+    }
+
     private static byte[] joined(byte[][] parts) {
         if (parts.length == 1) {
             return parts[0];

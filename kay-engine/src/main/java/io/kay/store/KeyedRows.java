@@ -3,6 +3,8 @@ package io.kay.store;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +62,11 @@ public final class KeyedRows {
             rows.add(index.row(entry));
         }
         return rows;
+    }
+
+    /** All keys of a type whose key is one number. */
+    public LongStream numbers() {
+        return IntStream.range(0, store.count()).mapToLong(row -> KeyFormat.number(key(row)));
     }
 
     /** The hash of the key in a row. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,10 @@ import io.kay.store.IdLimits;
  *      int   slots
  *      int   versions
  * </pre>
+ *
+ * <p>An entry with a negative number belongs to a type with generated keys. The number is the hash code of the type's
+ * name with the sign bit set, and the two other ints are the halves of its highest spent key. Releases that do not know
+ * such entries keep them unchanged.
  */
 public final class IdFile implements IdLimits {
 
@@ -80,6 +85,10 @@ public final class IdFile implements IdLimits {
 
         private Noted and(int moreSlots, int moreVersions) {
             return new Noted(Math.max(slots, moreSlots), Math.max(versions, moreVersions));
+        }
+
+        private long asKey() {
+            return (long) slots << Integer.SIZE | Integer.toUnsignedLong(versions);
         }
     }
 
@@ -208,6 +217,25 @@ public final class IdFile implements IdLimits {
         return before
                 .map(noted -> noted.types.getOrDefault(type, Noted.NOTHING).slots + (noted.whole ? 0 : GUESSED_SLOTS))
                 .orElse(0);
+    }
+
+    /** The highest key that earlier processes may have given to an instance of a type; empty if they have noted none. */
+    public OptionalLong keysBefore(String type) {
+        Noted halves = before.map(noted -> noted.types.get(entryOfKeys(type))).orElse(null);
+        return halves == null ? OptionalLong.empty() : OptionalLong.of(halves.asKey());
+    }
+
+    /** Notes that instances of a type may get keys up to a number. Not durable until {@link #save}. */
+    public synchronized void noteKeys(String type, long highest) {
+        if (notes.size() < Id.MAX_TYPE || notes.containsKey(entryOfKeys(type))) { // a longer record counts as damaged
+            notes.merge(entryOfKeys(type), new Noted((int) (highest >>> Integer.SIZE), (int) highest),
+                    (old, added) -> old.asKey() > highest ? old : added);
+        }
+    }
+
+    /** By name, because a type may get another number after a return to an older snapshot. */
+    private static int entryOfKeys(String type) {
+        return type.hashCode() | Integer.MIN_VALUE;
     }
 
     /**

@@ -15,9 +15,11 @@ import io.kay.panic.Panics;
 import io.kay.route.BirthPair;
 import io.kay.route.DeadLetters;
 import io.kay.route.KeySuffix;
+import io.kay.state.KeyFormat;
 import io.kay.state.RowImage;
 import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
+import io.kay.store.SpentKeys;
 import io.kay.turn.Answers;
 import io.kay.turn.BirthWaitlist;
 import io.kay.turn.NamedRecipients;
@@ -35,6 +37,7 @@ final class Births {
     private final TurnState turn;
     private final InstanceStore store;
     private final @Nullable KeyedRows keys;
+    private final @Nullable SpentKeys spentKeys;
     private final BirthWaitlist waitlist;
     private final Answers answers;
     private final KeyForwarder forwarder;
@@ -49,6 +52,7 @@ final class Births {
         this.turn = turn;
         this.store = turn.store();
         this.keys = store.keys();
+        this.spentKeys = turn.type().spentKeys();
         this.waitlist = waitlist;
         this.answers = answers;
         this.forwarder = forwarder;
@@ -80,6 +84,9 @@ final class Births {
                 && (isTaken(keys, block, offset) || isRepeated(block, offset) || forwarder.pass(block, offset))) {
             store.decline(id);
             return;
+        }
+        if (spentKeys != null) {
+            spentKeys.chosen(KeyFormat.number(key(block, offset)));
         }
         row = place(row, id, block, offset);
         if (keys != null && resumes(row, block, offset)) {

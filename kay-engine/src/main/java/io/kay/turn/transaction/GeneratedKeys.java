@@ -31,9 +31,6 @@ import io.kay.turn.request.RequestHash;
  */
 public final class GeneratedKeys {
 
-    /** JavaScript's {@code Number.MAX_SAFE_INTEGER}. */
-    private static final long MAX_NUMBER = (1L << 53) - 1;
-
     /** Asks a counter from outside any transaction. */
     public interface Counters {
         CompletableFuture<long[]> ask(KeyEntry.Open counter, KeyEntry.Reserve reserve);
@@ -115,8 +112,13 @@ public final class GeneratedKeys {
 
     private boolean trySpawn(Creation creation, UUID key, Creator creator) {
         Object birth = creation.birth(Creation.key(creation.keyClass(), key));
+        Object call = !creation.isNumbered() ? birth
+                : new Invocation.Drawn(birth, numbers(creation).isOfFirstBlock(key.getLeastSignificantBits()));
         try {
-            var _ = creator.call(birth, null);
+            if (creator.call(call, null) instanceof Outcome.Spent(long limit)) {
+                numbers(creation).skipThrough(limit);
+                return false;
+            }
         } catch (KeyTakenException _) {
             note(creation, key, true);
             return false;
@@ -155,7 +157,7 @@ public final class GeneratedKeys {
         KeyNumbers reserved = numbers(creation);
         long number = reserved.draw();
         boolean isInt = creation.keyClass() == Integer.class;
-        if (number > (isInt ? Integer.MAX_VALUE : MAX_NUMBER)) {
+        if (number > Creation.highest(creation.keyClass())) {
             throw new IllegalStateException("The generated keys of " + creation.type().name() + " are used up at "
                     + number + (isInt ? "; make the key a long" : "; give further instances their keys by of(key)"));
         }

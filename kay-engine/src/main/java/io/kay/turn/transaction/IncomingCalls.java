@@ -15,6 +15,7 @@ import io.kay.route.KeyHomes;
 import io.kay.route.RegisteredType;
 import io.kay.state.KeyFormat;
 import io.kay.store.InstanceStore;
+import io.kay.store.SpentKeys;
 import io.kay.store.Watermark;
 import io.kay.turn.BirthWaitlist;
 import io.kay.turn.Bytes;
@@ -208,6 +209,11 @@ final class IncomingCalls {
         /** The first run; null if the call has been passed on. */
         private Callees.@Nullable Result start() {
             report = null;
+            SpentKeys spent = invocation.birth() == null ? null : type.spentKeys();
+            long number = spent == null ? 0 : KeyFormat.number(invocation.key());
+            if (spent != null && invocation.generated() && number > 0 && number <= spent.limit()) {
+                return new Callees.Result(Outcome.spent(spent.limit()), null);
+            }
             target = find();
             if (target == null && passOn()) {
                 return null;
@@ -216,6 +222,11 @@ final class IncomingCalls {
                 return new Callees.Result(Outcome.id(Outcome.Kind.KEY_TAKEN, target.id()), null);
             }
             if (target == null && invocation.birth() != null) {
+                if (spent != null && invocation.generated()) {
+                    spent.generated(number);
+                } else if (spent != null) {
+                    spent.chosen(number);
+                }
                 target = new Callees.Target(invocation.isByKey() ? newId() : invocation.to(),
                         invocation.isByKey() ? invocation.key() : Bytes.NONE, true, null);
             }

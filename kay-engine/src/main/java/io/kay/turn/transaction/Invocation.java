@@ -26,10 +26,16 @@ import io.kay.turn.Bytes;
  * @param to the recipient as in an envelope; for a birth without a key, all instances of its type until it has an id
  * @param suffix the {@link KeySuffix}; empty if an id names the recipient
  * @param migrates whether the question is that of an online migration; such a call never leaves its partition
+ * @param generated whether kay has drawn the number that is the key of the birth
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by isSameAs
 record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
-        @Nullable Audit audit, @Nullable Read read, boolean migrates) {
+        @Nullable Audit audit, @Nullable Read read, boolean migrates, boolean generated) {
+
+    Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
+            @Nullable Audit audit, @Nullable Read read, boolean migrates) {
+        this(to, suffix, birth, question, audit, read, migrates, false);
+    }
 
     Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nullable EncodedMessage question,
             @Nullable Audit audit, @Nullable Read read) {
@@ -48,9 +54,22 @@ record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nulla
         static final Audit CLAIM_ALL = new Audit("", new UUID(0, 0));
     }
 
+    /**
+     * A birth whose key is a number that kay has drawn. It may be answered with {@link Outcome.Spent}.
+     *
+     * @param viaOldest whether it also passes a former single process that has no such key, but may have had it
+     */
+    record Drawn(Object birth, boolean viaOldest) {}
+
     /** Encodes the arguments of {@link io.kay.plain.Caller#invoke}. A birth without a key takes place in the given domain. */
     static Invocation of(Registry registry, BlockShelf blocks, int domain, Object to, @Nullable Object question) {
 
+        if (to instanceof Drawn drawn) {
+            Invocation call = of(registry, blocks, domain, drawn.birth, null).asGenerated();
+            return drawn.viaOldest
+                    ? call.at(Objects.requireNonNull(registry.typeAnywhere(call.to)).keyedInOldest(call.suffix))
+                    : call;
+        }
         if (to instanceof Id<?> id) {
             requireInstance(registry, id);
             return question instanceof Audit audit ? new Invocation(id.bits(), Bytes.NONE, null, null, audit)
@@ -89,7 +108,11 @@ record Invocation(long to, byte[] suffix, @Nullable EncodedMessage birth, @Nulla
     }
 
     Invocation at(long recipient) {
-        return new Invocation(recipient, suffix, birth, question, audit, read, migrates);
+        return new Invocation(recipient, suffix, birth, question, audit, read, migrates, generated);
+    }
+
+    Invocation asGenerated() {
+        return new Invocation(to, suffix, birth, question, audit, read, migrates, true);
     }
 
     boolean isByKey() {

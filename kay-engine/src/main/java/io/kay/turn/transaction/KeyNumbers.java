@@ -35,6 +35,7 @@ final class KeyNumbers {
     private long size = FIRST_SIZE;
     /** No lower number is handed out. */
     private long next;
+    private long endOfFirstBlock = NONE;
     private long highestFree;
     /** The first of the taken numbers above {@link #highestFree}. */
     private long firstTaken = NONE;
@@ -76,6 +77,7 @@ final class KeyNumbers {
                     failure = thrown;
                     if (thrown == null) {
                         blocks.add(new Range(first[0], first[0] + reserve.count()));
+                        endOfFirstBlock = endOfFirstBlock == NONE ? blocks.getLast().end : endOfFirstBlock;
                     }
                 }
                 begun.complete(thrown == null);
@@ -90,7 +92,20 @@ final class KeyNumbers {
                 + (failure == null ? "" : " (" + failure.getCause() + ")"));
     }
 
-    /** Skips as many numbers as were taken in a row, so that a million imported keys cost twenty tries. */
+    /**
+     * Whether a number comes from the first block. Its birth then asks each domain that may have spent it. From these
+     * births, the later ones know the limit of a former single process, and need not go there.
+     */
+    synchronized boolean isOfFirstBlock(long number) {
+        return number < endOfFirstBlock;
+    }
+
+    /** A domain has spent all numbers up to a limit. */
+    synchronized void skipThrough(long limit) {
+        next = Math.max(next, limit + 1);
+    }
+
+    /** Skips as many numbers as were taken in a row, so that a million keys above the spent ones cost twenty tries. */
     synchronized void taken(long number) {
         if (number > highestFree) {
             firstTaken = firstTaken > highestFree ? firstTaken : number;

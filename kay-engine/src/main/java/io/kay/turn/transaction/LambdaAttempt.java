@@ -290,14 +290,15 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         if (to instanceof Creation creation) {
             return domain.keys.create(creation, this);
         }
+        Object recipient = to instanceof Invocation.Drawn drawn ? drawn.birth() : to;
         if (!(to instanceof Id || to instanceof KeyAddress)) {
-            series.check.accept(to);
+            series.check.accept(recipient);
         }
         if (question != null) {
             series.check.accept(question);
         }
         if (!(to instanceof Receipt.Open)) {
-            OutsideCalls.note(question == null ? to : question);
+            OutsideCalls.note(question == null ? recipient : question);
         }
         Invocation call =
                 Invocation.of(registry, system.blocks, to instanceof Spawning ? birthplace() : registry.domain(),

@@ -40,6 +40,8 @@ final class NoteCodec {
      * and has what that release does not know: the source of a call, or the blanked text of a refusal.
      */
     private static final int PREFACE = -1;
+    /** The payload of the absent question of a birth with a generated key. The release Fir ignores it. */
+    private static final byte[] GENERATED = {1};
 
     private final Registry registry;
     private final DomainCalls calls;
@@ -188,7 +190,7 @@ final class NoteCodec {
                 Bytes.write(out, foreign.sent);
             } else {
                 out.writeLong(message == null ? NO_MESSAGE : prints.byTag[message.type().tag()]);
-                Bytes.write(out, message == null ? Bytes.NONE : message.payload());
+                Bytes.write(out, message != null ? message.payload() : call.generated() ? GENERATED : Bytes.NONE);
             }
         }
         Invocation.Audit audit = call.audit();
@@ -211,7 +213,8 @@ final class NoteCodec {
         if (ofQuestion == Read.FINGERPRINT) {
             return Read.read(type, to, suffix, in);
         }
-        EncodedMessage question = message(type, ofQuestion, Bytes.read(in));
+        byte[] payload = Bytes.read(in);
+        EncodedMessage question = message(type, ofQuestion, payload);
         Invocation.Audit audit =
                 in.readBoolean() ? new Invocation.Audit(in.readUTF(), new UUID(in.readLong(), in.readLong())) : null;
         if (type == null || (birth == null && ofBirth != NO_MESSAGE)
@@ -221,7 +224,8 @@ final class NoteCodec {
         if (suffix.length > 0) {
             var _ = type.checkKey(MemorySegment.ofArray(suffix), 0, suffix.length);
         }
-        return new Invocation(to, suffix, birth, question, audit);
+        Invocation call = new Invocation(to, suffix, birth, question, audit);
+        return ofQuestion == NO_MESSAGE && Arrays.equals(payload, GENERATED) ? call.asGenerated() : call;
     }
 
     /** Null if there is none, or if this build can neither read nor convert it. */

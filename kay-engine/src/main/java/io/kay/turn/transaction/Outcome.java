@@ -79,6 +79,15 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
         return new Outcome(kind, ByteBuffer.allocate(Long.BYTES).putLong(id).array(), null);
     }
 
+    /** What the creator of a generated key gets instead of an id, if all numbers up to a limit are spent. */
+    record Spent(long limit) {}
+
+    /** A taken key without an owner. Only a caller that has marked its birth as generated gets it. */
+    static Outcome spent(long limit) {
+        return new Outcome(Kind.KEY_TAKEN,
+                ByteBuffer.allocate(2 * Long.BYTES).putLong(Id.none().bits()).putLong(limit).array(), null);
+    }
+
     static Outcome text(Kind kind, @Nullable String text) {
         return new Outcome(kind, String.valueOf(text).getBytes(StandardCharsets.UTF_8), null);
     }
@@ -136,8 +145,12 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
             case ID -> readId();
             case REFUSED -> throw refusal(call, null);
             case NO_INSTANCE -> throw new NoSuchInstanceException(text());
-            case KEY_TAKEN ->
-                throw new KeyTakenException(String.valueOf(registry.typeAnywhere(readId().bits())), readId());
+            case KEY_TAKEN -> {
+                if (bytes.length == Long.BYTES) {
+                    throw new KeyTakenException(String.valueOf(registry.typeAnywhere(readId().bits())), readId());
+                }
+                yield new Spent(ByteBuffer.wrap(bytes).getLong(Long.BYTES));
+            }
             case FAILED -> throw original instanceof HandlerFailedException known ? known
                     : Objects.requireNonNull(FailureSummary.read(bytes));
             case UNAVAILABLE -> throw new Throttled.Unavailable(text());

@@ -258,30 +258,47 @@ public final class KeptValues {
         return text.length() + ":" + text;
     }
 
-    /** Reads what {@link #ofAnswer} has written. Throws a runtime exception if that does not fit the type. */
+    /**
+     * Reads what {@link #ofAnswer} has written. The text does not tell its type, so each value must be one that would be
+     * written in the same way again. Throws a runtime exception if the text does not fit the type.
+     */
     public static @Nullable Object read(ValueType type, String text) {
         if (boxed(type) == Void.class || (text.equals(NULL) && !type.type().isPrimitive())) {
             return type instanceof ValueType.Option option ? option.wrap(null) : null;
         }
         return switch (type) {
             case ValueType.Option option -> option.wrap(read(option.element(), text));
-            case ValueType.Converted converted ->
-                converted.form().fromStored(Objects.requireNonNull(read(converted.stored(), text)));
+            case ValueType.Converted(var _, Form form, ValueType as) -> {
+                Object stored = Objects.requireNonNull(read(as, text));
+                Object value = form.fromStored(stored);
+                require(!form.isOfJdk() || form.toStored(value).equals(stored)); // a YearMonth would lose the day
+                yield value;
+            }
             case ValueType.Sequence sequence ->
                 sequence.create(parts(after("[", text)).stream().map(each -> read(sequence.element(), each)).toList());
             case ValueType.Mapping mapping -> {
                 Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
-                pairs(text).forEach((key, value) -> map.put(read(mapping.key(), key), read(mapping.value(), value)));
+                Map<String, String> entries = pairs(text);
+                entries.forEach((key, value) -> map.put(read(mapping.key(), key), read(mapping.value(), value)));
+                require(map.size() == entries.size());
                 yield map;
             }
             case ValueType.Composite composite -> {
                 Map<String, String> fields = pairs(text);
+                require(fields.keySet().stream().allMatch(name -> Character.isJavaIdentifierStart(name.codePointAt(0))));
                 yield composite
                         .create(composite.components().stream().map(each -> read(composite, each, fields)).toList());
             }
-            default -> type.type().isEnum() ? constant(type.type(), after("=", text))
-                    : Objects.requireNonNull(PARSERS.get(boxed(type))).apply(after("=", text));
+            default -> type.type().isEnum() ? constant(type.type(), after("=", text)) : exact(type, after("=", text));
         };
+    }
+
+    /** The JDK's parsers read 01067 as 1067, any word as false, and a long as the nearest double. */
+    private static Object exact(ValueType type, String text) {
+        Object value = Objects.requireNonNull(PARSERS.get(boxed(type))).apply(text);
+        require(new KeptValues(Purpose.ANSWER).simple(value).equals(text) || ((value instanceof Double
+                || value instanceof Float) && new BigDecimal(((Number) value).doubleValue()).toString().equals(text)));
+        return value;
     }
 
     /** A field that the writing build did not have must have a {@link Backfill}, or be one that may be absent. */
@@ -314,10 +331,14 @@ public final class KeptValues {
     }
 
     private static String after(String mark, String text) {
-        if (!text.startsWith(mark)) {
+        require(text.startsWith(mark));
+        return text.substring(1);
+    }
+
+    private static void require(boolean fits) {
+        if (!fits) {
             throw new IllegalArgumentException("The kept value is of another kind");
         }
-        return text.substring(1);
     }
 
     private static Map<String, String> pairs(String text) {

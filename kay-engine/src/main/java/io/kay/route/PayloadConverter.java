@@ -1,5 +1,8 @@
 package io.kay.route;
 
+import org.jspecify.annotations.Nullable;
+
+import io.kay.form.ValueType;
 import io.kay.message.MessageCodec;
 
 /** Converts a record that another version of the application has encoded. Any thread. */
@@ -17,4 +20,13 @@ public interface PayloadConverter {
     default byte[] convertSent(String schema, byte[] payload, MessageCodec<?> codec) {
         return convert(schema, payload, codec);
     }
+
+    /**
+     * The answer that a transaction of another version has kept for its request id. That may be the newer version.
+     *
+     * @param schema what the text means
+     * @throws RuntimeException if it cannot be converted
+     */
+    @Nullable
+    Object readKept(String schema, String text, ValueType type);
 }

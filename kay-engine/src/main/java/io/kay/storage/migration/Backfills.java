@@ -90,6 +90,13 @@ public final class Backfills {
         return new Backfills(question, true);
     }
 
+    /** The backfills inside a value that belongs to no message. */
+    static Backfills ofValue(ValueType type) {
+        Backfills backfills = ofAnswer(Object.class);
+        backfills.places.put("", new Place(type, null));
+        return backfills;
+    }
+
     /** The path of a part. A plain element has that of the element. */
     static String path(String whole, String part) {
         return part.equals(StateField.PLAIN) ? whole : whole.isEmpty() ? part : whole + "." + part;

@@ -3,16 +3,23 @@ package io.kay.storage.migration;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.jspecify.annotations.Nullable;
+
+import io.kay.form.ValueType;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
+import io.kay.message.schema.ValueSchemas;
+import io.kay.plain.KeptValues;
 import io.kay.route.PayloadConverter;
 import io.kay.state.RowAccess;
 
 /**
  * Converts the record of a remembered refusal when its request is repeated. It has its schema with it, so unlike for
- * {@link KeptAnswers} a start has nothing to do. It also converts the refusals of other pods.
+ * {@link KeptAnswers} a start has nothing to do. It also converts the refusals of other pods, and the kept answers
+ * of transactions.
  */
 public final class KeptRefusals implements PayloadConverter {
 
@@ -25,6 +32,14 @@ public final class KeptRefusals implements PayloadConverter {
                 .computeIfAbsent(List.of(codec.type(), schema),
                         _ -> VersionRules.ofValue(schema, Signature.of(codec).call()))
                 .convert(payload);
+    }
+
+    @Override
+    public @Nullable Object readKept(String schema, String text, ValueType type) {
+        rules.computeIfAbsent(List.of(type, schema), _ -> VersionRules.ofValue(schema,
+                ValueShape.describe(Objects.requireNonNull(ValueSchemas.of(type)), Backfills.ofValue(type))))
+                .requirePossible();
+        return KeptValues.read(type, text);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.guard.Durations;
 import io.kay.message.Block;
+import io.kay.message.schema.ValueSchemas;
 import io.kay.plain.Caller;
 import io.kay.plain.KeptValues;
 import io.kay.plain.LambdaRequest;
@@ -29,11 +30,17 @@ import io.kay.turn.request.RequestHash;
  *
  * <p>The further hashes are those of the content {@linkplain KeptValues#ofEarlierContent in earlier versions}. They are
  * left out if they equal the first one. The release Elm neither writes nor reads them.
+ *
+ * <p>Those hashes reach to the end, so nothing can be appended. The kind is the version of a receipt, and one of an unknown
+ * kind is not read. The releases Elm and Fir take any kind but a refusal for an answer, and read only its first text.
  */
 final class Receipts {
 
+    /** The {@linkplain KeptValues text of an answer}. */
     private static final long ANSWER = 1;
     private static final long REFUSAL = 2;
+    /** The text of an answer, and then its {@linkplain ValueSchemas#ofKept schema}. */
+    private static final long ANSWER_WITH_SCHEMA = 3;
     private static final int HEAD_BYTES = 3 * Long.BYTES;
     private static final int MAX_CHARS = 1 << 20;
 
@@ -74,11 +81,15 @@ final class Receipts {
             throw new MessageTooLargeException("The answer of " + request + " takes " + text.length()
                     + " characters, and at most " + MAX_CHARS + " are kept for a request id; return less");
         }
-        byte[] bytes = new byte[Block.stringBound(text)];
+        String schema = ValueSchemas.ofKept(request.answer());
+        byte[] bytes = new byte[Block.stringBound(text) + (schema == null ? 0 : Block.stringBound(schema))];
         Block block = EncodedMessage.open(bytes);
         block.seek(0);
         block.putString(text);
-        keep(transaction, ANSWER, Arrays.copyOf(bytes, block.cursor()));
+        if (schema != null) {
+            block.putString(schema);
+        }
+        keep(transaction, schema == null ? ANSWER : ANSWER_WITH_SCHEMA, Arrays.copyOf(bytes, block.cursor()));
     }
 
     /** Any exception but a refusal is kept only if its transaction commits all the same, as for a checked one in Spring. */
@@ -101,23 +112,29 @@ final class Receipts {
 
     /** Returns or throws the first outcome. The loader of a class of the application finds the record of a refusal. */
     @Nullable
-    Object outcome(long[] numbers, Class<?> ofApplication, PayloadConverter refusals) {
+    Object outcome(long[] numbers, Class<?> ofApplication, PayloadConverter converter) {
         ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Long.BYTES);
         bytes.asLongBuffer().put(numbers);
-        if (!hasSameContent(numbers)) {
+        long kind = numbers[1];
+        if (kind > ANSWER_WITH_SCHEMA) {
+            throw new RefusedException("This request was handled by a newer version of kay; ask for the state");
+        } else if (!hasSameContent(numbers)) {
             throw new RequestConflictException(
                     "The request id was used before with other content. To retry that request, send it unchanged");
         }
-        long kind = bytes.position(Long.BYTES).getLong();
-        byte[] outcome = new byte[(int) bytes.getLong()];
-        bytes.get(outcome);
+        byte[] outcome = new byte[(int) numbers[2]];
+        bytes.get(HEAD_BYTES, outcome);
         if (kind == REFUSAL) {
-            throw InstanceOutcome.refusal(outcome, ofApplication, refusals);
+            throw InstanceOutcome.refusal(outcome, ofApplication, converter);
         }
         Block block = EncodedMessage.open(outcome);
         block.seek(0);
         try {
-            return KeptValues.read(request.answer(), block.nextString());
+            String text = block.nextString();
+            String schema = kind == ANSWER ? null : block.nextString();
+            String own = ValueSchemas.ofKept(request.answer());
+            return schema == null || schema.equals(own) || "".equals(own) ? KeptValues.read(request.answer(), text)
+                    : converter.readKept(schema, text, request.answer());
         } catch (RuntimeException _) { // its message could show a hidden value
             throw new RefusedException(
                     "This request has taken effect, but in a build that answers it in another way; ask for the state");

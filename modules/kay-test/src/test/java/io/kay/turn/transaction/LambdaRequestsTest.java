@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +31,15 @@ import io.kay.engine.SystemTransactions;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.message.Block;
 import io.kay.plain.KeptValues;
 import io.kay.plain.OpenTransaction;
 import io.kay.plain.OpenTransaction.End;
+import io.kay.route.EncodedMessage;
 import io.kay.test.ActorTestKit;
 import io.kay.transaction.Transactions;
 import io.kay.turn.request.RequestHash;
+import io.kay.upgrade.Backfill;
 
 /** Request ids of lambdas, and nested lambdas. */
 @FromTier(Tier.CI)
@@ -129,16 +135,72 @@ class LambdaRequestsTest {
         var _ = order.content(7, "x").get(ShorterBill.class, () -> new ShorterBill(5, Optional.empty()));
         KeyAddress<Receipt> receipt = new KeyAddress<>(Receipt.class, RequestHash.digest("5:ordera"));
         long[] numbers = kay.ask(receipt, new Receipt.Read());
-        assertThat(numbers).containsExactly(-928423146438340841L, 1L, 25L, 3026418951660059235L, 7308907283381632309L,
-                3763441863594684730L, 3242591731706757120L);
+        assertThat(numbers).startsWith(-928423146438340841L, 3L, 53L, 3026418951660059235L, 7308907283381632309L,
+                3763441863594684730L);
+        Block outcome = outcome(numbers);
+        assertThat(List.of(outcome.nextString(), outcome.nextString()))
+                .containsExactly("{5:cents2:=54:note1:-", "(cents long, note text?)");
         assertThat(kay.actors(Receipt.class).inspect(receipt).join()).get().asString().doesNotContain("" + numbers[0]);
+    }
+
+    private static Block outcome(long[] numbers) {
+        ByteBuffer bytes = ByteBuffer.allocate(numbers.length * Long.BYTES);
+        bytes.asLongBuffer().put(numbers, 3, numbers.length - 3);
+        Block outcome = EncodedMessage.open(bytes.array());
+        outcome.seek(0);
+        return outcome;
+    }
+
+    @Test
+    void aReceiptOfFirIsReadAndOneOfALaterReleaseIsNot() {
+        Transactions.Request request = order.content(7, "x");
+        request.run(() -> ann.book(1));
+        KeyAddress<Receipt> receipt = new KeyAddress<>(Receipt.class, RequestHash.digest("5:ordera"));
+        long[] ofFir = {-928423146438340841L, 1L, 25L, 3026418951660059235L, 7308907283381632309L,
+                3763441863594684730L, 3242591731706757120L};
+        kay.ask(receipt, new Receipt.Keep(1, ofFir));
+        assertThat(request.get(ShorterBill.class, this::never)).isEqualTo(new ShorterBill(5, Optional.empty()));
+        ofFir[1] = 4;
+        kay.ask(receipt, new Receipt.Keep(1, ofFir));
+        assertThatThrownBy(() -> request.get(ShorterBill.class, this::never)).hasMessageContaining("newer version");
+    }
+
+    @Test
+    void anAnswerWithoutASchemaIsReadExactlyOrNotAtAll() {
+        record Note(Optional<String> note) {}
+        Map.of("=01067", int.class, "=+7", long.class, "=9007199254740993", double.class, "=1.10", double.class,
+                "=0.123456789012", float.class, "=yes", boolean.class, "=ab", char.class, "=2030-01-02",
+                YearMonth.class, "=1970-01-01T00:00:00.000000001Z", Date.class, "{5:=note2:=a", Note.class)
+                .forEach((text, type) -> assertThatThrownBy(() -> KeptValues.read(KeptValues.typeOf(type), text), text)
+                        .isInstanceOf(IllegalArgumentException.class));
+        Map.of("=16777217", 16_777_217d, "=300", 300f, "=7", BigDecimal.valueOf(7), "=NaN", Double.NaN, "=-0.0", -0.0,
+                "=1E+3", new BigDecimal("1E+3"), "=2030-01-01", YearMonth.of(2030, 1))
+                .forEach((text, value) -> assertThat(KeptValues.read(KeptValues.typeOf(value.getClass()), text))
+                        .isEqualTo(value));
+    }
+
+    @Test
+    void aRequestThatHadNoAnswerGetsNoneInventedAndAnyAnswerMayBeIgnored() {
+        order.run(() -> ann.book(1));
+        assertThatThrownBy(() -> order.get(String.class, this::never)).hasMessageContaining("has taken effect");
+        var _ = transactions.request("order", "b").get(String.class, () -> "done");
+        transactions.request("order", "b").run(this::never);
+    }
+
+    @Test
+    void anAnswerKeepsItsUndeclaredNullsWhenItsRecordChanges() {
+        record Node(int size, String name, List<Node> children) {}
+        record Wider(long size, String name, List<Wider> children, @Backfill("kg") String unit) {}
+        var _ = order.get(Node.class, () -> new Node(1, null, Arrays.asList(null, new Node(2, "b", null))));
+        assertThat(order.get(Wider.class, this::never))
+                .isEqualTo(new Wider(1, null, Arrays.asList(null, new Wider(2, "b", null, "kg")), "kg"));
     }
 
     @Test
     void aReceiptEndsWithTheHashOfItsContentWithoutAdditions() {
         order.content(7, "x", null).run(() -> ann.book(1));
         KeyAddress<Receipt> receipt = new KeyAddress<>(Receipt.class, RequestHash.digest("5:ordera"));
-        assertThat(kay.ask(receipt, new Receipt.Read())).hasSize(5).endsWith(-928423146438340841L);
+        assertThat(kay.ask(receipt, new Receipt.Read())).hasSize(6).endsWith(-928423146438340841L);
         order.content(7, "x").run(this::never);
     }
 

@@ -118,7 +118,8 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
 
     /** The reason, if it was refused. */
     public RefusedException refusal(MessageType asked, PayloadConverter converter) {
-        return format == TYPED ? EncodedRefusal.read(payload, asked.codec().type(), converter)
+        return format == TYPED
+                ? EncodedRefusal.read(payload, asked.codec().type(), converter == null ? null : converter::convert)
                 : new RefusedException(new String(payload, StandardCharsets.UTF_8));
     }
 

@@ -14,11 +14,17 @@ import io.kay.guard.Durations;
  * The request that a lambda or a method serves.
  *
  * @param operation names the set of ids
+ * @param formerOperations what other versions of the application call that set
  * @param content what a repetition must bring again
  * @param answer the type of the result, which may be {@code void}
  */
-public record LambdaRequest(String operation, Object id, Duration keep, List<? extends @Nullable Object> content,
-        ValueType answer) {
+public record LambdaRequest(String operation, List<String> formerOperations, Object id, Duration keep,
+        List<? extends @Nullable Object> content, ValueType answer) {
+
+    public LambdaRequest(String operation, Object id, Duration keep, List<? extends @Nullable Object> content,
+            ValueType answer) {
+        this(operation, List.of(), id, keep, content, answer);
+    }
 
     public LambdaRequest {
         if (id == null || id.equals("")) {

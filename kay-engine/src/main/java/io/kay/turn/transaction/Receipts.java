@@ -3,6 +3,7 @@ package io.kay.turn.transaction;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +46,16 @@ final class Receipts {
     private static final int MAX_CHARS = 1 << 20;
 
     private final LambdaRequest request;
-    private final Receipt.Open receipt;
+    /** One for each name of the operation, so that a version from before a rename finds the request too. */
+    private final List<Receipt.Open> receipts;
     private final long content;
     private final List<Long> earlier;
 
     Receipts(LambdaRequest request) {
         this.request = request;
-        this.receipt = new Receipt.Open(KeyEntry.digestOf(request.operation(), request.id().toString()));
+        this.receipts = Stream.concat(Stream.of(request.operation()), request.formerOperations().stream())
+                .map(operation -> new Receipt.Open(KeyEntry.digestOf(operation, request.id().toString())))
+                .toList();
         String text = KeptValues.ofContent(request.content());
         this.content = hash(text);
         this.earlier = KeptValues.ofEarlierContent(request.content())
@@ -72,7 +76,15 @@ final class Receipts {
 
     /** Returns no numbers for a new request. The birth of its receipt takes the lock, so a repetition waits. */
     long[] read(Caller transaction) {
-        return transaction.call(receipt, new Receipt.Read());
+        for (int i = 0; i < receipts.size(); i++) {
+            long[] numbers = transaction.call(receipts.get(i), new Receipt.Read());
+            if (numbers.length > 0) {
+                // The reads before this one have created empty receipts, which no timer would end.
+                receipts.subList(0, i).forEach(empty -> transaction.call(empty, new Receipt.Forget()));
+                return numbers;
+            }
+        }
+        return new long[0];
     }
 
     void keepAnswer(Caller transaction, @Nullable Object answer) {
@@ -107,7 +119,9 @@ final class Receipts {
         bytes.putLong(content).putLong(kind).putLong(outcome.length).put(outcome).position(end * Long.BYTES);
         more.forEach(bytes::putLong);
         bytes.rewind().asLongBuffer().get(numbers);
-        var _ = transaction.call(receipt, new Receipt.Keep(Durations.nanos(request.keep()), numbers));
+        for (Receipt.Open receipt : receipts) {
+            var _ = transaction.call(receipt, new Receipt.Keep(Durations.nanos(request.keep()), numbers));
+        }
     }
 
     /** Returns or throws the first outcome. The loader of a class of the application finds the record of a refusal. */

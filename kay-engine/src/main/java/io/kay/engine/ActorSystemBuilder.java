@@ -53,6 +53,7 @@ import io.kay.storage.commit.PodCommits;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.migration.Migrations;
+import io.kay.storage.migration.RerunChoice;
 import io.kay.storage.start.Persistence;
 import io.kay.storage.start.StateLocation;
 import io.kay.storage.start.UpgradeSettings;
@@ -107,6 +108,7 @@ public final class ActorSystemBuilder {
     private boolean commits;
     private CommitSettings commit = CommitSettings.DEFAULT;
     private Set<String> discardFields = Set.of();
+    private Map<String, RerunChoice> reruns = Map.of();
     private Set<String> park = Set.of();
     private Duration stuck = Duration.ZERO;
     private Duration keepBeforeUpgrade = UpgradeSettings.KEEP;
@@ -427,6 +429,21 @@ public final class ActorSystemBuilder {
      */
     public ActorSystemBuilder discardFields(Set<String> value) {
         discardFields = Set.copyOf(value);
+        return this;
+    }
+
+    /**
+     * Says where a migration runs again that returns after a version without it has had the state; none by default.
+     * Where kay cannot tell that by itself, it refuses the start and lists the choices. An entry has no effect on a start
+     * at which its migration does not return, or at which nothing was dropped and no instance has changed.
+     *
+     * @param value entries such as {@code Order.sumUp:all}. After the colon, {@code all} means each instance,
+     *     {@code rest} those that have not had the migration, and {@code none} no instance
+     * @return this
+     * @throws IllegalArgumentException if an entry has another form, or a migration has two choices
+     */
+    public ActorSystemBuilder rerunMigrations(Set<String> value) {
+        reruns = RerunChoice.parse(value);
         return this;
     }
 
@@ -898,7 +915,8 @@ public final class ActorSystemBuilder {
                 new Settings.Failures(policies, park, stuck),
                 new Settings.Observers(List.copyOf(deadLetters), List.copyOf(panicListeners), tracing),
                 commits && !dryRun, commit,
-                new UpgradeSettings(discardFields, keepBeforeUpgrade, commits, dryRun, identity != null && hasStore()),
+                new UpgradeSettings(discardFields, reruns, keepBeforeUpgrade, commits, dryRun,
+                        identity != null && hasStore()),
                 publishing, isReadOnly());
     }
 

@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -24,8 +21,6 @@ import io.kay.storage.start.Persistence;
 /** Builds a system on what a remote store has put into its cache. */
 final class RemoteStart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
-
     private final Execution execution;
     private final Map<ActorTypeDefinition<?>, Dependencies> types;
     private final @Nullable SnapshotSettings snapshots;
@@ -39,13 +34,7 @@ final class RemoteStart {
 
     /** A system that is never started. The store has just compared the checksums. */
     Assembly read(Settings settings, Path cache) {
-        Assembly trial = build(settings, open(cache));
-        if (trial.stored.restored().isPresent()) {
-            // A start logs the same report again after its claim, which would look as if migrations took effect twice.
-            LOG.info("The report above is from a trial on a copy of domain {}, which has changed nothing in the store",
-                    settings.place().domain());
-        }
-        return trial;
+        return build(settings, open(cache));
     }
 
     private Persistence open(Path cache) {

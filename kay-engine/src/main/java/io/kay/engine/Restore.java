@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.JournalStatistics;
+import io.kay.SnapshotException;
 import io.kay.door.Ingress;
 import io.kay.door.outside.Forwarding;
 import io.kay.durability.JournalClock;
@@ -38,6 +39,7 @@ import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.start.Persistence;
 import io.kay.storage.start.Upgrade;
+import io.kay.storage.start.UpgradeSettings;
 import io.kay.store.InstanceStore;
 import io.kay.turn.run.Partition;
 
@@ -81,37 +83,48 @@ final class Restore {
         if (found.needsReplay()) {
             Migrations.requireNone(parts.dependencies.keySet());
         }
-        history = new MigrationHistory(parts.registry, newest, parts.settings.place().inCluster(),
-                parts.settings.upgrade().discardFields());
-        Migrations migrations = new Migrations(history, parts.dependencies, parts.execution);
-        ImageReader reader = null;
-        if (newest != null) {
-            reader = new ImageReader(parts.routing, parts.partitions, parts.ingress, parts.execution, parts.storage,
-                    parts.settings.memory().chunkBytes(), newest, found.commits(), messages, migrations,
-                    found.settings().discardTypes(), this::watch);
-            report.addAll(new MemoryCheck(parts.storage, parts.partitions, newest.manifest()).restore(reader));
+        UpgradeSettings wanted = parts.settings.upgrade();
+        upgrade = new Upgrade(wanted, found, parts.execution);
+        history = new MigrationHistory(parts.registry, newest);
+        Migrations migrations = new Migrations(history,
+                new Migrations.Settings(parts.settings.place().inCluster(), wanted.discardFields(), wanted.reruns()),
+                messages.losses(), parts.dependencies, parts.execution);
+        ImageReader reader = newest == null ? null
+                : new ImageReader(parts.routing, parts.partitions, parts.ingress, parts.execution, parts.storage,
+                        parts.settings.memory().chunkBytes(), newest, found.commits(), messages, migrations,
+                        found.settings().discardTypes(), this::watch);
+        Optional<String> memoryWarning = Optional.empty();
+        try {
+            if (newest != null && reader != null) {
+                memoryWarning = new MemoryCheck(parts.storage, parts.partitions, newest.manifest()).restore(reader);
+            }
+            ids = new IdReservations(parts.registry, found.ids(), newest, !found.journal().isEmpty());
+            if (reader != null) {
+                reader.correctIds();
+                parts.parking.restored();
+            }
+            Forwarding forwarded = parts.endpoint == null ? null : parts.endpoint.forwarding();
+            forwarding = forwarded == null ? null : new ForwardingSection(parts.registry, forwarded);
+            if (forwarding != null) {
+                forwarding.restore(newest, found.journal());
+                forwarding.apply(found.commits());
+            }
+            events = new Events(parts.ingress, parts.partitions, parts.panics, parts.resolver, times.beginning());
+            if (recordedTime) {
+                parts.storage.pages().forbid();
+                events.connect();
+                times.restore();
+            }
+            replay = new JournalReplay(parts.ingress, events, ids, parts.streams, forwarded, found, messages);
+        } catch (SnapshotException last) { // the start cannot go on, so it names what it has found until here
+            messages.losses().obstacles().add(last);
+            upgrade.requireNoObstacle(messages);
+            throw last;
         }
-        examples = parts.settings.upgrade().dryRun() ? migrations.examples() : List.of();
-        ids = new IdReservations(parts.registry, found.ids(), newest, !found.journal().isEmpty());
-        if (reader != null) {
-            reader.correctIds();
-            parts.parking.restored();
-        }
-        Forwarding forwarded = parts.endpoint == null ? null : parts.endpoint.forwarding();
-        forwarding = forwarded == null ? null : new ForwardingSection(parts.registry, forwarded);
-        if (forwarding != null) {
-            forwarding.restore(newest, found.journal());
-            forwarding.apply(found.commits());
-        }
-        events = new Events(parts.ingress, parts.partitions, parts.panics, parts.resolver, times.beginning());
-        if (recordedTime) {
-            parts.storage.pages().forbid();
-            events.connect();
-            times.restore();
-        }
-        replay = new JournalReplay(parts.ingress, events, ids, parts.streams, forwarded, found, messages);
-        upgrade = new Upgrade(parts.settings.upgrade(), found, parts.execution);
-        report.addAll(upgrade.accept(messages));
+        examples = wanted.dryRun() ? migrations.examples() : List.of();
+        List<String> findings = new ArrayList<>(reader == null ? List.of() : reader.report());
+        memoryWarning.map(messages.losses()::warnOf).ifPresent(findings::add);
+        report.addAll(upgrade.accept(messages, findings));
         base = newest != null && messages.losses().isEmpty() && !found.needsReplay() ? newest.manifest() : null;
         if (found.log().count() > 0) {
             report.add(found.log().count() + " commits after the snapshot were applied");

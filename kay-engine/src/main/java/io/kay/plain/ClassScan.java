@@ -136,6 +136,16 @@ public final class ClassScan {
                 .anyMatch(access -> access.name().equals(name) && (access.writes() || !immutable));
     }
 
+    /** Whether the methods with a name may assign a field, or remove something from what it holds. */
+    boolean mayOverwrite(String method, String name) {
+        Set<MethodScan> reached = reach(method);
+        return !complete || escapes(reached)
+                || reached.stream()
+                        .flatMap(each -> ofState(each).stream())
+                        .anyMatch(access -> access.name().equals(name) && access.writes())
+                || (mayChange(method, name) && reached.stream().anyMatch(MethodScan::mayRemove));
+    }
+
     /** Whether the code of the methods with a name reads a field, as it does to add to a collection. */
     boolean reads(String method, String name) {
         return reach(method).stream()

@@ -363,6 +363,14 @@ final class MethodScan {
         return true;
     }
 
+    /** Whether it may remove or replace something in another object, as far as the names of its calls tell. */
+    boolean mayRemove() {
+        return accesses.values().stream().anyMatch(access -> access.writes() && access.foreign()) || code.stream()
+                .anyMatch(each -> each instanceof InvokeInstruction invoke
+                        && !invoke.owner().asInternalName().matches("java/(lang|math|time)/.*")
+                        && invoke.name().stringValue().matches("clear|fill|retainAll|replaceAll|remove.*|set.*"));
+    }
+
     /** The name and descriptor of the method that an instruction calls or makes a lambda of; otherwise empty. */
     private static String callee(Instruction instruction) {
         return switch (instruction) {

@@ -147,7 +147,7 @@ class MigrationTest {
         assertThat(report).contains("Car: 400 instances converted", "Car: note is now called remark",
                 "Car: place.x is now called position.east", "Car: place.y is now called position.y",
                 "Car: tiny was byte and is now short", "Car: count was int and is now double",
-                "Car: dropped is dropped", "Car: droppedToo is dropped",
+                "Car.dropped: 400 values dropped", "Car.droppedToo: 343 values dropped",
                 "Car: added is new and starts as zero or empty",
                 "Car: mood was one of [CALM, GLAD, GRIM] and is now one of [GRIM, ANGRY, CALM, GLAD]",
                 "Car: parts: weight is now called grams", "Car: parts: spare is new and starts as zero or empty",

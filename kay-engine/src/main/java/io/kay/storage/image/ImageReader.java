@@ -2,11 +2,13 @@ package io.kay.storage.image;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +35,6 @@ import io.kay.door.Policy;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
-import io.kay.plain.MigrationMethod;
 import io.kay.plain.PlainDefinition;
 import io.kay.reply.CommittedReplies;
 import io.kay.route.EncodedMessage;
@@ -44,6 +46,7 @@ import io.kay.route.TypeNames;
 import io.kay.storage.migration.KeyMigration;
 import io.kay.storage.migration.LayoutMigration;
 import io.kay.storage.migration.Migrations;
+import io.kay.storage.migration.Obstacles;
 import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.migration.StoredRequests;
 import io.kay.storage.migration.TypeMigration;
@@ -99,6 +102,10 @@ public final class ImageReader {
     private final Map<Integer, TransactionsReader> transactions = new HashMap<>();
     /** The ids of the births that transactions have stored. */
     private final List<Long> reserved = new ArrayList<>();
+    private final Obstacles obstacles;
+    /** The numbers of the types whose instances cannot be restored, and the reason for the first of them. */
+    private final Set<Integer> blocked = new HashSet<>();
+    private @Nullable SnapshotException firstBlock;
 
     /**
      * The restoring of a snapshot.
@@ -125,6 +132,7 @@ public final class ImageReader {
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
         this.messages = messages;
+        this.obstacles = messages.losses().obstacles();
         this.lanes = new LaneReader(routing.blocks(), time, messages, busy);
         this.loader = snapshot.loader(storage);
         this.requests = new StoredRequests(manifest, commits, loader, partitions, messages, report);
@@ -141,6 +149,7 @@ public final class ImageReader {
         return busy;
     }
 
+    /** Restores all. It throws only if the start cannot go on, and leaves other refusals among the obstacles. */
     public void read() {
         if (manifest.domain() != registry.domain()) {
             throw new SnapshotException("Snapshot " + manifest.name() + " was taken by domain " + manifest.domain()
@@ -151,50 +160,100 @@ public final class ImageReader {
             throw new SnapshotException("Snapshot " + manifest.name() + " was written in byte order "
                     + manifest.order() + "; this machine uses " + ByteOrder.nativeOrder());
         }
-        refuse();
+        plan();
         ClockChanges.restore(commits, partitions.timers().ticks());
-        ValueCheck values = new ValueCheck(snapshot, report);
+        ValueCheck values = new ValueCheck(snapshot, migrations, messages.losses(), report);
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
-            if (now == null) {
-                gone(type);
-            } else {
-                type(type, now);
-                values.check(now, type.layout(), partitions.of(now).stream().map(Partition::store).toList());
+            try {
+                if (now == null) {
+                    gone(type);
+                } else if (blocked.contains(type.number())) {
+                    survey(type, now);
+                } else {
+                    type(type, now);
+                    if (!blocked.contains(type.number())) {
+                        values.check(now, type.layout(), instancesOf(now));
+                    }
+                }
+            } catch (SnapshotException e) {
+                block(type, e);
             }
         }
-        values.requireAccepted();
+        values.noteRefusals();
         replies();
         new TimersReader(partitions.timers(), snapshot, commits, messages, gone).read();
-        report.forEach(line -> LOG.info("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), line));
+        if (firstBlock != null) {
+            throw firstBlock;
+        }
     }
 
-    /** Reports all layouts without a conversion in one exception, so that the user need not retry for each. */
-    private void refuse() {
-        List<String> refusals = new ArrayList<>();
+    /** Gives up the instances of a type. The start will be refused, but first looks for further obstacles. */
+    private void block(Manifest.Type type, SnapshotException reason) {
+        obstacles.add(reason);
+        blocked.add(type.number());
+        firstBlock = firstBlock == null ? reason : firstBlock;
+    }
+
+    /** Decides what becomes of each type, and finds the layouts without a conversion. */
+    private void plan() {
         boolean clustered = snapshot.section(StreamsWriter.STREAMS).isPresent();
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
-            boolean used = count(type) > 0 || transactions(type).hasUnfinished();
-            if (now != null) {
-                migrations.plan(now, snapshot, type, used, report);
+            if (now == null) {
+                migrations.lack(type);
+                continue;
             }
-            if (now != null && clustered) {
+            boolean used = count(type) > 0 || transactions(type).hasUnfinished();
+            try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
+                migrations.plan(now, snapshot, type, used,
+                        used && migrations.needsInstances(now) ? load(type, now, memory) : List.of(), report);
+            } catch (SnapshotException e) {
+                block(type, e);
+                continue;
+            }
+            List<String> refusals = new ArrayList<>();
+            if (clustered) {
                 KeyMigration.shardRefusal(now.name(), messages.keys().of(now), KeySchema.of(now.definition()))
                         .ifPresent(refusals::add);
             }
-            if (now != null && used) {
+            if (used) {
                 LayoutMigration layout = migrations.of(now).layout();
                 String ofKey = keyMigration(now, layout).refusal(clustered);
-                String refusal = ofKey.isEmpty() ? layout.refusal() : ofKey;
-                if (!refusal.isEmpty()) {
-                    refusals.add(refusal);
-                }
+                refusals.add(ofKey.isEmpty() ? layout.refusal() : ofKey);
+            }
+            refusals.removeIf(String::isEmpty);
+            if (!refusals.isEmpty()) {
+                block(type, new SnapshotException(mismatch(String.join("\n", refusals))));
             }
         }
-        if (!refusals.isEmpty()) {
-            throw new SnapshotException(mismatch(String.join("\n", refusals)));
+    }
+
+    /** Finds the further obstacles of a type whose instances cannot be converted: dropped values and messages. */
+    private void survey(Manifest.Type old, RegisteredType<?> type) {
+        if (migrations.isPlanned(type)) {
+            try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
+                examine(type, load(old, type, memory));
+            }
         }
+        surveyInboxes(old, type);
+    }
+
+    private void surveyInboxes(Manifest.Type old, RegisteredType<?> type) {
+        for (Manifest.Store store : stores(old)) {
+            Partition partition = partitions.of(type).get(store.partition());
+            try (StoredSection user = lane("user-", partition);
+                    StoredSection essential = lane("essential-", partition)) {
+                List<InputStream> queues = commits.isPresent()
+                        ? QueuesReader.unread(commits, Section.key(store.type(), store.partition()), user, essential)
+                        : List.of(user.stream(), essential.stream());
+                queues.forEach(queue -> lanes.forEach(queue, partition, (_, _) -> {}));
+            }
+        }
+    }
+
+    private List<InstanceStore> instancesOf(RegisteredType<?> type) {
+        return partitions.of(type).stream().map(Partition::store).toList();
     }
 
     private String mismatch(String reason) {
@@ -229,19 +288,19 @@ public final class ImageReader {
         boolean unwanted = instances == 0 || discarded.contains(type.name());
         boolean claims = type.name().equals(Claim.NAME);
         if (!unwanted && claims && snapshot.section(StreamsWriter.STREAMS).isPresent()) {
-            throw new SnapshotException("This version has no @Unique, but snapshot " + manifest.name() + " contains "
-                    + instances + " entries of unique values, on which other pods may still rely. To drop them, start"
-                    + " all pods with kay.snapshot.discard-types=" + Claim.NAME);
+            obstacles.add("This version has no @Unique, but snapshot " + manifest.name() + " contains " + instances
+                    + " entries of unique values, on which other pods may still rely. To drop them, start all pods with"
+                    + " kay.snapshot.discard-types=" + Claim.NAME, Obstacles.Discard.TYPES, type.name());
         }
         if (!unwanted && !claims) {
-            throw new SnapshotException("Snapshot " + manifest.name() + " contains " + instances + " instances of "
-                    + type.name() + ", which is no longer an actor type. If its class was renamed, annotate it with"
+            obstacles.add("Snapshot " + manifest.name() + " contains " + instances + " instances of " + type.name()
+                    + ", which is no longer an actor type. If its class was renamed, annotate it with"
                     + " @ActorType(name = \"" + type.name() + "\"). Add it to kay.snapshot.discard-types"
-                    + " (SnapshotSettings.discardTypes) to discard them, or restore the type");
+                    + " (SnapshotSettings.discardTypes) to discard them, or restore the type", Obstacles.Discard.TYPES,
+                    type.name());
         }
         if (instances > 0) {
-            LOG.warn("{} instances of {} are discarded", instances, type.name());
-            report.add(type.name() + ": " + instances + " instances discarded");
+            report.add(messages.losses().warnOf(type.name() + ": " + instances + " instances discarded"));
             messages.losses().discarded();
         }
         requests.gone(type);
@@ -268,7 +327,11 @@ public final class ImageReader {
         try {
             instances(old, type, migration, key.isChanged(), open);
         } catch (SnapshotException e) {
-            throw key.isChanged() ? new SnapshotException(mismatch(key.change() + ". " + e.getMessage()), e) : e;
+            block(old, key.isChanged() ? new SnapshotException(mismatch(key.change() + ". " + e.getMessage()), e)
+                    : migrations.explain(type, e));
+            unborn.clear();
+            surveyInboxes(old, type);
+            return;
         }
         if (key.isChanged()) {
             report.add(key.change());
@@ -292,6 +355,7 @@ public final class ImageReader {
         section("ids-" + old.number(), in -> type.reservations().restore(old.freshSlot(), batches(in)));
         unborn.forEach(id -> remove(partitions.of(type).get(Id.slot(id) & (old.partitions() - 1)), id));
         unborn.clear();
+        migrations.restored(type, instancesOf(type));
     }
 
     private static String name(Partition partition) {
@@ -360,36 +424,46 @@ public final class ImageReader {
                     unconverted.accept(restored);
                 }
             }
-            panics(old, type, partitions.of(type).stream().map(Partition::store).toList(), open);
+            panics(old, type, instancesOf(type), open);
         } else {
             report.add(type.name() + ": " + instances + " instances converted");
-            migration.layout().changes().forEach(change -> report.add(type.name() + ": " + change));
-            messages.losses().follow(type.name(), migration.losses());
-            if (type.definition() instanceof PlainDefinition) {
-                messages.losses().notePlain(type.name());
-            }
+            migrations.changes(type).forEach(change -> report.add(type.name() + ": " + change));
             migrate(old, type, migration, open);
-            for (MigrationMethod method : migration.methods()) {
-                report.add(type.name() + ": " + method + " ran on " + instances + " instances");
-                messages.losses().discarded(); // the former values are gone, so the start keeps a copy
-            }
+            migrations.ran(type, instances).forEach(line -> report.add(type.name() + ": " + line));
         }
+    }
+
+    /** The instances in their stored layout. */
+    private List<InstanceStore> load(Manifest.Type old, RegisteredType<?> type, ChunkStorage memory) {
+        List<InstanceStore> before = new ArrayList<>();
+        for (Manifest.Store store : stores(old)) {
+            InstanceStore as = new InstanceStore(memory, old.layout(), Integer.numberOfTrailingZeros(old.partitions()),
+                    type.reservations());
+            as.restore(store.image(), snapshot.loader(memory), changes(store));
+            before.add(as);
+        }
+        return before;
+    }
+
+    /** Finds what a conversion would lose, before anything can stop it. */
+    private void examine(RegisteredType<?> type, List<InstanceStore> before) {
+        TypeMigration migration = migrations.of(type);
+        messages.losses().follow(type.name(), migration.losses());
+        if (type.definition() instanceof PlainDefinition) {
+            messages.losses().notePlain(type.name());
+        }
+        before.forEach(from -> requests.converting(from, type));
+        before.forEach(migration::countDropped);
+        migrations.checkOnline(type, before, report);
     }
 
     /** Restores instances in their old layout and converts them one by one. */
     private void migrate(Manifest.Type old, RegisteredType<?> type, TypeMigration migration, OpenPanicsReader open) {
         try (ChunkStorage memory = new ChunkStorage(chunkBytes)) {
-            List<InstanceStore> before = new ArrayList<>();
-            for (Manifest.Store store : stores(old)) {
-                InstanceStore as = new InstanceStore(memory, old.layout(),
-                        Integer.numberOfTrailingZeros(old.partitions()), type.reservations());
-                as.restore(store.image(), snapshot.loader(memory), changes(store));
-                before.add(as);
-            }
-            migrations.checkOnline(type, before, report);
+            List<InstanceStore> before = load(old, type, memory);
+            examine(type, before);
             panics(old, type, before, open);
-            before.forEach(from -> requests.converting(from, type));
-            migration.convert(before, partitions.of(type).stream().map(Partition::store).toList(), unborn);
+            migration.convert(before, instancesOf(type), unborn);
             for (Partition partition : partitions.of(type)) {
                 partition.turn().alarms().converted(partitions.timers().ticks().resumed() / 1000);
             }

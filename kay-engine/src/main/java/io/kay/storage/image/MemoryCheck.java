@@ -1,13 +1,9 @@
 package io.kay.storage.image;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.store.ChunkPart;
@@ -20,8 +16,6 @@ import io.kay.turn.run.Partitions;
  * make that differ from what is on disk. One thread, before any other thread uses the system.
  */
 public final class MemoryCheck {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
     private static final long MEGABYTE = 1 << 20;
 
@@ -38,10 +32,10 @@ public final class MemoryCheck {
     /**
      * Restores the snapshot.
      *
-     * @return the reader's report, and a warning if instances cannot grow
+     * @return a warning if instances cannot grow
      * @throws SnapshotException if the snapshot does not fit
      */
-    public List<String> restore(ImageReader reader) {
+    public Optional<String> restore(ImageReader reader) {
         try {
             reader.read();
         } catch (OutOfMemoryError e) {
@@ -61,13 +55,9 @@ public final class MemoryCheck {
         if (storage.allocatedBytes() > limit || (exceedsShare && limit - instances < workingRoom(limit))) {
             throw refusal(storage.allocatedBytes(), null);
         }
-        List<String> report = new ArrayList<>(reader.report());
-        if (exceedsShare) {
-            report.add("instances take " + size(instances) + ", more than three quarters of the memory limit of "
-                    + size(limit) + ": they cannot grow, and messages have less room. " + advice(instances));
-            LOG.warn("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), report.getLast());
-        }
-        return List.copyOf(report);
+        return !exceedsShare ? Optional.empty()
+                : Optional.of("instances take " + size(instances) + ", more than three quarters of the memory limit of "
+                        + size(limit) + ": they cannot grow, and messages have less room. " + advice(instances));
     }
 
     private void requireBudget(long needed, @Nullable OutOfMemoryError cause) {

@@ -105,7 +105,7 @@ public final class KeptAnswers {
                     kept.refused(), payload).bytes();
         } catch (SnapshotException e) {
             if (!discarded.contains(question.name())) {
-                throw new SnapshotException("The " + file + " contains answers to " + question.name() + e.getMessage()
+                question.refuse("The " + file + " contains answers to " + question.name() + e.getMessage()
                         + ". One is stored in " + place + ". " + question.remedy()
                         + ". A repetition of such a request then fails, and is not handled again");
             }

@@ -37,6 +37,7 @@ public final class LayoutMigration {
     /** By the number of misfits. A migration that repairs values may meet a refusal in each instance. */
     private final Map<Integer, String> sketches = new HashMap<>();
     private final DueMarks marks;
+    private final MigrationSketch.Past past;
 
     /**
      * Compares two layouts.
@@ -61,6 +62,13 @@ public final class LayoutMigration {
      */
     public LayoutMigration(String type, StateLayout old, StateLayout now, Backfills backfills,
             Predicate<String> wasSet) {
+        this(type, old, now, backfills, wasSet, MigrationSketch.Past.NONE);
+    }
+
+    /** As above, for instances that may have had migrations. */
+    LayoutMigration(String type, StateLayout old, StateLayout now, Backfills backfills, Predicate<String> wasSet,
+            MigrationSketch.Past past) {
+        this.past = past;
         this.type = type;
         this.old = old;
         this.now = now;
@@ -202,7 +210,7 @@ public final class LayoutMigration {
 
     private String sketch(Stream<String> storedPaths) {
         return MigrationSketch.of(old.fields(), storedPaths.map(Backfills::outermost).distinct().toList(),
-                findings.backfills());
+                findings.backfills(), past);
     }
 
     /**
@@ -223,7 +231,7 @@ public final class LayoutMigration {
                     fill(row.bytes(), field, withElements(field, row.get(field)));
                 }
             }
-            marks.set(row.bytes());
+            marks.set(id, row.bytes());
             return RowImage.of(now, row.bytes(), converted);
         } catch (SnapshotException e) {
             throw naming(id, e);

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.kay.SnapshotException;
 import io.kay.route.TypeNames;
+import io.kay.storage.migration.Obstacles.Discard;
 
 /** What one start drops of the stored state, in all its files. One thread. */
 public final class Losses {
@@ -31,6 +32,8 @@ public final class Losses {
     private final Map<String, Set<String>> remains = new LinkedHashMap<>();
     /** Each change of a request id that this build would not recognize, with its actor type. */
     private final Map<String, String> changedIds = new LinkedHashMap<>();
+    private final Obstacles obstacles = new Obstacles();
+    private final Set<String> warnings = new HashSet<>();
     private boolean discards;
 
     /** @param backfilled see {@link StoredBackfills} */
@@ -82,6 +85,32 @@ public final class Losses {
         }
     }
 
+    /** The reasons to refuse the start. */
+    public Obstacles obstacles() {
+        return obstacles;
+    }
+
+    /** Has a line of the report logged as a warning, and returns it. */
+    public String warnOf(String line) {
+        warnings.add(line);
+        return line;
+    }
+
+    public boolean isWarning(String line) {
+        return warnings.contains(line);
+    }
+
+    /** Ends a report with the {@link #lines}, which take the place of those that only say that a field is dropped. */
+    public List<String> completed(List<String> report) {
+        Set<String> counted =
+                lostFields().stream().map(lost -> lost.owner.nameOf(lost.path)).collect(Collectors.toSet());
+        return Stream.concat(
+                report.stream()
+                        .filter(line -> !line.endsWith(ChangeLines.DROPPED)
+                                || !counted.contains(ChangeLines.path(line))),
+                lines().stream().map(this::warnOf)).toList();
+    }
+
     /** Includes what the conversion of an actor type or a message class drops, also from now on. */
     public void follow(String owner, FieldChanges changes) {
         follow(new Owner(owner.replace('$', '.'), ""), changes);
@@ -120,10 +149,10 @@ public final class Losses {
         changedIds.forEach((change, type) -> {
             Owner owner = new Owner(type, "");
             if (discardFields.stream().noneMatch(written -> owner.isNamed("requests", written))) {
-                throw new SnapshotException(change
-                        + ". So the start is refused, and nothing was changed. Keep the type of"
-                        + " the id, and rename it only with @Formerly. If no client repeats those requests any more, start with"
-                        + setting("discard-fields", discardFields, List.of(owner.nameOf("requests"))));
+                String name = owner.nameOf("requests");
+                obstacles.add(change + ". So the start is refused, and nothing was changed. Keep the type of the id,"
+                        + " and rename it only with @Formerly. If no client repeats those requests any more, start with"
+                        + Discard.FIELDS.with(discardFields, Set.of(name)), Discard.FIELDS, name);
             }
         });
     }
@@ -166,7 +195,6 @@ public final class Losses {
      * Refuses a start that may have taken a renamed field for a removed and a new one.
      *
      * @param discardFields as written in the settings
-     * @throws SnapshotException with all such fields, so that the user need not retry for each
      */
     public void requireUnambiguous(Set<String> discardFields, boolean commits) {
         StringBuilder findings = new StringBuilder();
@@ -203,7 +231,8 @@ public final class Losses {
         if (!open.isEmpty()) {
             AmbiguousUpgrade cause = new AmbiguousUpgrade(findings.toString(), annotation,
                     Stream.concat(discardFields.stream().sorted(), open.stream()).collect(Collectors.joining(",")));
-            throw new SnapshotException(cause.getMessage() + "\n" + cause.remedy(), cause);
+            open.forEach(name -> obstacles.needs(Discard.FIELDS, name));
+            obstacles.add(new SnapshotException(cause.getMessage() + "\n" + cause.remedy(), cause));
         }
     }
 
@@ -212,26 +241,28 @@ public final class Losses {
      *
      * @param discardFields as written in the settings
      * @param discardTypes as written in the settings
-     * @throws SnapshotException with all of it, and the settings that accept it
      */
     public void requireNamed(Set<String> discardFields, Set<String> discardTypes) {
         List<String> findings = new ArrayList<>();
-        List<String> fields = new ArrayList<>();
+        Set<String> fields = new LinkedHashSet<>();
         for (Lost lost : lostFields()) {
-            if (discardFields.stream().noneMatch(written -> lost.owner.isNamed(lost.path, written))) {
-                fields.add(lost.owner.nameOf(lost.path));
-                findings.add(fields.getLast() + " (" + lost.what + ")");
+            String name = lost.owner.nameOf(lost.path);
+            if (discardFields.stream().noneMatch(written -> lost.owner.isNamed(lost.path, written))
+                    && obstacles.needs(Discard.FIELDS, name)) {
+                fields.add(name);
+                findings.add(name + " (" + lost.what + ")");
             }
         }
-        List<String> types = new ArrayList<>(remains.keySet());
+        Set<String> types = new LinkedHashSet<>(remains.keySet());
         discardTypes.forEach(written -> types.remove(TypeNames.find(written, List.copyOf(remains.keySet()))));
+        types.removeIf(type -> !obstacles.needs(Discard.TYPES, type));
         types.forEach(
                 type -> findings.add(type + " (" + String.join(", ", remains.getOrDefault(type, Set.of())) + ")"));
         if (!findings.isEmpty()) {
-            throw new SnapshotException("This version has no place for stored data that a newer version may have"
-                    + " written: " + String.join(", ", findings) + ". Nothing was changed. To keep it, run a version"
-                    + " that has it. To drop it, as when you undo a rollout or remove a field, start with"
-                    + setting("discard-fields", discardFields, fields) + setting("discard-types", discardTypes, types));
+            obstacles.add(new SnapshotException("This version has no place for stored data that a newer version may"
+                    + " have written: " + String.join(", ", findings) + ". Nothing was changed. To keep it, run a"
+                    + " version that has it. To drop it, as when you undo a rollout or remove a field, start with"
+                    + Discard.FIELDS.with(discardFields, fields) + Discard.TYPES.with(discardTypes, types)));
         }
     }
 
@@ -243,12 +274,6 @@ public final class Losses {
                 .forEach((path, count) -> lost.add(new Lost(owner, path, values(count)))));
         withoutRequests.forEach(type -> lost.add(new Lost(new Owner(type, ""), "requests", "request ids")));
         return lost;
-    }
-
-    private static String setting(String name, Set<String> given, List<String> missing) {
-        return missing.isEmpty() ? ""
-                : " kay.snapshot." + name + "="
-                        + Stream.concat(given.stream().sorted(), missing.stream()).collect(Collectors.joining(","));
     }
 
     /** Names the getter or component at which a path parts from the new one that is most like it. */

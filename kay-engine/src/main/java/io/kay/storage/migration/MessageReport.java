@@ -8,15 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import io.kay.Snapshot;
-
 /** What one start has done with the stored messages of all its files. One thread. */
 final class MessageReport {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
 
     /** What is stored of a class. */
     enum Kind {
@@ -50,19 +43,15 @@ final class MessageReport {
         discarded.merge(new Counted(stored.name(), kind), 1L, Long::sum);
     }
 
-    /** Logs the findings and returns them, line by line. */
-    List<String> log() {
+    /** The findings, line by line. */
+    List<String> lines() {
         List<String> lines = new ArrayList<>();
         converted.forEach((counted, count) -> lines.add(counted.line(count, "converted")));
         changed.stream()
                 .flatMap(stored -> stored.changes().stream().map(change -> stored.name() + ": " + change))
                 .distinct() // each file has the class again
                 .forEach(lines::add);
-        lines.forEach(LOG::info);
-        discarded.forEach((counted, count) -> {
-            lines.add(counted.line(count, "discarded"));
-            LOG.warn(lines.getLast());
-        });
+        discarded.forEach((counted, count) -> lines.add(losses.warnOf(counted.line(count, "discarded"))));
         return lines;
     }
 }

@@ -1,74 +1,79 @@
 package io.kay.storage.migration;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import io.kay.Snapshot;
-import io.kay.SnapshotException;
+import io.kay.plain.MigrationEffects;
 import io.kay.plain.MigrationMethod;
-import io.kay.plain.OnlineMigration;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.storage.snapshot.ManifestWriter;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.SnapshotWriter;
-import io.kay.store.InstanceStore;
 
 /**
- * Knows which migrations the instances of a domain have had, and which are due. A start fills it, on one thread.
+ * Knows which migrations the instances of a domain have had. A start fills it, on one thread.
  *
- * <p>Each snapshot has it as a section, with a line of UTF-8 for each migration. So the instances and their history
+ * <p>Each snapshot has it as a section, with two lines of UTF-8 for each migration. So the instances and their history
  * are stored together or not at all. The section is left out if there is no migration.
  *
  * <pre>
- * number | kind | method | actor type      separated by blanks, as in: 1 START splitName Customer
+ * number | kind | method | actor type          separated by blanks, as in: 1 START splitName Customer
+ * number | kind | note | # and the actor type  see {@link MigrationNote}
  * </pre>
+ *
+ * <p>Fir takes the second line for one of an actor type that it lacks, and does not write it again. So no note outlives
+ * a run of Fir, which would not keep it up to date.
  */
 public final class MigrationHistory {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
+    private static final String NOTE = "#";
 
-    private enum Kind {
+    enum Kind {
         START, ONLINE,
-        /** A version without the method has been allowed to run. The entry stays, so that it never runs again. */
+        /** The last version has lacked the method. {@link Reruns} decides what happens if it returns. */
         MISSING
     }
 
-    private record Applied(Kind kind, String name) {}
+    record Applied(Kind kind, String name, MigrationNote note) {}
 
     /** By the name of the actor type, and by number. */
     private final Map<String, NavigableMap<Integer, Applied>> stored = new HashMap<>();
+    /** The same after this start, for the migrations that this version lacks. */
+    private final Map<String, Map<Integer, Applied>> missing = new HashMap<>();
     private final Registry registry;
-    private final boolean inCluster;
-    private final Set<String> discardFields;
 
-    /** @param discardFields as written in the settings */
-    public MigrationHistory(Registry registry, @Nullable SnapshotReader snapshot, boolean inCluster,
-            Set<String> discardFields) {
+    public MigrationHistory(Registry registry, @Nullable SnapshotReader snapshot) {
         this.registry = registry;
-        this.inCluster = inCluster;
-        this.discardFields = discardFields;
         Stream.ofNullable(snapshot)
                 .flatMap(reader -> reader.section(ManifestWriter.MIGRATIONS).stream())
                 .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).lines())
-                .map(line -> line.split(" ", 4))
-                .forEach(words -> stored.computeIfAbsent(words[3], _ -> new TreeMap<>())
-                        .put(Integer.parseInt(words[0]), new Applied(Kind.valueOf(words[1]), words[2])));
+                .forEach(this::read);
     }
 
-    private NavigableMap<Integer, Applied> of(RegisteredType<?> type) {
+    private void read(String line) {
+        String[] words = line.split(" ", 4);
+        int number = Integer.parseInt(words[0]);
+        if (words[3].startsWith(NOTE)) {
+            stored.getOrDefault(words[3].substring(NOTE.length()), new TreeMap<>())
+                    .computeIfPresent(number,
+                            (_, applied) -> new Applied(applied.kind, applied.name, MigrationNote.parse(words[2])));
+        } else {
+            stored.computeIfAbsent(words[3], _ -> new TreeMap<>())
+                    .put(number, new Applied(Kind.valueOf(words[1]), words[2], MigrationNote.UNKNOWN));
+        }
+    }
+
+    /** The stored entries. Those of migrations that were deleted before the first instance was born are absent. */
+    NavigableMap<Integer, Applied> of(RegisteredType<?> type) {
         return stored.getOrDefault(type.name(), Collections.emptyNavigableMap());
     }
 
@@ -77,110 +82,44 @@ public final class MigrationHistory {
         return of(type).isEmpty() ? 0 : of(type).lastKey();
     }
 
-    /** The migrations of both kinds that are newer than the stored instances of a type. */
+    /** The number of the newest migration in the version that has written the snapshot; 0 if it had none. */
+    int lastPresent(RegisteredType<?> type) {
+        return of(type).entrySet()
+                .stream()
+                .filter(entry -> entry.getValue().kind != Kind.MISSING)
+                .mapToInt(Map.Entry::getKey)
+                .max()
+                .orElse(0);
+    }
+
+    /** The migrations of both kinds that are newer than the version that has written the snapshot. */
     public List<MigrationMethod> due(RegisteredType<?> type) {
-        return MigrationMethod.of(type.definition()).stream().filter(each -> each.number() > last(type)).toList();
+        int present = lastPresent(type);
+        return MigrationMethod.of(type.definition()).stream().filter(each -> each.number() > present).toList();
     }
 
-    /** A type without instances has no past, so its next ones are as old as this version. */
-    public void forget(RegisteredType<?> type) {
+    /** Keeps the entry of a migration that this version lacks. A type without instances keeps none: it has no past. */
+    void keep(RegisteredType<?> type, int number, String name, MigrationNote note) {
+        missing.computeIfAbsent(type.name(), _ -> new HashMap<>()).put(number, new Applied(Kind.MISSING, name, note));
+    }
+
+    /** Lets the next instances of a type be as old as this version. */
+    void forget(RegisteredType<?> type) {
         stored.remove(type.name());
-    }
-
-    /** Refuses a class whose migrations do not continue the stored ones, and returns the lines for the report. */
-    public List<String> check(RegisteredType<?> type) {
-        List<MigrationMethod> declared = MigrationMethod.of(type.definition());
-        declared.forEach(method -> requireSame(type, method));
-        List<MigrationMethod> due = due(type);
-        int next = last(type) + 1;
-        if (!due.isEmpty() && due.getFirst().number() > next) {
-            throw new SnapshotException(type.name() + " begins with " + due.getFirst() + ", but its stored instances"
-                    + " have not had migration " + next
-                    + ". Start a version that has that one first. If there never was"
-                    + " one, count from " + next);
-        }
-        List<String> report = new ArrayList<>();
-        of(type).tailMap(declared.isEmpty() ? 0 : declared.getLast().number(), false).forEach((number, applied) -> {
-            if (applied.kind == Kind.START) {
-                report.add(acceptMissing(type.name(), number, applied.name));
-            }
-        });
-        return report;
-    }
-
-    private void requireSame(RegisteredType<?> type, MigrationMethod method) {
-        of(type).forEach((number, applied) -> {
-            if (number == method.number() && !method.wasCalled(applied.name)) {
-                throw new SnapshotException(type.name() + " has " + method + ", but its stored instances have had "
-                        + applied.name + " under that number. Give a new migration the number " + (last(type) + 1)
-                        + ". If the method was only renamed, annotate it with @Formerly(\"" + applied.name + "\")");
-            } else if (number != method.number() && method.wasCalled(applied.name)) {
-                throw new SnapshotException(type.name() + " has " + method + ", but its stored instances have had "
-                        + applied.name + " as migration " + number + ". Keep that number. To run it again, give it"
-                        + " another name");
-            }
-        });
-    }
-
-    /** In a cluster, an older version may get a domain without anybody having decided to go back. */
-    private String acceptMissing(String type, int number, String name) {
-        String finding = type + ": the stored instances have had migration " + number + " (" + name
-                + "), which this version lacks. ";
-        String setting = type + "." + name;
-        if (inCluster && !isGivenUp(setting)) {
-            throw new SnapshotException(finding + "Nothing was changed. Run a version that has it. To go on with the"
-                    + " migrated values, as when you undo a rollout, add " + setting
-                    + " to kay.snapshot.discard-fields");
-        }
-        String line =
-                finding + "It is not undone, and will not run again, even for instances that this version creates";
-        LOG.warn(line);
-        return line;
-    }
-
-    private boolean isGivenUp(String method) {
-        return discardFields.stream().map(String::strip).anyMatch(method::equals);
-    }
-
-    static long unmigrated(List<InstanceStore> stores, int number) {
-        return stores.stream().mapToLong(store -> DueMarks.count(store, number)).sum();
-    }
-
-    private static boolean lacksOnline(RegisteredType<?> type, int number, Applied applied) {
-        return applied.kind == Kind.ONLINE && OnlineMigration.mark(type.definition().layout(), number).isEmpty();
-    }
-
-    /** Refuses a class that lacks an online migration which some of the stored instances still need. */
-    void requireFinished(RegisteredType<?> type, List<InstanceStore> stores) {
-        of(type).forEach((number, applied) -> {
-            String method = type.name() + "." + applied.name;
-            long left = lacksOnline(type, number, applied) ? unmigrated(stores, number) : 0;
-            if (left > 0 && !isGivenUp(method)) {
-                throw new SnapshotException(method + " has yet to migrate " + left
-                        + " instances, but this version lacks"
-                        + " that online migration. Nothing was changed. Keep the method until it has finished. To give it"
-                        + " up, as when you undo a rollout, add " + method + " to kay.snapshot.discard-fields; if it"
-                        + " returns, it runs for all instances again");
-            }
-        });
     }
 
     /** Writes the history as it is after the start. Any thread. */
     public void write(SnapshotWriter writer) {
         StringBuilder lines = new StringBuilder();
         for (RegisteredType<?> type : registry.types()) {
-            Map<Integer, Applied> all = new TreeMap<>(of(type));
-            List<MigrationMethod> declared = MigrationMethod.of(type.definition());
-            int newest = declared.isEmpty() ? 0 : declared.getLast().number();
-            all.entrySet()
-                    .removeIf(entry -> lacksOnline(type, entry.getKey(), entry.getValue())
-                            && isGivenUp(type.name() + "." + entry.getValue().name));
-            all.replaceAll((number, applied) -> number > newest ? new Applied(Kind.MISSING, applied.name) : applied);
-            for (MigrationMethod method : declared) {
-                all.put(method.number(), new Applied(method.online() ? Kind.ONLINE : Kind.START, method.name()));
+            Map<Integer, Applied> all = new TreeMap<>(missing.getOrDefault(type.name(), Map.of()));
+            for (MigrationMethod method : MigrationMethod.of(type.definition())) {
+                all.put(method.number(), new Applied(method.online() ? Kind.ONLINE : Kind.START, method.name(),
+                        MigrationNote.of(MigrationEffects.of(method).changes())));
             }
             all.forEach((number, applied) -> lines
-                    .append(number + " " + applied.kind + " " + applied.name + " " + type.name() + "\n"));
+                    .append(number + " " + applied.kind + " " + applied.name + " " + type.name() + "\n")
+                    .append(number + " " + applied.kind + " " + applied.note.text() + " " + NOTE + type.name() + "\n"));
         }
         byte[] bytes = lines.toString().getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0) {

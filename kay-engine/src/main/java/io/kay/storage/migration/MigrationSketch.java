@@ -2,6 +2,7 @@ package io.kay.storage.migration;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.kay.message.schema.Schema;
@@ -12,7 +13,20 @@ import io.kay.state.StateField;
 /** Writes the {@code @Migration} method that a refusal proposes, with the records that its parameters need. Used once. */
 final class MigrationSketch {
 
+    /** The compiler allows no gap between numbers, but the oldest migrations may go. */
+    static final String CLOSE_GAP = "delete the older migrations of the class, which have run";
+
     private final List<String> records = new ArrayList<>();
+
+    /**
+     * The migrations that a new one must follow.
+     *
+     * @param last the highest number that the stored instances have had
+     * @param names those of the stored history and of the class
+     */
+    record Past(int last, Set<String> names) {
+        static final Past NONE = new Past(0, Set.of());
+    }
 
     private MigrationSketch() {}
 
@@ -21,22 +35,26 @@ final class MigrationSketch {
      *
      * @param names of outermost fields of the stored layout
      */
-    static String of(List<StateField> stored, List<String> names, Backfills backfills) {
+    static String of(List<StateField> stored, List<String> names, Backfills backfills, Past past) {
         List<String> values = names.stream()
                 .filter(name -> FieldSchemas.within(stored, name)
                         .stream()
                         .anyMatch(field -> field.kind() != FieldKind.ALARM && field.kind() != FieldKind.EXTERNAL))
                 .toList();
-        int number = backfills.nextMigration();
-        if (values.isEmpty() || number == 0) {
+        int nextOfClass = backfills.nextMigration();
+        if (values.isEmpty() || nextOfClass == 0) {
             return "";
         }
+        int number = Math.max(nextOfClass, past.last + 1);
         MigrationSketch sketch = new MigrationSketch();
         String parameters = values.stream()
                 .map(name -> sketch.declaration(SchemaParser.parse(FieldSchemas.describe(stored, name)), name))
                 .collect(Collectors.joining(", "));
-        return "\n    @Migration(" + number + ") void migrate" + capitalized(values.getFirst()) + "(" + parameters
-                + ") { ... }" + String.join("", sketch.records);
+        String method = "migrate" + capitalized(values.getFirst());
+        boolean leavesGap = nextOfClass > 1 && number > nextOfClass;
+        return (leavesGap ? "\n    // and " + CLOSE_GAP : "") + "\n    @Migration(" + number + ") void " + method
+                + (past.names.contains(method) ? String.valueOf(number) : "") + "(" + parameters + ") { ... }"
+                + String.join("", sketch.records);
     }
 
     private String declaration(Schema schema, String name) {

@@ -1,11 +1,14 @@
 package io.kay.storage.migration;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.kay.SnapshotException;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -13,6 +16,8 @@ import io.kay.dispatch.Dependencies;
 import io.kay.lifecycle.TimeSource;
 import io.kay.plain.MigrationMethod;
 import io.kay.route.RegisteredType;
+import io.kay.storage.migration.MigrationHistory.Applied;
+import io.kay.storage.migration.Obstacles.Discard;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.store.InstanceStore;
@@ -20,14 +25,31 @@ import io.kay.store.InstanceStore;
 /** The migrations of one start, for all actor types of a domain. One thread. */
 public final class Migrations {
 
+    /**
+     * What the user has decided.
+     *
+     * @param discardFields as written in the settings
+     * @param choices see {@link RerunChoice#parse}
+     */
+    public record Settings(boolean inCluster, Set<String> discardFields, Map<String, RerunChoice> choices) {}
+
+    private record Plan(TypeMigration conversion, Reruns reruns, MissingMigrations missing) {}
+
     private final MigrationHistory history;
+    private final Settings settings;
+    private final Losses losses;
     private final Map<ActorTypeDefinition<?>, Dependencies> beans;
     private final TimeSource time;
     /** By the number of the type. */
-    private final Map<Integer, TypeMigration> planned = new LinkedHashMap<>();
+    private final Map<Integer, Plan> planned = new LinkedHashMap<>();
+    /** Whether this version lacks a stored field or actor type. */
+    private boolean shrinks;
 
-    public Migrations(MigrationHistory history, Map<ActorTypeDefinition<?>, Dependencies> beans, TimeSource time) {
+    public Migrations(MigrationHistory history, Settings settings, Losses losses,
+            Map<ActorTypeDefinition<?>, Dependencies> beans, TimeSource time) {
         this.history = history;
+        this.settings = settings;
+        this.losses = losses;
         this.beans = beans;
         this.time = time;
     }
@@ -44,31 +66,98 @@ public final class Migrations {
         }
     }
 
+    /** Notes a stored actor type that this version lacks. */
+    public void lack(Manifest.Type type) {
+        shrinks = true;
+        losses.obstacles().lacks(Discard.TYPES, type.name());
+    }
+
+    /** Whether {@link #plan} must see the stored instances of a type, as one of its migrations has returned. */
+    public boolean needsInstances(RegisteredType<?> type) {
+        return !Reruns.returning(type, history).isEmpty();
+    }
+
     /**
      * Decides what becomes of the stored instances of a type.
      *
      * @param used whether it has any, also in open transactions
+     * @param stored the instances in their stored layout, if it {@link #needsInstances}
      * @param report receives the findings
+     * @throws SnapshotException if its migrations do not fit the stored ones or the stored fields
      */
     public void plan(RegisteredType<?> type, SnapshotReader snapshot, Manifest.Type old, boolean used,
-            List<String> report) {
-        List<MigrationMethod> due = List.of();
+            List<InstanceStore> stored, List<String> report) {
+        List<MigrationMethod> declared = MigrationMethod.of(type.definition());
+        history.of(type)
+                .tailMap(declared.isEmpty() ? 0 : declared.getLast().number(), false)
+                .values()
+                .stream()
+                .filter(applied -> applied.kind() != MigrationHistory.Kind.MISSING)
+                .forEach(applied -> losses.obstacles().lacks(Discard.FIELDS, type.name() + "." + applied.name()));
         if (used) {
-            report.addAll(history.check(type));
-            due = history.due(type).stream().filter(method -> !method.online()).toList();
+            requireContinued(type, declared);
         } else {
             history.forget(type);
         }
         Backfills backfills = Backfills.of(type.type());
-        TakenFields.Comparison comparison = (stored, present) -> {
-            LayoutMigration layout =
-                    new LayoutMigration(type.name(), stored, present, backfills, StoredSets.read(snapshot, old.name()));
-            // A version may bring back an online migration that has finished and was deleted.
-            IntStream.rangeClosed(1, history.last(type)).forEach(layout.marks()::skip);
+        LayoutMigration whole = new LayoutMigration(type.name(), old.layout(), type.definition().layout(), backfills,
+                StoredSets.read(snapshot, old.name()));
+        List<String> dropped = ChangeLines.droppedPaths(whole.changes());
+        shrinks |= !dropped.isEmpty();
+        FieldFates fates = FieldFates.of(old.layout(), whole);
+        Reruns reruns = new Reruns(type, history, fates, settings.choices(), losses);
+        reruns.decide(stored);
+        MissingMigrations missing = new MissingMigrations(type, history, fates, settings, losses);
+        report.addAll(reruns.report());
+        report.addAll(missing.check(reruns));
+        TakenFields.Comparison comparison = (from, to) -> {
+            LayoutMigration layout = new LayoutMigration(type.name(), from, to, backfills,
+                    StoredSets.read(snapshot, old.name()), past(type));
+            layout.marks().limitTo(reruns::runs);
             return layout;
         };
-        planned.put(type.number(),
-                new TypeMigration(type, old.layout(), comparison, due, beans.get(type.definition()), time));
+        List<MigrationMethod> due =
+                declared.stream().filter(method -> used && !method.online() && reruns.runs(method.number())).toList();
+        TypeMigration conversion =
+                new TypeMigration(type, old.layout(), comparison, due, reruns, beans.get(type.definition()), time);
+        if (history.due(type).isEmpty()) { // else a migration may take them where there are instances
+            dropped.forEach(path -> losses.obstacles().lacks(Discard.FIELDS, type.name() + "." + path));
+        }
+        planned.put(type.number(), new Plan(conversion, reruns, missing));
+    }
+
+    MigrationSketch.Past past(RegisteredType<?> type) {
+        return new MigrationSketch.Past(history.last(type),
+                Stream.concat(history.of(type).values().stream().map(Applied::name),
+                        MigrationMethod.of(type.definition()).stream().map(MigrationMethod::name))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Refuses a class whose migrations do not continue the stored ones. */
+    private void requireContinued(RegisteredType<?> type, List<MigrationMethod> declared) {
+        declared.forEach(method -> requireSame(type, method));
+        int next = history.last(type) + 1;
+        if (!declared.isEmpty() && declared.getFirst().number() > next) {
+            throw new SnapshotException(type.name() + " begins with " + declared.getFirst()
+                    + ", but its stored instances have not had migration " + next
+                    + ". Start a version that has that one first. If there never was one, count from " + next);
+        }
+    }
+
+    private void requireSame(RegisteredType<?> type, MigrationMethod method) {
+        history.of(type).forEach((number, applied) -> {
+            if (number == method.number() && !method.wasCalled(applied.name())) {
+                boolean hasOlder = MigrationMethod.of(type.definition()).getFirst().number() < number;
+                throw new SnapshotException(type.name() + " has " + method + ", but its stored instances have had "
+                        + applied.name() + " under that number. Give a new migration the number "
+                        + (history.last(type) + 1) + (hasOlder ? ", and " + MigrationSketch.CLOSE_GAP : "")
+                        + ". If the method was only renamed, annotate it with @Formerly(\"" + applied.name() + "\")");
+            } else if (number != method.number() && method.wasCalled(applied.name())) {
+                throw new SnapshotException(type.name() + " has " + method + ", but its stored instances have had "
+                        + applied.name() + " as migration " + number + ". Keep that number. To run it again, give it"
+                        + " another name");
+            }
+        });
     }
 
     /**
@@ -77,31 +166,75 @@ public final class Migrations {
      * @param stored the instances of the type in their stored layout
      */
     public void checkOnline(RegisteredType<?> type, List<InstanceStore> stored, List<String> report) {
-        history.requireFinished(type, stored);
+        Plan plan = plan(type);
+        plan.missing.requireFinished(stored);
+        long instances = stored.stream().mapToLong(InstanceStore::count).sum();
         for (MigrationMethod method : MigrationMethod.of(type.definition())) {
             long left = !method.online() ? 0
-                    : method.number() > history.last(type) ? stored.stream().mapToLong(InstanceStore::count).sum()
-                            : MigrationHistory.unmigrated(stored, method.number());
+                    : plan.reruns.count(method.number(), instances) + DueMarks.count(stored, method.number());
             if (left == 0) {
                 continue;
             }
-            for (MigrationMethod later : of(type).methods()) {
-                if (later.number() > method.number()) {
-                    throw new SnapshotException(type.name() + ": " + later + " would run before the online " + method
-                            + ", which has yet to migrate " + left + " instances. Nothing was changed. Start a version"
-                            + " without " + later.name() + " first, and let " + method.name() + " finish");
-                }
+            List<MigrationMethod> later =
+                    plan.conversion.methods().stream().filter(each -> each.number() > method.number()).toList();
+            if (!later.isEmpty()) {
+                throw new SnapshotException(type.name() + ": " + later.getFirst() + " would run before the online "
+                        + method + ", which has yet to migrate " + left + " instances. Nothing was changed. Start a"
+                        + " version without "
+                        + later.stream().map(MigrationMethod::name).collect(Collectors.joining(", "))
+                        + " first, and let " + method.name() + " finish");
             }
             report.add(type.name() + ": " + method + " will run on " + left + " instances, beside the traffic");
         }
     }
 
-    public TypeMigration of(RegisteredType<?> type) {
+    /** The lines of the report on how the fields of a type change. */
+    public List<String> changes(RegisteredType<?> type) {
+        Plan plan = plan(type);
+        return ChangeLines.of(plan.conversion.layout().changes(), MigrationMethod.of(type.definition())
+                .stream()
+                .filter(method -> plan.reruns.runs(method.number()))
+                .toList());
+    }
+
+    /** The lines of the report on the migrations that have run. */
+    public List<String> ran(RegisteredType<?> type, long instances) {
+        Plan plan = plan(type);
+        List<String> lines = new ArrayList<>();
+        for (MigrationMethod method : plan.conversion.methods()) {
+            lines.add(method + " ran on " + plan.reruns.count(method.number(), instances) + " instances");
+            losses.discarded(); // the former values are gone, so the start keeps a copy
+        }
+        return lines;
+    }
+
+    /** Call it when the instances of a type are as this version begins with them. */
+    public void restored(RegisteredType<?> type, List<InstanceStore> instances) {
+        plan(type).reruns.verify(instances);
+        plan(type).missing.record(instances, shrinks);
+    }
+
+    /** Adds the ways out that a failed conversion has if a migration was to run again. */
+    public SnapshotException explain(RegisteredType<?> type, SnapshotException failure) {
+        String alternatives = plan(type).reruns.alternatives();
+        return alternatives.isEmpty() ? failure
+                : new SnapshotException(failure.getMessage() + alternatives, failure.getCause());
+    }
+
+    private Plan plan(RegisteredType<?> type) {
         return Objects.requireNonNull(planned.get(type.number()));
+    }
+
+    public boolean isPlanned(RegisteredType<?> type) {
+        return planned.containsKey(type.number());
+    }
+
+    public TypeMigration of(RegisteredType<?> type) {
+        return plan(type).conversion;
     }
 
     /** Some migrated instances of each type, before and after. */
     public List<String> examples() {
-        return planned.values().stream().flatMap(type -> type.examples().stream()).toList();
+        return planned.values().stream().flatMap(plan -> plan.conversion.examples().stream()).toList();
     }
 }

@@ -37,7 +37,7 @@ public final class Rollout {
     /** The lines for the snapshot of one domain, which this version has opened. */
     public static List<String> of(SnapshotReader snapshot, StoredMessages messages) {
         Registry registry = messages.keys().registry();
-        MigrationHistory history = new MigrationHistory(registry, snapshot, true, Set.of());
+        MigrationHistory history = new MigrationHistory(registry, snapshot);
         Rollout rollout = new Rollout();
         rollout.calls(new RolloutCalls(snapshot, registry));
         for (RegisteredType<?> type : registry.types()) {

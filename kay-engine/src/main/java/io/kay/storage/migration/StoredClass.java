@@ -72,6 +72,15 @@ public final class StoredClass {
                 + " (SnapshotSettings.discardMessages) to drop them";
     }
 
+    /** Refuses the start for what is stored of this class. The start goes on to find further obstacles. */
+    void refuse(String text) {
+        losses.obstacles().add(text, Obstacles.Discard.MESSAGES, name.replace('$', '.'));
+    }
+
+    boolean isRemoved() {
+        return successors.isEmpty();
+    }
+
     /** The class of this build. */
     MessageType type() {
         if (successors.isEmpty()) {

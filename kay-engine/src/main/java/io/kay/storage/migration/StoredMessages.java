@@ -36,6 +36,9 @@ import io.kay.timer.TimerCommand;
  */
 public final class StoredMessages {
 
+    /** The calls of online migrations, and those that keep parked messages, come and go without the user. */
+    private static final String INTERNAL_CALL = ".*Migration\\d+|io\\.kay\\.parking\\..*";
+
     private final String file;
     private final StoredKeys keys;
     private final StoredKeyCheck keyCheck;
@@ -157,9 +160,21 @@ public final class StoredMessages {
         return keys;
     }
 
-    /** Logs what was converted and discarded in the snapshot and its journal, and returns it line by line. */
+    /** What was converted and discarded in the snapshot and its journal, line by line. */
     public List<String> report() {
-        return report.log();
+        return report.lines();
+    }
+
+    /** Tells the obstacles the classes of the file that this build lacks, as other domains may have such messages. */
+    public void noteRemovedClasses() {
+        entries.values()
+                .stream()
+                .filter(entry -> !entry.className().contains(" ") && !entry.className().matches(INTERNAL_CALL))
+                .map(entry -> storedClass(entry.tag()))
+                .filter(stored -> stored.isRemoved() && !discarded.contains(stored.name()))
+                .map(stored -> stored.name().replace('$', '.'))
+                .sorted()
+                .forEach(name -> losses().obstacles().lacks(Obstacles.Discard.MESSAGES, name));
     }
 
     /** The class with a tag of the file. */
@@ -348,7 +363,7 @@ public final class StoredMessages {
                 case Envelope.CANCEL_TIMER -> " that cancels a timer";
                 default -> "";
             };
-            throw new SnapshotException(problem + ". One is stored in " + place + timer
+            stored.refuse(problem + ". One is stored in " + place + timer
                     + (KeySuffix.isNamedBy(to) ? "" : ", for " + new Id<>(to)) + ". " + stored.remedy()
                     + ". Start the version that wrote the " + file + " again if they must be handled first");
         }

@@ -9,10 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import io.kay.Snapshot;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
 import io.kay.message.AnswerHandles;
@@ -35,7 +32,6 @@ import io.kay.turn.run.Partitions;
  */
 public final class StoredRequests {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
     private static final String AGAIN = "A retry of one of them takes effect again";
 
     private final Manifest manifest;
@@ -234,7 +230,6 @@ public final class StoredRequests {
     }
 
     private void warn(String line) {
-        LOG.warn("Snapshot {} of domain {}: {}", manifest.name(), manifest.domain(), line);
-        report.add(line);
+        report.add(losses.warnOf(line));
     }
 }

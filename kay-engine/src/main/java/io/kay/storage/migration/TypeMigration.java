@@ -43,13 +43,20 @@ public final class TypeMigration {
     private final StateLayout now;
     private final List<MigrationStep> steps = new ArrayList<>();
     private final TakenFields fields;
+    private final Reruns reruns;
     private final @Nullable Dependencies beans;
     private final TimeSource time;
     private @Nullable MigrationReport report;
 
-    /** @param due the migrations that run during this start; mostly none */
+    /**
+     * Plans the conversion.
+     *
+     * @param due the migrations that run during this start; mostly none
+     * @param reruns says which instances they leave out
+     */
     TypeMigration(RegisteredType<?> type, StateLayout old, TakenFields.Comparison comparison, List<MigrationMethod> due,
-            @Nullable Dependencies beans, TimeSource time) {
+            Reruns reruns, @Nullable Dependencies beans, TimeSource time) {
+        this.reruns = reruns;
         this.type = type;
         this.old = old;
         this.now = type.definition().layout();
@@ -57,9 +64,11 @@ public final class TypeMigration {
         this.time = time;
         due.forEach(method -> steps.add(new MigrationStep(type, method, old, steps)));
         MigrationStep.requireResultsUsed(type, steps);
+        // An instance that a migration leaves out needs the values that the migration would replace.
+        Set<String> replaced = reruns.skipsInstances() ? Set.of()
+                : MigrationStep.overwritten(type.type(), old, steps).collect(Collectors.toSet());
         fields = new TakenFields(type, old, steps.stream().flatMap(MigrationStep::taken).collect(Collectors.toSet()),
-                steps.stream().flatMap(MigrationStep::refilled).collect(Collectors.toSet()),
-                MigrationStep.overwritten(type.type(), old, steps).collect(Collectors.toSet()), comparison);
+                steps.stream().flatMap(MigrationStep::refilled).collect(Collectors.toSet()), replaced, comparison);
     }
 
     /** How instances change before their migrations run. */
@@ -70,6 +79,11 @@ public final class TypeMigration {
     /** The new fields, and the values that neither a field nor a migration has taken. */
     public FieldChanges losses() {
         return fields.losses();
+    }
+
+    /** Adds what a store with the stored layout loses to the {@link #losses}. */
+    public void countDropped(InstanceStore stored) {
+        fields.countDropped(stored);
     }
 
     public List<MigrationMethod> methods() {
@@ -109,7 +123,6 @@ public final class TypeMigration {
             for (int i = 0; i < stored.size(); i++) {
                 InstanceStore from = stored.get(i);
                 InstanceStore to = empty.get(i);
-                fields.countDropped(from);
                 if (steps.isEmpty()) {
                     to.takeOver(from, row -> fields.instances().convert(from, to, row));
                     continue;
@@ -130,6 +143,9 @@ public final class TypeMigration {
 
     private void run(MigrationCalls calls, MigratedInstance instance) {
         for (MigrationStep step : steps) {
+            if (!reruns.runs(step.method.number(), instance.id())) {
+                continue;
+            }
             Throwable thrown = UserCode.attempt(() -> step.run(calls, fields, instance));
             if (thrown instanceof OutOfMemoryError full) { // the start explains which limit to raise
                 throw full;

@@ -9,11 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
-import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.form.ValueType;
 import io.kay.guard.Text;
@@ -37,20 +34,22 @@ import io.kay.store.InstanceStore;
  */
 public final class ValueCheck {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
-
     private static final Finding EQUAL_ELEMENTS =
             new Finding("has elements or keys that are now equal", "Keep the former equals");
     private static final Finding LARGE_KEY = new Finding("has a key that does not fit Integer", "Keep Long as the key");
 
     private final Set<String> lines;
+    private final Migrations migrations;
+    private final Losses losses;
     private final List<String> report;
     private final List<String> refusals = new ArrayList<>();
 
     private record Finding(String what, String wayOut) {}
 
     /** @param report receives what is only a warning */
-    public ValueCheck(SnapshotReader snapshot, List<String> report) {
+    public ValueCheck(SnapshotReader snapshot, Migrations migrations, Losses losses, List<String> report) {
+        this.migrations = migrations;
+        this.losses = losses;
         this.report = report;
         this.lines = StoredBackfills.read(snapshot);
     }
@@ -69,11 +68,12 @@ public final class ValueCheck {
         }
     }
 
-    /** Throws one refusal for all that was found. */
-    public void requireAccepted() {
+    /** Makes one obstacle of all that was found. */
+    public void noteRefusals() {
         if (!refusals.isEmpty()) {
-            throw new SnapshotException("This version cannot read some stored values. The start is refused, and"
-                    + " nothing was changed.\n" + String.join("\n", refusals));
+            losses.obstacles()
+                    .add(new SnapshotException("This version cannot read some stored values. The start is refused, and"
+                            + " nothing was changed.\n" + String.join("\n", refusals)));
         }
     }
 
@@ -98,21 +98,20 @@ public final class ValueCheck {
         if (lines.stream().noneMatch(line -> line.startsWith(field.subject(type))) && FieldSchemas
                 .describe(old.fields(), field.name)
                 .equals(FieldSchemas.describe(field.fields, field.name))) {
-            report.add("Calls that use such a value may fail: " + text);
-            LOG.warn(report.getLast());
+            report.add(losses.warnOf("Calls that use such a value may fail: " + text));
         } else {
             refusals.add(text);
         }
     }
 
-    private static String sketch(RegisteredType<?> type, StateLayout old, String name) {
+    private String sketch(RegisteredType<?> type, StateLayout old, String name) {
         List<String> stored = TakenFields.successor(type.type(), name)
                 .stream()
                 .flatMap(FormerValues::names)
                 .filter(TakenFields.names(old)::contains)
                 .limit(1)
                 .toList();
-        return MigrationSketch.of(old.fields(), stored, Backfills.of(type.type()));
+        return MigrationSketch.of(old.fields(), stored, Backfills.of(type.type()), migrations.past(type));
     }
 
     private static @Nullable Finding ofField(ValueDemands field, InstanceStore store, int row) {

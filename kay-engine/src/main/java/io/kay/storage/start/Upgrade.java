@@ -6,11 +6,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
@@ -21,6 +24,7 @@ import io.kay.storage.file.FileProblems;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.migration.Losses;
+import io.kay.storage.migration.Obstacles.Discard;
 import io.kay.storage.migration.Rollout;
 import io.kay.storage.migration.StoredCalls;
 import io.kay.storage.migration.StoredMessages;
@@ -57,26 +61,44 @@ public final class Upgrade {
     }
 
     /**
-     * Call it when all that is stored has been converted in memory, and before any file changes.
+     * Refuses the start with all obstacles that it has found, if there are any.
      *
      * @param messages through which the start has read
-     * @return the lines of the report on messages and on dropped values
-     * @throws SnapshotException if a field may have been renamed, another version may need the values, or the copy
-     *     cannot be made
+     * @throws SnapshotException also if a field may have been renamed, or another version may need the values
      */
-    public List<String> accept(StoredMessages messages) {
+    public void requireNoObstacle(StoredMessages messages) {
         Losses losses = messages.losses();
+        boolean isShared = settings.onPod() || TAKEOVER.isBound();
         losses.requireSameRequestIds(settings.discardFields());
         losses.requireUnambiguous(settings.discardFields(), settings.commits() || found.commits().isPresent());
-        if (settings.onPod() || TAKEOVER.isBound()) {
+        if (isShared) {
             losses.requireNamed(settings.discardFields(), found.settings().discardTypes());
+            if (!losses.obstacles().isEmpty()) {
+                messages.noteRemovedClasses();
+            }
         }
-        List<String> report = new ArrayList<>(messages.report());
-        List<String> lines = losses.lines();
-        report.addAll(lines);
-        if (settings.dryRun()) { // a start on a remote store makes one too, and must not warn twice
-            lines.forEach(line -> LOG.info("Dry run: {}", line));
-            SnapshotReader newest = found.newest();
+        losses.obstacles()
+                .requireNone(Map.of(Discard.FIELDS, settings.discardFields(), Discard.TYPES,
+                        found.settings().discardTypes(), Discard.MESSAGES, found.settings().discardMessages()),
+                        isShared);
+    }
+
+    /**
+     * Logs the report. Call it when all that is stored has been converted in memory, and before any file changes.
+     *
+     * @param messages through which the start has read
+     * @param findings the report so far
+     * @return the whole report, with the lines on messages and on dropped values
+     * @throws SnapshotException if there is an obstacle, or the copy cannot be made
+     */
+    public List<String> accept(StoredMessages messages, List<String> findings) {
+        requireNoObstacle(messages);
+        Losses losses = messages.losses();
+        List<String> report = new ArrayList<>(
+                losses.completed(Stream.concat(findings.stream(), messages.report().stream()).toList()));
+        SnapshotReader newest = found.newest();
+        // A dry run hands its report to its caller. A start on a remote store makes one too, and must not report twice.
+        if (settings.dryRun()) {
             if (newest != null && (settings.onPod() || StoredCalls.isOfCluster(newest))) {
                 report.addAll(Rollout.of(newest, messages));
             }
@@ -86,9 +108,11 @@ public final class Upgrade {
         StateCopies remote = claim == null ? null : claim.copies();
         retention = new CopyRetention(remote != null ? remote : new DirectoryCopies(found.directory()), settings.keep(),
                 time);
-        if (!losses.isEmpty()) {
-            String fate = keep(retention);
-            lines.forEach(LOG::warn);
+        String fate = losses.isEmpty() ? "" : keep(retention);
+        String source = newest == null ? ""
+                : "Snapshot " + newest.manifest().name() + " of domain " + newest.manifest().domain() + ": ";
+        report.forEach(line -> LOG.atLevel(losses.isWarning(line) ? Level.WARN : Level.INFO).log("{}{}", source, line));
+        if (!fate.isEmpty()) {
             LOG.warn("This start drops or migrates stored values. {}", fate);
         }
         return report;

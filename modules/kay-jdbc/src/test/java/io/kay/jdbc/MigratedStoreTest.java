@@ -2,10 +2,12 @@ package io.kay.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,7 @@ import io.kay.SnapshotSettings;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.cluster.ClusteredSystem;
+import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -64,19 +67,26 @@ class MigratedStoreTest extends StoreFixture {
     }
 
     @Test
-    void theLogTellsTheTrialFromTheStart() {
-        assertThat(DatabaseProblemsTest.log(() -> single(InEuros.class).add(3)))
-                .noneMatch(line -> line.contains("a trial"));
+    void theLogReportsAMigrationOnceAlthoughATrialPrecedesTheClaim() {
+        single(InEuros.class).add(3);
 
         List<String> log = DatabaseProblemsTest.log(() -> assertThat(single(InCents.class).sum()).isEqualTo(300));
 
-        assertThat(String.join("\n", log)).containsSubsequence("(toCents) ran", "from a trial on a copy of domain 0",
-                "was claimed", "(toCents) ran");
+        assertThat(String.join("\n", log)).containsSubsequence("was claimed", "(toCents) ran")
+                .containsOnlyOnce("(toCents) ran");
+    }
+
+    private ClusteredSystem podOf(Supplier<ActorSystemBuilder> release) {
+        return Shelves.pod(store(database, settings().domains(Shelves.DOMAINS)), release, LONG);
     }
 
     private List<Long> addOnPod(Class<? extends Jar> release, String... discarded) {
-        try (ClusteredSystem pod = Shelves.pod(store(database, settings().domains(Shelves.DOMAINS)),
-                () -> Shelves.builder(release).discardFields(Set.of(discarded)), LONG)) {
+        return addOnPod(release, Set.of(discarded), Set.of());
+    }
+
+    private List<Long> addOnPod(Class<? extends Jar> release, Set<String> discarded, Set<String> choices) {
+        try (ClusteredSystem pod =
+                podOf(() -> Shelves.builder(release).discardFields(discarded).rerunMigrations(choices))) {
             return LongStream.range(0, 20).mapToObj(number -> pod.system().actors(release).of(number).add(1)).toList();
         }
     }
@@ -88,6 +98,47 @@ class MigratedStoreTest extends StoreFixture {
         assertThatThrownBy(() -> addOnPod(InEuros.class))
                 .hasMessageContaining("add Jar.toCents to kay.snapshot.discard-fields");
         assertThat(addOnPod(InEuros.class, "Jar.toCents")).containsOnly(102L);
-        assertThat(addOnPod(InCents.class)).containsOnly(103L);
+        assertThatThrownBy(() -> addOnPod(InCents.class)).hasMessageContaining("Jar.toCents:rest runs it on the 0");
+        assertThat(addOnPod(InCents.class, Set.of(), Set.of("Jar.toCents:rest"))).containsOnly(103L);
+    }
+
+    @ActorType(name = "Jar")
+    static class Doubled extends Jar {
+        private long twice;
+        private long rare;
+
+        @Migration(1)
+        void compute() { twice = 2 * sum; }
+
+        public long twice() { return twice; }
+
+        public void mark() { rare = 1; }
+    }
+
+    @Test
+    void theSettingsOfOneRefusalTakeAllDomainsBackAndTheDroppedValuesAreComputedAgain() {
+        addOnPod(InEuros.class);
+        try (ClusteredSystem pod = podOf(() -> Shelves.builder(Doubled.class))) {
+            pod.system().actors(Doubled.class).of(7L).mark();
+        }
+
+        String refusal = catchThrowable(() -> addOnPod(InEuros.class)).getMessage();
+        assertThat(refusal).contains("refused for 2 reasons", "(compute), which this version lacks", "Jar.twice (");
+        String fields = refusal.substring(refusal.lastIndexOf("discard-fields=")).split("[= ]", -1)[1];
+        assertThat(addOnPod(InEuros.class, fields.split(","))).containsOnly(2L);
+
+        try (ClusteredSystem pod = podOf(() -> Shelves.builder(Doubled.class))) {
+            assertThat(LongStream.range(0, 20).map(number -> pod.system().actors(Doubled.class).of(number).twice()))
+                    .containsOnly(4L);
+        }
+    }
+
+    @Test
+    void oneProcessComputesADroppedValueAgain() {
+        single(InEuros.class).add(3);
+        single(Doubled.class).add(1);
+        single(InEuros.class).add(1);
+
+        assertThat(((Doubled) single(Doubled.class)).twice()).isEqualTo(10);
     }
 }

@@ -15,13 +15,15 @@ import io.kay.engine.ActorSystemBuilder;
  * How a start treats stored values that a new version of the application has no place for.
  *
  * @param discardFields Removed fields whose values may be dropped although others are added, such as Wallet.balance.
+ * @param rerunMigrations Where a migration that returns after going back runs again, if kay cannot tell, such as
+ *     Order.sumUp:all. The other choices are rest and none.
  * @param keepBeforeUpgrade How long the state from before a start that drops values is kept, 1s to 3650d. With 0, none
  *     is kept.
  * @param discardOnMismatch Whether to start empty if the stored state does not fit the classes or cannot be read. For development in a directory; the files are moved to its folder discarded.
  */
 @ConfigurationProperties(KayUpgradeProperties.PREFIX)
-record KayUpgradeProperties(@DefaultValue Set<String> discardFields, @DefaultValue("7d") Duration keepBeforeUpgrade,
-        @DefaultValue("false") boolean discardOnMismatch) {
+record KayUpgradeProperties(@DefaultValue Set<String> discardFields, @DefaultValue Set<String> rerunMigrations,
+        @DefaultValue("7d") Duration keepBeforeUpgrade, @DefaultValue("false") boolean discardOnMismatch) {
 
     static final String PREFIX = "kay.snapshot";
 
@@ -38,6 +40,6 @@ record KayUpgradeProperties(@DefaultValue Set<String> discardFields, @DefaultVal
             throw new InvalidConfigurationPropertyValueException(name, environment.getProperty(name),
                     "It must be 1s to 3650d with its unit, such as 7d, or 0 to keep no copy.");
         }
-        builder.discardFields(bound.discardFields()).keepBeforeUpgrade(keep);
+        builder.discardFields(bound.discardFields()).rerunMigrations(bound.rerunMigrations()).keepBeforeUpgrade(keep);
     }
 }

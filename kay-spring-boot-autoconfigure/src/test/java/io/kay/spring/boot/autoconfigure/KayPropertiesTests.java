@@ -200,6 +200,7 @@ class KayPropertiesTests {
                 "kay.snapshot.interval",
                 "kay.snapshot.keep", "kay.snapshot.keep-before-upgrade",
                 "kay.snapshot.max-age", "kay.snapshot.on-shutdown", "kay.snapshot.patience",
+                "kay.snapshot.rerun-migrations",
                 "kay.snapshot.verify", "kay.storage", "kay.store.application", "kay.store.cache", "kay.store.export-to",
                 "kay.store.import-from", "kay.store.jdbc.data-source", "kay.store.jdbc.initialize-schema",
                 "kay.store.jdbc.schema", "kay.store.jdbc.timeout", "kay.store.type", "kay.tables.password",

@@ -1,0 +1,65 @@
+package io.kay.storage.migration;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the {@link MigrationHistory} knows about the results of a migration, for the time when a version lacks it.
+ *
+ * <pre>
+ * note/1;fields;lost;shrunk;digest;migrated      names have commas between them, as in: note/1;lines,total;total;true;;
+ * </pre>
+ *
+ * @param fields those that it may have changed; {@link #ANY} if it has last run with Fir, which keeps no notes
+ * @param lost those of them that a start has dropped since
+ * @param shrunk whether a start has dropped any field or actor type since. An online migration may have filled those
+ * @param digest of all instances when the method went; empty if that is not known
+ * @param migrated the text of an {@link InstanceSet} of the same moment; empty if that is not known
+ */
+record MigrationNote(Set<String> fields, Set<String> lost, boolean shrunk, String digest, String migrated) {
+
+    private static final String VERSION = "note/1";
+    private static final Set<String> ANY = Set.of("*");
+
+    static final MigrationNote UNKNOWN = of(ANY);
+
+    static MigrationNote of(Set<String> fields) {
+        return new MigrationNote(fields, Set.of(), false, "", "");
+    }
+
+    /** A note of a later release counts as none, so the start asks where it would have needed it. */
+    static MigrationNote parse(String text) {
+        String[] parts = text.split(";", -1);
+        return !parts[0].equals(VERSION) ? UNKNOWN
+                : new MigrationNote(names(parts[1]), names(parts[2]), Boolean.parseBoolean(parts[3]), parts[4],
+                        parts[5]);
+    }
+
+    private static Set<String> names(String text) {
+        return Stream.of(text.split(",")).filter(name -> !name.isEmpty()).collect(Collectors.toSet());
+    }
+
+    String text() {
+        return String.join(";", VERSION, String.join(",", new TreeSet<>(fields)), String.join(",", new TreeSet<>(lost)),
+                Boolean.toString(shrunk), digest, migrated);
+    }
+
+    boolean knowsFields() {
+        return !fields.equals(ANY);
+    }
+
+    /** Whether a field may still have a value that the migration gave it. */
+    boolean affects(String field) {
+        return (!knowsFields() || fields.contains(field)) && !lost.contains(field);
+    }
+
+    MigrationNote withLost(Set<String> now, boolean shrinks) {
+        return new MigrationNote(fields, now, shrunk || shrinks, digest, migrated);
+    }
+
+    MigrationNote withInstances(String allValues, String instances) {
+        return new MigrationNote(fields, lost, shrunk, allValues, instances);
+    }
+}

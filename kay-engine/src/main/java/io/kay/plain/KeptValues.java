@@ -45,7 +45,9 @@ import io.kay.upgrade.Backfill;
  */
 public final class KeptValues {
 
-    private static final String NULL = "-";
+    /** The text of an absent value. */
+    public static final String NULL = "-";
+
     private static final int MAX_DEPTH = 200;
     private static final ValueType ANY = new ValueType.Unsupported(Object.class, Object.class);
 
@@ -275,7 +277,7 @@ public final class KeptValues {
                 yield value;
             }
             case ValueType.Sequence sequence ->
-                sequence.create(parts(after("[", text)).stream().map(each -> read(sequence.element(), each)).toList());
+                sequence.create(elements(text).stream().map(each -> read(sequence.element(), each)).toList());
             case ValueType.Mapping mapping -> {
                 Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
                 Map<String, String> entries = pairs(text);
@@ -341,7 +343,13 @@ public final class KeptValues {
         }
     }
 
-    private static Map<String, String> pairs(String text) {
+    /** The texts of the elements of a list, set or array. */
+    public static List<String> elements(String text) {
+        return parts(after("[", text));
+    }
+
+    /** The texts of the components of a record by name, or of the entries of a map. */
+    public static Map<String, String> pairs(String text) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (Iterator<String> parts = parts(after("{", text)).iterator(); parts.hasNext();) {
             pairs.put(parts.next(), parts.next());

@@ -39,15 +39,19 @@ public final class Conversions {
         boolean converted = form(from).startsWith("$") || form(to).startsWith("$");
         return keepsMeaning(form(from), form(to), converter) && switch (was) {
             case Schema.Composite _,Schema.Recursion _ -> isRecord(now);
-            // A list that becomes a list of lists could be the only element, or give one for each of its own.
-            case Schema.Sequence(Schema element) -> now instanceof Schema.Sequence(Schema other)
-                    && !wraps(present(element), present(other));
+            case Schema.Sequence _ -> now instanceof Schema.Sequence && !nestsElements(from, to);
             case Schema.Mapping _ -> now instanceof Schema.Mapping;
             default -> scalarMayBecome(was, now) && (!converted || was.getClass() == now.getClass());
         };
     }
 
-    /** The same for types without parts and without a form. */
+    /** A list that becomes a list of lists could be the only element, or give one for each of its own. */
+    static boolean nestsElements(Schema from, Schema to) {
+        return stored(from) instanceof Schema.Sequence(Schema element)
+                && stored(to) instanceof Schema.Sequence(Schema other) && wraps(present(element), present(other));
+    }
+
+    /** As {@link #mayBecome}, for types without parts and without a form. */
     static boolean scalarMayBecome(Schema from, Schema to) {
         return switch (from) {
             case Schema.Fixed(FieldKind was) when to instanceof Schema.Fixed(FieldKind is) ->

@@ -112,7 +112,7 @@ final class FieldStep {
     void countDropped(MemorySegment stored) {
         SchemaMigration parts = packed;
         if (parts != null && stored.byteSize() > 0) {
-            var _ = findings.about(path, () -> parts.convert(subject, stored, Tails.MAX_BYTES, findings.fields()));
+            var _ = findings.about(path, () -> parts.convert(stored, Tails.MAX_BYTES, findings.fields()));
         }
     }
 
@@ -137,7 +137,7 @@ final class FieldStep {
     private byte[] converted(byte[] stored) {
         MemorySegment source = MemorySegment.ofArray(stored);
         if (packed != null && stored.length > 0) {
-            return packed.convert(subject, source, Tails.MAX_BYTES, new FieldChanges()).bytes().toArray(RowAccess.BYTE);
+            return packed.convert(source, Tails.MAX_BYTES, new FieldChanges()).bytes().toArray(RowAccess.BYTE);
         } else if (FieldSchemas.isCollection(now) || (now.kind() == before.kind() && before.size() <= now.size()
                 && before.constants().equals(now.constants()))) {
             return stored;

@@ -37,8 +37,8 @@ final class FormerCall implements FormerCalls.Former {
         if ((was instanceof Schema.Option && !(is instanceof Schema.Option)) || (isSet(is) && !isSet(was))) {
             return false;
         }
-        Schema now = Conversions.stored(SchemaMigration.present(is));
-        return switch (Conversions.stored(SchemaMigration.present(was))) {
+        Schema now = Conversions.stored(Conversions.present(is));
+        return switch (Conversions.stored(Conversions.present(was))) {
             case Schema.Composite before when now instanceof Schema.Composite after -> before.components()
                     .stream()
                     .allMatch(old -> after.components()
@@ -61,7 +61,7 @@ final class FormerCall implements FormerCalls.Former {
     }
 
     private static boolean isSet(Schema schema) {
-        return Conversions.form(SchemaMigration.present(schema)).equals("Set");
+        return Conversions.form(Conversions.present(schema)).equals("Set");
     }
 
     @Override

@@ -12,7 +12,6 @@ import io.kay.form.ValueType;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
 import io.kay.message.schema.ValueSchemas;
-import io.kay.plain.KeptValues;
 import io.kay.route.PayloadConverter;
 import io.kay.state.RowAccess;
 
@@ -36,10 +35,9 @@ public final class KeptRefusals implements PayloadConverter {
 
     @Override
     public @Nullable Object readKept(String schema, String text, ValueType type) {
-        rules.computeIfAbsent(List.of(type, schema), _ -> VersionRules.ofValue(schema,
+        return rules.computeIfAbsent(List.of(type, schema), _ -> VersionRules.ofValue(schema,
                 ValueShape.describe(Objects.requireNonNull(ValueSchemas.of(type)), Backfills.ofValue(type))))
-                .requirePossible();
-        return KeptValues.read(type, text);
+                .read(type, text);
     }
 
     @Override

@@ -23,11 +23,6 @@ final class Scalars {
 
     private Scalars() {}
 
-    /** Whether a type without parts may become another one. The way back then exists for some values. */
-    static boolean mayBecome(Schema from, Schema to) {
-        return Conversions.scalarMayBecome(from, to);
-    }
-
     /** Reads the value at the cursor of a block. */
     static Object read(Schema schema, Block block) {
         return switch (schema) {
@@ -66,7 +61,7 @@ final class Scalars {
     }
 
     /**
-     * Converts a value exactly, in either direction of {@link #mayBecome}. The caller renames a constant first.
+     * Converts a value exactly, in either direction of {@link Conversions#scalarMayBecome}. The caller renames a constant first.
      *
      * @throws SnapshotException if the other type lacks the value; its text follows the name of the value, and quotes
      *     only a constant

@@ -2,22 +2,18 @@ package io.kay.storage.migration;
 
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-
-import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.form.Form;
 import io.kay.form.ValueType;
+import io.kay.message.Block;
+import io.kay.message.MalformedMessageException;
 import io.kay.message.schema.Schema;
 import io.kay.message.schema.Schema.Component;
 import io.kay.message.schema.Schema.Composite;
@@ -36,36 +32,15 @@ import io.kay.plain.DeepValues;
  * and constants match by name, types change as {@link Conversions} allows, and new components are backfilled, absent,
  * zero or empty. One thread.
  */
-public final class SchemaMigration {
+public final class SchemaMigration extends Resolver {
 
-    /** The source of a component that is new. */
-    static final int NEW = -1;
-
-    private final Schema old;
-    private final Schema now;
     private final Backfills backfills;
     private final Findings findings;
-    /** By old and current record. */
-    private final IdentityHashMap<Composite, IdentityHashMap<Composite, Pairing>> sources = new IdentityHashMap<>();
+    private final Plan plan;
     private final Map<Recursion, Composite> targets = new HashMap<>();
-    /** By the current schema of each value that can no longer be absent. */
-    private final IdentityHashMap<Schema, Replacement> replacements = new IdentityHashMap<>();
-    /** By the current schema of each value that a converter takes over. */
-    private final IdentityHashMap<Schema, Form> converters = new IdentityHashMap<>();
-    /** By the current schema of each enum, the successors of its former constants. */
-    private final IdentityHashMap<Schema, Map<String, String>> renamed = new IdentityHashMap<>();
-    /** By the current schema of each set whose converted elements may be equal. */
-    private final IdentityHashMap<Schema, Distinct> sets = new IdentityHashMap<>();
     private final Set<String> zeros = new HashSet<>();
     private final Set<String> backfilled = new HashSet<>();
     private boolean drops;
-
-    /** What takes the place of an absent value at a path; without bytes, it is refused. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Replacement(String path, byte @Nullable [] bytes) {}
-
-    /** A set at a path as users write it, and the declared type of its elements. */
-    record Distinct(String path, ValueType element) {}
 
     /**
      * A converted value.
@@ -74,22 +49,6 @@ public final class SchemaMigration {
      * @param consumed how many bytes it had in the old one
      */
     public record Converted(MemorySegment bytes, int consumed) {}
-
-    /** How the components of an old record become those of a current one. */
-    static final class Pairing {
-
-        /** For each current component, the index of the old one, or {@link #NEW}. */
-        final int[] sources;
-        /** By index, the bytes of the new components. */
-        final Map<Integer, byte[]> initial = new HashMap<>();
-        /** By index, the paths of the old components without a successor. */
-        final Map<Integer, String> dropped = new TreeMap<>();
-
-        Pairing(int components) {
-            sources = new int[components];
-            Arrays.fill(sources, NEW);
-        }
-    }
 
     /**
      * Compares two schemas that belong to no class.
@@ -120,9 +79,8 @@ public final class SchemaMigration {
     SchemaMigration(Schema old, Schema now, String path, Findings findings) {
         this.backfills = findings.backfills();
         this.findings = findings;
-        this.old = old;
-        this.now = now;
-        compare(FieldChanges.subject(path), path, old, now);
+        String shown = FieldChanges.subject(path);
+        this.plan = value(new Site(shown, path, shown.isEmpty() ? "the value" : shown, false), old, now);
         if (findings.problems().isEmpty()) {
             resolveAll(old); // a dropped component must still be skipped
         }
@@ -164,26 +122,34 @@ public final class SchemaMigration {
      * @throws SnapshotException if this value cannot be converted; its text is a clause that says why
      */
     public Converted convert(MemorySegment stored, int limit) {
-        return convert("the value", stored, limit, fields());
+        return convert(stored, limit, fields());
     }
 
-    /** The same for a value with a name, whose dropped parts are counted in a given place. */
-    Converted convert(String name, MemorySegment stored, int limit, FieldChanges counted) {
+    /** The same for a value whose dropped parts are counted in a given place. */
+    Converted convert(MemorySegment stored, int limit, FieldChanges counted) {
         try {
-            return convertOnce(name, stored, limit, counted);
+            return convertOnce(stored, limit, counted);
         } catch (StackOverflowError _) { // another thread may not be able to read the stored memory
             MemorySegment copy = MemorySegment.ofArray(stored.toArray(ValueLayout.JAVA_BYTE));
-            return DeepValues.unlimited(() -> convertOnce(name, copy, limit, counted));
+            return DeepValues.unlimited(() -> convertOnce(copy, limit, counted));
         }
     }
 
-    private Converted convertOnce(String name, MemorySegment stored, int limit, FieldChanges counted) {
+    private Converted convertOnce(MemorySegment stored, int limit, FieldChanges counted) {
         FieldChanges own = drops ? counted.forOneValue() : counted;
-        Converted converted = new ValueConverter(this, stored, limit, own).convert(name, old, now);
+        Converted converted = follow(stored, limit, own);
         if (drops) {
             counted.addCounts(own);
         }
         return converted;
+    }
+
+    private Converted follow(MemorySegment stored, int limit, FieldChanges counted) {
+        try {
+            return new PlanReader(this, stored, limit, counted).convert(plan);
+        } catch (MalformedMessageException e) {
+            throw new SnapshotException("its bytes do not match the stored schema", e);
+        }
     }
 
     /** Whether a component has no successor, or a set may lose duplicates. */
@@ -191,36 +157,7 @@ public final class SchemaMigration {
         return drops;
     }
 
-    /** The bytes for an absent value that can no longer be absent. Throws its refusal if there are none. */
-    byte[] replacement(Schema current) {
-        Replacement replacement = Objects.requireNonNull(replacements.get(current));
-        if (replacement.bytes == null) {
-            throw backfills.stillAbsent(replacement.path);
-        }
-        return replacement.bytes;
-    }
-
-    /** The converter that has to accept each value; null if nothing needs to be checked. */
-    @Nullable
-    Form newConverter(Schema current) {
-        return converters.get(current);
-    }
-
-    Map<String, String> formerConstants(Schema current) {
-        return renamed.getOrDefault(current, Map.of());
-    }
-
-    /** Null unless a collection has to lose its duplicates. */
-    @Nullable
-    Distinct distinct(Schema current) {
-        return sets.get(current);
-    }
-
-    Pairing pairing(Composite from, Composite to) {
-        return Objects.requireNonNull(Objects.requireNonNull(sources.get(from)).get(to));
-    }
-
-    /** The record that a recursion stands for; any other schema itself. */
+    @Override
     Schema resolved(Schema schema) {
         return schema instanceof Recursion recursion ? targets.computeIfAbsent(recursion, this::target) : schema;
     }
@@ -246,8 +183,7 @@ public final class SchemaMigration {
     }
 
     private boolean isNowCalled(Composite from, String name) {
-        var paired = sources.get(from);
-        return paired != null && paired.keySet().stream().anyMatch(to -> to.name().equals(name));
+        return successors(from).stream().anyMatch(to -> to.name().equals(name));
     }
 
     private void resolveAll(Schema schema) {
@@ -261,122 +197,114 @@ public final class SchemaMigration {
         }
     }
 
-    /**
-     * @param path what reports call the value
-     * @param declared its path for {@link Backfills}
-     */
-    private void compare(String path, String declared, Schema from, Schema to) {
-        String name = path.isEmpty() ? "the value" : path;
+    // The policy
+
+    @Override
+    Plan value(Site site, Schema from, Schema to) {
         if ((from instanceof Option) != (to instanceof Option)) {
-            findings.absence(name, to instanceof Option);
+            findings.absence(site.subject(), to instanceof Option);
         }
-        if (from instanceof Option && !(to instanceof Option) && Conversions.wraps(present(from), to)) {
-            replacements.put(to, new Replacement(declared, BackfillValue.ofComponent(to, List.of())));
-        } else if (from instanceof Option && !(to instanceof Option)) {
-            try {
-                Object tree = backfills.replacement(declared);
-                replacements.put(to,
-                        new Replacement(declared, tree == null ? null : BackfillValue.ofComponent(to, tree)));
-            } catch (SnapshotException e) {
-                findings.problems().add(name + " " + e.getMessage());
-            }
-        }
-        comparePresent(path, declared, present(from), present(to));
+        return super.value(site, from, to);
     }
 
-    static Schema present(Schema schema) {
-        return Conversions.present(schema);
+    @Override
+    Plan absent(Site site, Schema from, Schema to) {
+        try {
+            Object tree = backfills.replacement(site.declared());
+            return tree == null ? new Plan.Refuse(() -> backfills.stillAbsent(site.declared()))
+                    : new Plan.Fill(to, BackfillValue.ofComponent(to, tree));
+        } catch (SnapshotException e) {
+            return problem(site.subject() + " " + e.getMessage());
+        }
     }
 
-    private void comparePresent(String path, String declared, Schema from, Schema to) {
-        String name = path.isEmpty() ? "the value" : path;
-        String change =
-                name + " was " + JavaTypes.of(from) + " and is now " + JavaTypes.of(to, backfills.type(declared));
-        Form converter = backfills.newConverter(declared, from, to);
+    private Plan problem(String clause) {
+        findings.problems().add(clause);
+        return new Plan.Refuse(() -> new SnapshotException(clause));
+    }
+
+    @Override
+    Plan compare(Site site, Schema from, Schema to) {
+        String change = site.subject() + " was " + JavaTypes.of(from) + " and is now "
+                + JavaTypes.of(to, backfills.type(site.declared()));
+        Form converter = backfills.newConverter(site.declared(), from, to);
         if (!Conversions.mayBecome(from, to, converter)) {
-            findings.problems().add(change + Conversions.refusal(from, to));
-            return;
+            return problem(change + Conversions.refusal(from, to));
         }
-        if (converter != null) {
-            converters.put(to, converter);
-        }
-        boolean wraps = Conversions.wraps(from, to);
         int known = findings.changes().size();
-        if (wraps || !Conversions.form(from).equals(Conversions.form(to)) || (from instanceof Fixed && !from.equals(to))
-                || resolved(from).getClass() != resolved(to).getClass()) {
+        if (Conversions.wraps(from, to) || !Conversions.form(from).equals(Conversions.form(to))
+                || (from instanceof Fixed && !from.equals(to)) || resolved(from).getClass() != resolved(to).getClass()) {
             findings.changes().add(change);
         }
-        String element = Backfills.path(declared, Backfills.ELEMENT);
-        Schema is = resolved(Conversions.stored(to));
-        if (is instanceof Enumeration) {
-            renamed.put(is, backfills.formerConstants(declared));
-        }
-        switch (wraps ? new Sequence(from) : resolved(Conversions.stored(from))) {
-            case Composite was -> pair(path.isEmpty() ? "" : path + ".", declared, was, (Composite) is);
-            case Sequence was -> compare(name + "[]", element, was.element(), ((Sequence) is).element());
-            case Mapping was -> {
-                compare(name + ".key", Backfills.path(declared, Backfills.KEY), was.key(), ((Mapping) is).key());
-                compare(name + ".value", element, was.value(), ((Mapping) is).value());
-            }
-            case Enumeration was when is instanceof Enumeration all ->
-                findings.constants(name, was.constants(), all.constants(), formerConstants(is));
-            default -> {
-                // It has no parts.
-            }
-        }
-        if (Conversions.isSet(to) && findings.changes().size() > known) {
+        Plan content = content(site, from, to);
+        if (Conversions.isSet(to) && findings.changes().size() > known && content instanceof Plan.Elements elements) {
             drops = true;
-            sets.put(is, new Distinct(FieldChanges.shown(declared), backfills.type(element)));
+            return elements.without(new Plan.Distinct(FieldChanges.shown(site.declared()),
+                    backfills.type(Backfills.path(site.declared(), Backfills.ELEMENT))));
+        }
+        return converter == null ? content : new Plan.Checked(content, bytes -> {
+            Class<?> type = converter.storedClass();
+            Object tree = StoredTrees.of(to, new Block(bytes));
+            ValueTrees.requireAccepted(site.name(), converter, Objects
+                    .requireNonNull(type.isEnum() ? tree : ValueTrees.create(new ValueType.Simple(type, type), tree)));
+        });
+    }
+
+    @Override
+    Plan.Rule rule(Site site, Schema from, Schema to) {
+        Map<String, String> renamed = to instanceof Enumeration ? backfills.formerConstants(site.declared()) : Map.of();
+        if (!(from instanceof Enumeration(List<String> was) && to instanceof Enumeration(List<String> is))) {
+            return value -> Scalars.convert(site.name(), value, from, to, renamed);
+        }
+        findings.constants(site.subject(), was, is, renamed);
+        List<String> removed = was.stream().filter(each -> !is.contains(renamed.getOrDefault(each, each))).toList();
+        return value -> {
+            String name = (String) value;
+            if (removed.contains(name)) { // it may be hidden, so the text does not say which of them it is
+                throw new SnapshotException(site.name() + " has one of the removed constants " + removed
+                        + "; if one was renamed, give its successor a @Formerly");
+            }
+            return renamed.getOrDefault(name, name);
+        };
+    }
+
+    @Override
+    Plan added(Site site, Component component) {
+        Schema schema = component.schema();
+        try {
+            Object tree = backfills.initial(site.declared());
+            if (tree != null) {
+                backfilled.add(site.shown());
+            } else if (schema instanceof Fixed) {
+                zeros.add(site.shown());
+            }
+            findings.fields().add(site.declared(), tree != null);
+            findings.changes()
+                    .add(site.shown() + " is new and starts as "
+                            + backfills.showInitial(site.declared(), schema instanceof Option));
+            return new Plan.Fill(schema, BackfillValue.ofComponent(schema, tree));
+        } catch (SnapshotException e) {
+            return problem(site.shown() + " " + e.getMessage());
         }
     }
 
-    private void pair(String prefix, String whole, Composite from, Composite to) {
-        Pairing pairing = new Pairing(to.components().size());
-        int[] indexes = pairing.sources;
-        if (sources.computeIfAbsent(from, _ -> new IdentityHashMap<>()).putIfAbsent(to, pairing) != null) {
-            return;
-        }
-        List<String> names = from.components().stream().map(Component::name).toList();
-        List<String> gone = new ArrayList<>(names);
-        to.components().forEach(component -> gone.remove(component.name()));
-        for (int i = 0; i < indexes.length; i++) {
-            Component component = to.components().get(i);
-            String path = prefix + component.name();
-            String source = names.contains(component.name()) ? component.name()
-                    : component.formerly().stream().filter(gone::contains).findFirst().orElse(null);
-            String declared = Backfills.path(whole, component.name());
-            if (source == null) {
-                try {
-                    pairing.initial.put(i, add(path, declared, component.schema()));
-                } catch (SnapshotException e) {
-                    findings.problems().add(path + " " + e.getMessage());
-                }
-                continue;
-            }
-            if (gone.remove(source)) {
-                findings.changes().add(prefix + source + " is now called " + component.name());
-            }
-            indexes[i] = names.indexOf(source);
-            compare(path, declared, from.components().get(indexes[i]).schema(), component.schema());
-        }
-        for (String name : gone) {
-            drops = true;
-            findings.changes().add(prefix + name + " is dropped");
-            pairing.dropped.put(names.indexOf(name), FieldChanges.shown(Backfills.path(whole, name)));
-        }
+    @Override
+    Plan.Drop dropped(Site site, Component component) {
+        drops = true;
+        findings.changes().add(site.shown() + " is dropped");
+        return new Plan.Drop(FieldChanges.shown(site.declared()), _ -> {});
     }
 
-    /** Notes a new component, and returns the bytes with which it starts. */
-    private byte[] add(String path, String declared, Schema schema) {
-        Object tree = backfills.initial(declared);
-        if (tree != null) {
-            backfilled.add(path);
-        } else if (schema instanceof Fixed) {
-            zeros.add(path);
-        }
-        findings.fields().add(declared, tree != null);
-        findings.changes()
-                .add(path + " is new and starts as " + backfills.showInitial(declared, schema instanceof Option));
-        return BackfillValue.ofComponent(schema, tree);
+    @Override
+    void renamed(Site former, String now) {
+        findings.changes().add(former.shown() + " is now called " + now);
+    }
+
+    @Override
+    Plan.Check sameKey(Site site, Mapping from, Mapping to) {
+        return key -> {
+            throw Conversions.sameKey(site.name(),
+                    to.key() instanceof Enumeration ? Scalars.read(to.key(), new Block(key)) : "the same");
+        };
     }
 }

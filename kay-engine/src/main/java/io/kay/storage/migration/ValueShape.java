@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.annotation.Formerly;
 import io.kay.guard.UserCode;
 import io.kay.link.InconvertibleException;
-import io.kay.message.Block;
-import io.kay.message.BlockCheck;
 import io.kay.message.schema.Schema;
 import io.kay.message.schema.SchemaParser;
 
@@ -203,59 +201,5 @@ final class ValueShape {
                 .filter(outer -> outer.name().equals(recursion.name) || recursion.enclosing.size() == 1)
                 .findFirst()
                 .orElseThrow(() -> new InconvertibleException("the record " + recursion.name + " contains itself"));
-    }
-
-    /**
-     * Returns the offset after a value.
-     *
-     * @throws io.kay.message.MalformedMessageException if the block has none there
-     */
-    static int skip(Schema schema, Block in, int at) {
-        return skip(schema, in, at, 0);
-    }
-
-    private static int skip(Schema schema, Block in, int at, int depth) {
-        int end = in.capacity();
-        String what = "a value";
-        return switch (schema) {
-            case Schema.Fixed fixed -> BlockCheck.bytes(at, end, fixed.bytes(), what);
-            case Schema.Enumeration all -> {
-                int after = BlockCheck.bytes(at, end, Short.BYTES, what);
-                BlockCheck.constant(in, at, all.constants().size(), what);
-                yield after;
-            }
-            case Schema.Text _ -> BlockCheck.text(in, at, end, what);
-            case Schema.Decimal _ -> BlockCheck.elements(in, at + Short.BYTES, end, 1, what);
-            case Schema.Sequence(Schema.Fixed element) -> BlockCheck.elements(in, at, end, element.bytes(), what);
-            case Schema.Sequence(Schema element) when element.isEmpty() -> BlockCheck.elements(in, at, end, 1, what);
-            case Schema.Sequence(Schema element) -> skipEach(List.of(element), in, at, depth);
-            case Schema.Mapping map -> skipEach(List.of(map.key(), map.value()), in, at, depth);
-            case Schema.Option option -> {
-                int after = BlockCheck.bytes(at, end, 1, what);
-                yield in.getBoolean(at) ? skip(option.element(), in, after, depth) : after;
-            }
-            case Schema.Named named -> skip(named.stored(), in, at, depth);
-            case Schema.Composite whole -> {
-                int next = at;
-                for (Schema.Component part : whole.components()) {
-                    next = skip(part.schema(), in, next, depth);
-                }
-                yield next;
-            }
-            case Schema.Recursion _ -> {
-                BlockCheck.depth(depth + 1, what);
-                yield skip(resolved(schema), in, at, depth + 1);
-            }
-        };
-    }
-
-    private static int skipEach(List<Schema> parts, Block in, int at, int depth) {
-        int next = at + Integer.BYTES;
-        for (int left = BlockCheck.count(in, at, in.capacity(), 1, "a collection"); left > 0; left--) {
-            for (Schema part : parts) {
-                next = skip(part, in, next, depth);
-            }
-        }
-        return next;
     }
 }

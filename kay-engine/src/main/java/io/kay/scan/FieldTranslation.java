@@ -204,7 +204,13 @@ final class FieldTranslation {
             }
             return converted == null ? value : converted;
         };
-        return value -> value == null ? null : present.read(value);
+        return value -> {
+            // Conditions and orders take such a value for absent, so a @Backfill in the result would contradict them.
+            if (value == null && other.mayBeAbsent() && !own.mayBeAbsent() && !lenient) {
+                throw refusal("A value of " + other.name() + " is absent there, which this version does not allow");
+            }
+            return value == null ? null : present.read(value);
+        };
     }
 
     /** Converts a bound of a range or of a page. */
@@ -267,6 +273,9 @@ final class FieldTranslation {
                 Map<@Nullable Object, @Nullable Object> entries =
                         map instanceof SortedMap ? new TreeMap<>() : new LinkedHashMap<>();
                 map.forEach((name, value) -> entries.put(key.read(name), element.read(value)));
+                if (entries.size() < map.size()) {
+                    throw refusal("Two keys of " + own.name() + " there become the same one here");
+                }
                 return entries;
             }
             return ((List<?>) Objects.requireNonNull(all)).stream().map(element::read).toList();

@@ -143,7 +143,8 @@ final class Measure {
     /** The {@link #state} of another version, with its minimum and maximum converted. */
     static List<@Nullable Object> withExtremes(List<?> state, ValueReader reader) {
         return Arrays.<@Nullable Object>asList(state.get(0), state.get(1), state.get(2),
-                reader.read(state.get(3)), reader.read(state.get(4)));
+                state.get(3) == null ? null : reader.read(state.get(3)),
+                state.get(4) == null ? null : reader.read(state.get(4)));
     }
 
     void merge(List<?> state) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KeyAddress;
 import io.kay.annotation.Formerly;
 import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.form.FormerConstants;
 import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
@@ -97,13 +98,30 @@ final class FormerValues {
             case ValueType.Mapping map when shown instanceof Map<?, ?> entries -> {
                 Map<@Nullable Object, @Nullable Object> result = new LinkedHashMap<>();
                 entries.forEach((key, value) -> result.put(
-                        key instanceof String text ? parse(map.key(), text) : of(path + ".key", map.key(), key),
+                        key instanceof String text ? key(path, map.key(), text) : of(path + ".key", map.key(), key),
                         of(path + ".value", map.value(), value)));
+                if (map.key().type().isEnum() && result.size() < entries.size()) {
+                    throw new Misfit("The stored " + path + " has two keys that become the same constant; take an enum"
+                            + " that has a constant for each");
+                }
                 yield result;
             }
             case ValueType.Composite whole when shown instanceof Map<?, ?> parts -> composite(path, whole, parts);
             default -> throw mismatch(path, type, shown);
         };
+    }
+
+    /** The JDK's parsers would also read the text 07 as the number 7. */
+    private static @Nullable Object key(String path, ValueType type, String text) {
+        if (type.type().isEnum() && type instanceof ValueType.Simple constant) {
+            return simple(path, constant, text);
+        }
+        Object key = parse(type, text);
+        if (type instanceof ValueType.Simple && key instanceof Number && !key.toString().equals(text)
+                && !(key instanceof BigDecimal)) {
+            throw mismatch(path + ".key", type, text);
+        }
+        return key;
     }
 
     /** The value of a {@code @Backfill}, or of a map's key that is stored as a text. */
@@ -122,7 +140,9 @@ final class FormerValues {
         for (ValueType.Component part : whole.components()) {
             String name = names(part.field()).filter(parts::containsKey).findFirst().orElse(part.name());
             Backfill backfill = part.field().getAnnotation(Backfill.class);
-            values.add(!unused.remove(name) && backfill != null ? parse(part.type(), backfill.value())
+            boolean lacking =
+                    !unused.remove(name) || (parts.get(name) == null && !(part.type() instanceof ValueType.Option));
+            values.add(lacking && backfill != null ? parse(part.type(), backfill.value())
                     : of(path + "." + name, part.type(), parts.get(name)));
         }
         if (!unused.isEmpty()) {
@@ -143,9 +163,11 @@ final class FormerValues {
         if (wanted.isInstance(shown)) {
             return shown;
         } else if (wanted.isEnum() && shown instanceof String name) {
-            return ValueTexts.parse(wanted, name);
+            return ValueTexts.parse(wanted, FormerConstants.of(wanted).getOrDefault(name, name));
         } else if (wanted == Double.class && shown instanceof Float number) {
             return number.doubleValue();
+        } else if (wanted == Float.class && (shown instanceof Byte || shown instanceof Short)) {
+            return ((Number) shown).floatValue();
         } else if (wanted == KeyAddress.class && type.generic() instanceof ParameterizedType generic) {
             Class<?> actor = (Class<?>) generic.getActualTypeArguments()[0];
             return new KeyAddress<>(actor, Objects.requireNonNull(of(path, KEYS.get(actor), shown)));

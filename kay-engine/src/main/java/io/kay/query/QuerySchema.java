@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -240,6 +241,18 @@ public final class QuerySchema {
 
     private ValueType declared(FieldPath whole) {
         return declaredWholes.computeIfAbsent(whole.name(), name -> DeclaredTypes.at(definition.type(), name));
+    }
+
+    /**
+     * {@return whether a field refers to other instances} It is an {@code Id}, a {@code KeyAddress}, or a collection of
+     * these.
+     *
+     * @param field its name in queries
+     */
+    public boolean isReference(String field) {
+        ValueType declared = DeclaredTypes.at(definition.type(), field);
+        Class<?> single = (declared instanceof ValueType.Sequence many ? many.element().present() : declared).type();
+        return single == Id.class || single == KeyAddress.class;
     }
 
     /** {@return the name of the actor type} */

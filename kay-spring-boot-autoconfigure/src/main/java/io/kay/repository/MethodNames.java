@@ -94,8 +94,18 @@ final class MethodNames {
             return new PartTree(property(source), standIn);
         } catch (PropertyReferenceException e) {
             List<String> known = fieldByProperty.keySet().stream().filter(name -> !name.contains("$")).toList();
-            throw new IllegalArgumentException(schema.type() + " has no field '" + e.getPropertyName() + "'"
-                    + Spelling.hint(e.getPropertyName(), known)
+            String missing = e.getPropertyName();
+            // Spring Data takes the start of a name for a field, and looks for the rest inside that.
+            String outer = e.getBaseProperty() == null ? null : e.getBaseProperty().getSegment();
+            if (outer != null && schema.isReference(field(outer))) {
+                throw new IllegalArgumentException("A condition or order cannot follow " + schema.type() + "."
+                        + field(outer) + " to '" + missing + "' of another instance. Find those instances first and"
+                        + " compare " + field(outer) + " with them, or keep a copy of the value in " + schema.type(), e);
+            } else if (outer != null && known.contains(missing)) {
+                missing = outer + StringUtils.capitalize(missing);
+            }
+            throw new IllegalArgumentException(schema.type() + " has no field '" + missing + "'"
+                    + Spelling.hint(missing, known)
                     + ", nor is that a keyword; name the method as in findByStateAndPriceLessThan, with "
                     + String.join(", ", known), e);
         }

@@ -2,6 +2,8 @@ package io.kay;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
+
 /**
  * A failure between actors. {@link #mayTakeEffect} tells whether the call that failed can be repeated safely. Misuse of
  * the API is an {@link IllegalArgumentException} instead.
@@ -28,9 +30,14 @@ public abstract sealed class KayException extends RuntimeException implements Cl
         UnknownMessageException {
 
     private static final long serialVersionUID = 1L;
+    /** Causes may form a cycle. */
+    private static final int MAX_CAUSES = 16;
 
     /** Set only on a new copy, before anyone else sees it. */
     private boolean inDoubt;
+    /** Likewise. A clone has no way to change its inherited cause, which is its original if that has none. */
+    private boolean isCopy;
+    private @Nullable Throwable causeOfCopy;
 
     KayException(String message) {
         super(message);
@@ -55,18 +62,54 @@ public abstract sealed class KayException extends RuntimeException implements Cl
      *
      * @param <E> the class of the exception
      * @param failure not changed, as several calls may share it
-     * @return an exception with the same class, text and cause, whose {@link #mayTakeEffect} is true
+     * @return an exception with the same class, text and cause, whose {@link #mayTakeEffect} is true. So is that of a
+     *     cause that is a {@code KayException}, unless it is a handler's refusal
      */
     @SuppressWarnings("unchecked") // a clone has the class of its original
     public static <E extends KayException> E inDoubt(E failure) {
         KayException original = failure;
-        if (original.mayTakeEffect()) {
-            return failure;
+        return (E) original.inDoubt(MAX_CAUSES);
+    }
+
+    private KayException inDoubt(int causes) {
+        if (mayTakeEffect()) {
+            return this;
         }
+        KayException copy = copy();
+        copy.inDoubt = true;
+        // The hidden values in the text of a refusal are known only for its original.
+        if (causes > 0 && getCause() instanceof KayException cause && !(cause instanceof RefusedException)) {
+            copy.causeOfCopy = cause.inDoubt(causes - 1);
+        }
+        return copy;
+    }
+
+    /**
+     * For kay: the same failure, as one caller sees it.
+     *
+     * @param failure not changed, as several calls may share it
+     * @param trace the frames of that caller
+     * @return an exception that differs only in its stack trace
+     */
+    @Internal
+    public static KayException withStackTrace(KayException failure, StackTraceElement[] trace) {
+        KayException copy = failure.copy();
+        copy.setStackTrace(trace);
+        return copy;
+    }
+
+    /** {@return the cause, or null if there is none} */
+    @Override
+    public synchronized @Nullable Throwable getCause() {
+        return isCopy ? causeOfCopy : super.getCause();
+    }
+
+    private KayException copy() {
         try {
-            KayException copy = (KayException) original.clone();
-            copy.inDoubt = true;
-            return (E) copy;
+            KayException copy = (KayException) clone();
+            copy.isCopy = true;
+            copy.causeOfCopy = getCause();
+            return copy;
         } catch (CloneNotSupportedException e) {
             throw new IllegalStateException(e); // the class is Cloneable
         }

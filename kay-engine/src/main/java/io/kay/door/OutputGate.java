@@ -340,6 +340,9 @@ public final class OutputGate implements Commits.Listener {
         try {
             for (long steps = 0; !passes(commit); steps++) {
                 long left = Durations.nanos(timeout) - (execution.nanoTime() - start);
+                if (left <= 0 && !execution.timesOut()) {
+                    left = Durations.nanos(timeout);
+                }
                 if ((left <= 0 || commits.end() != null) && !passes(commit)) {
                     var _ = withdraw(sender::equals);
                     throw outcomeUnknown();

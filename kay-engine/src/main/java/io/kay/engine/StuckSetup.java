@@ -1,7 +1,6 @@
 package io.kay.engine;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.ActorSystemStoppedException;
 import io.kay.dispatch.Dispatcher;
 import io.kay.lifecycle.Clock;
+import io.kay.lifecycle.Debugger;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.run.ParkingLot;
 import io.kay.parking.run.SetAside;
@@ -94,10 +94,7 @@ final class StuckSetup {
     }
 
     private static boolean isDebugged() {
-        boolean debugged = ManagementFactory.getRuntimeMXBean()
-                .getInputArguments()
-                .stream()
-                .anyMatch(argument -> argument.matches("-(agentlib:|agentpath:.*|Xrun)jdwp.*"));
+        boolean debugged = Debugger.hasAgent();
         if (debugged) {
             LOG.warn("kay.failures.stuck does not halt this process: it has the agent of a debugger (jdwp), and a"
                     + " breakpoint looks like a stuck handler");

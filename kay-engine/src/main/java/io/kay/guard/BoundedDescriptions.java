@@ -41,7 +41,9 @@ final class BoundedDescriptions {
 
     private static boolean isPlatform(Class<?> type, String method) {
         try {
-            return type.getMethod(method).getDeclaringClass().getClassLoader() == null;
+            Class<?> declaring = type.getMethod(method).getDeclaringClass();
+            // kay's exceptions override getCause. Their package uses this one, so the class is known only by its name.
+            return declaring.getClassLoader() == null || declaring.getName().equals("io.kay.KayException");
         } catch (ReflectiveOperationException | LinkageError e) {
             return false;
         }

@@ -262,7 +262,7 @@ public final class GuestHost implements AutoCloseable {
         byte[] answer = new byte[envelope + 1 + payload.length];
         answer[envelope] = outcome;
         System.arraycopy(payload, 0, answer, envelope + 1, payload.length);
-        asks.answered(question.number(), type, EncodedMessage.open(answer), 0, ingress.routing().refusals());
+        asks.answered(question.number(), type, EncodedMessage.open(answer), 0, ingress.routing());
     }
 
     /** For simulations, before the first guest joins: no thread delivers to guests, but each run of the result. */

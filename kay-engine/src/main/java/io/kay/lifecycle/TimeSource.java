@@ -15,4 +15,12 @@ public interface TimeSource {
     default boolean isVirtual() {
         return true;
     }
+
+    /**
+     * Whether a call that is late fails. It does not while a debugger is attached, as a breakpoint may be the reason.
+     * That may be costly to find out, so ask only for a call that is late.
+     */
+    default boolean timesOut() {
+        return isVirtual() || !Debugger.isAttached();
+    }
 }

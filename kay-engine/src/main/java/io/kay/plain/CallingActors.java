@@ -14,6 +14,7 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.InvalidIdException;
+import io.kay.KayException;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Question;
@@ -174,7 +175,11 @@ public abstract class CallingActors<A> implements Actors<A> {
         try {
             return call.get().join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            throw switch (e.getCause()) {
+                case KayException failure -> CallerFrames.added(failure);
+                case RuntimeException other -> other;
+                case null, default -> e;
+            };
         }
     }
 

@@ -112,7 +112,7 @@ public final class AskExpiry {
     private void check() {
         checkDue.set(false);
         long start = time.nanoTime();
-        asks.expire(start);
+        asks.expire(start, time);
         boolean left = !asks.isEmpty();
         for (PendingReplies partition : replies) {
             if (!partition.isEmpty()) {
@@ -131,7 +131,7 @@ public final class AskExpiry {
     private void search(PendingReplies partition) {
         long start = time.nanoTime();
         try {
-            partition.expire(start);
+            partition.expire(start, time);
         } finally {
             partition.searchPace.ended(start, time.nanoTime());
         }

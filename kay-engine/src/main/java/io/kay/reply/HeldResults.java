@@ -77,7 +77,8 @@ public final class HeldResults {
         }
 
         boolean isLate(long now) {
-            return future instanceof AskFuture ask ? ask.isLate(now) : now - since >= Durations.nanos(timeout);
+            return (future instanceof AskFuture ask ? ask.isLate(now) : now - since >= Durations.nanos(timeout))
+                    && time.timesOut();
         }
 
         AskTimeoutException timedOut() {

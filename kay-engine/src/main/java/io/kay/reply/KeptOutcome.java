@@ -74,7 +74,7 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
      */
     public static KeptOutcome failed(MessageType asked, HandlerFailedException failure, boolean isFinal) {
         return new KeptOutcome(asked.codec().nameHash(), isFinal ? FAILED : IN_DOUBT, false,
-                FailureSummary.of(failure));
+                FailureSummary.withoutFrames(failure));
     }
 
     /** The failure of the handle; null for an answer or a refusal. */

@@ -11,12 +11,16 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
+import io.kay.KayException;
+import io.kay.NoSuchInstanceException;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.Callbacks;
+import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
-import io.kay.route.PayloadConverter;
+import io.kay.route.RegisteredType;
+import io.kay.route.Routing;
 
 /** The pending asks of external threads. Any thread. */
 public final class PendingAsks {
@@ -73,7 +77,7 @@ public final class PendingAsks {
     }
 
     /** Completes an ask by the answer of another domain, whose envelope starts at an offset. */
-    public void answered(long number, MessageType question, Block block, int offset, PayloadConverter refusals) {
+    public void answered(long number, MessageType question, Block block, int offset, Routing routing) {
         AskFuture ask = take(number);
         if (ask == null) {
             return; // too late
@@ -82,11 +86,21 @@ public final class PendingAsks {
         UserCode.Outcome<Object> outcome = switch (block.getByte(payload)) {
             case Envelope.ANSWERED -> UserCode.call(() -> question.question().readAnswer(block, payload + 1));
             case Envelope.INSTANCE -> new UserCode.Outcome<>(InstanceOutcome.read(block, offset).id(), null);
-            default -> new UserCode.Outcome<>(null, NoAnswer.reason(ask.type(), ask.to(), block, offset, refusals));
+            default -> new UserCode.Outcome<>(null, reason(ask, block, offset, routing));
         };
         if (!ask.handOver(outcome)) {
             callbacks.run(() -> ask.passOn(outcome));
         }
+    }
+
+    /** An answer does not name the type that lacks an instance, but the address of its question does. */
+    private static KayException reason(AskFuture ask, Block block, int offset, Routing routing) {
+        KayException reason = NoAnswer.reason(ask.type(), ask.to(), block, offset, routing.refusals());
+        RegisteredType<?> type = routing.registry().typeAnywhere(ask.to());
+        return type != null && reason instanceof NoSuchInstanceException && !reason.mayTakeEffect()
+                ? new NoSuchInstanceException("The " + type.name() + " asked for " + ask.type().getSimpleName()
+                        + " is dead, or never existed", type.name())
+                : reason;
     }
 
     /** The pending questions to many instances of other domains. */
@@ -109,10 +123,10 @@ public final class PendingAsks {
     }
 
     /** Fails expired asks. */
-    void expire(long now) {
+    void expire(long now, TimeSource time) {
         Diagnosis diagnosis = results.diagnosis();
         for (AskFuture ask : pending.values()) {
-            if (ask.isLate(now) && pending.remove(ask.number(), ask)) {
+            if (ask.isLate(now) && time.timesOut() && pending.remove(ask.number(), ask)) {
                 AskTimeoutException reason = ask.late(diagnosis);
                 callbacks.fail(ask, reason);
             }

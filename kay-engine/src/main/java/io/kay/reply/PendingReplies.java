@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.UserCode;
+import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -309,11 +310,11 @@ public final class PendingReplies {
     }
 
     /** Fails expired replies. */
-    void expire(long now) {
+    void expire(long now, TimeSource time) {
         Diagnosis diagnosis = diagnoses.begin();
         for (int slot = 0; slot < asked.size(); slot++) {
             PendingReply<Object> reply = asked.get(slot);
-            if (reply != null && deadlines[slot] - now <= 0) {
+            if (reply != null && deadlines[slot] - now <= 0 && time.timesOut()) {
                 take(reply.number());
                 fail(reply, PendingAsks.timeout(reply.what(), Duration.ofNanos(reply.timeoutNanos()),
                         diagnosis.of(reply.askedOf())));

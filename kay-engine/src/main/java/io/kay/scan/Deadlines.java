@@ -77,6 +77,8 @@ final class Deadlines {
             Deadline deadline = entry.getValue();
             if (deadline.due > now) {
                 earliest = Math.min(earliest, deadline.due);
+            } else if (!time.timesOut()) {
+                earliest = Math.min(earliest, now + PAUSE_NANOS);
             } else if (open.remove(entry.getKey(), deadline)) {
                 found = true;
                 deadline.late.run();

@@ -138,7 +138,7 @@ public final class Answers {
     public void noInstance(MessageType question, int asker, long number, String reason) {
         if (asker == Envelope.ASKED_FROM_OUTSIDE) {
             turn.completions()
-                    .fail(completions, number, new NoSuchInstanceException(reason));
+                    .fail(completions, number, new NoSuchInstanceException(reason, turn.type().name()));
         } else {
             noAnswer(question, asker, number, Envelope.NO_INSTANCE, NO_DESCRIPTION);
         }

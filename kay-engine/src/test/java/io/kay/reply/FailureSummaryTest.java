@@ -8,6 +8,7 @@ import java.util.Objects;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.AskTimeoutException;
 import io.kay.KayException;
 import io.kay.failure.HandlerFailedException;
 import io.kay.message.Block;
@@ -32,6 +33,28 @@ class FailureSummaryTest {
         assertThat(read.getCause()).hasMessageStartingWith("java.lang.ArithmeticException");
         assertThat(read.panic().subject()).isEqualTo("shop.Pay");
         assertThat(FailureSummary.of(read)).as("passed on").isEqualTo(bytes);
+    }
+
+    @Test
+    void aFailureWithoutFramesIsReadAsEarlierReleasesHaveWrittenIt() {
+        byte[] stored = FailureSummary.withoutFrames(undone);
+        HandlerFailedException read = Objects.requireNonNull(FailureSummary.read(stored));
+
+        assertThat(FailureSummary.of(undone)).startsWith(stored).hasSizeGreaterThan(stored.length);
+        assertThat(read).hasMessage("It threw");
+        assertThat(read.getCause().getStackTrace()).isEmpty();
+    }
+
+    @Test
+    void noCauseOfAFailureInDoubtSaysThatNothingHasHappened() {
+        KayException nested = FailureSummary.failure("Its callee threw", 5, "Cart", 7, "shop.Buy", undone);
+
+        assertThat(KayException.inDoubt(new AskTimeoutException("Late"))).hasNoCause();
+        assertThat(KayException.inDoubt(nested)).cause()
+                .hasMessage("It threw")
+                .matches(cause -> ((KayException) cause).mayTakeEffect())
+                .hasCauseInstanceOf(ArithmeticException.class);
+        assertThat(undone.mayTakeEffect()).isFalse();
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.kay.Id;
 import io.kay.InvalidIdException;
 import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
+import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.guard.Durations;
 
 /**
@@ -66,7 +67,8 @@ record KeyLookup(Supplier<? extends ActorSystem> system, KeyAddressConverter key
                     throw failed(failure);
                 })
                 .thenApply(found -> found.orElseThrow(() -> new NoSuchInstanceException(
-                        "No " + address.type().getSimpleName() + " has this key")));
+                        "No " + address.type().getSimpleName() + " has this key",
+                        ActorTypeDefinitions.of(address.type()).name())));
     }
 
     private static RuntimeException failed(Throwable failure) {

@@ -40,6 +40,7 @@ import io.kay.durability.ReadOnly;
 import io.kay.failure.HandlerFailedException;
 import io.kay.query.InvalidQueryException;
 import io.kay.redact.HiddenValues;
+import io.kay.reply.FailureSummary;
 import io.kay.reply.Throttled;
 import io.kay.scroll.InvalidPositionException;
 
@@ -59,6 +60,9 @@ final class Problems {
     /** The problem for an exception of kay, also if a future has wrapped it; null for all other exceptions. */
     static @Nullable ProblemDetail of(Throwable thrown) {
         return switch (unwrapped(thrown)) {
+            case IllegalStateException failed when FailureSummary.hasTooManyCalls(failed) -> tooManyCalls();
+            case HandlerFailedException failed when !failed.mayTakeEffect() && FailureSummary.hasTooManyCalls(failed) ->
+                tooManyCalls();
             case KayException ours -> withEffect(of(ours), ours.mayTakeEffect());
             case InvalidIdException refusal -> invalid(refusal);
             case InvalidQueryException refusal when refusal.position() > 0 -> invalid(refusal);
@@ -72,6 +76,11 @@ final class Problems {
             case BindingResult binding -> refusedAddress(binding);
             default -> null;
         };
+    }
+
+    private static ProblemDetail tooManyCalls() {
+        return withEffect(problem(HttpStatus.UNPROCESSABLE_CONTENT, "The request needs more calls than one transaction"
+                + " may make, and nothing was changed. Split it into smaller requests."), false);
     }
 
     /** The problem for the first id or key in a model attribute that was refused; null if none was. */
@@ -122,7 +131,8 @@ final class Problems {
 
     private static ProblemDetail of(KayException thrown) {
         return switch (thrown) {
-            case NoSuchInstanceException _ -> problem(HttpStatus.NOT_FOUND, "There is no such instance.");
+            case NoSuchInstanceException missing -> problem(HttpStatus.NOT_FOUND,
+                    "There is no such " + Objects.requireNonNullElse(missing.actorType(), "instance") + ".");
             case KeyTakenException _ -> problem(HttpStatus.CONFLICT, "There already is an instance with this key.");
             case RequestConflictException _ -> problem(HttpStatus.UNPROCESSABLE_CONTENT,
                     "The Idempotency-Key or request id was already used for another request, which keeps its outcome."

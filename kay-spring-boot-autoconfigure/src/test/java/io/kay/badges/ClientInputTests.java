@@ -82,8 +82,8 @@ class ClientInputTests {
             /annotate                     | {'notes':[{'tag':'s3cret'}]}    | 400 | notes[0].tag is too long
             /charge?amount=1e99999        | {}                              | 400 | scale -99999
             /revoke/s3cret789             | {}                              | 400 | too long for the code
-            /revoke/s3cret                | {}                              | 404 | no such instance
-            /order                        | {'badge':'s3cret'}              | 404 | no such instance
+            /revoke/s3cret                | {}                              | 404 | no such Badge
+            /order                        | {'badge':'s3cret'}              | 404 | no such Badge
             /order                        | {'badge':'s3cret789'}           | 400 | too long for the code
             /order | {'badge':{'type':'io.kay.depot.Device','key':'ann'}}   | 400 | must be a String
             /form?badge.type=io.kay.depot.Device&badge.key=ann | {}         | 400 | as one text
@@ -108,7 +108,7 @@ class ClientInputTests {
         app.system().findOrSpawn(new Badge.Issue("gone", "")).join();
 
         assertThat(app.post("/revoke/gone", "{}").statusCode()).isEqualTo(200);
-        assertProblem(app.post("/revoke/gone", "{}"), 404, "no such instance");
+        assertProblem(app.post("/revoke/gone", "{}"), 404, "no such Badge");
     }
 
     @ParameterizedTest

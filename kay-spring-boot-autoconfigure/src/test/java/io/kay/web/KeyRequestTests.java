@@ -84,7 +84,7 @@ class KeyRequestTests {
         }
         depot.system().send(doomed, new Crate.Scrap());
 
-        assertProblem(depot.get("/crates/9"), 404, "There is no such instance.");
+        assertProblem(depot.get("/crates/9"), 404, "There is no such Crate.");
     }
 
     /** Workers find instances, and would not run actors while they ran a controller. */
@@ -100,7 +100,9 @@ class KeyRequestTests {
     @ValueSource(strings = {"/devices/SN-2/limit", "/devices?serial=SN-2", "/devices/SN-2", "/device?serial=",
             "/crates/8", "/shelves/7,3"})
     void aKeyThatNobodyHasIsNotFound(String path) throws Exception {
-        assertProblem(depot.get(path), 404, "There is no such instance.");
+        String type = path.startsWith("/device") ? "Device" : path.startsWith("/crates") ? "Crate" : "Shelf";
+
+        assertProblem(depot.get(path), 404, "There is no such " + type + ".");
     }
 
     @ParameterizedTest

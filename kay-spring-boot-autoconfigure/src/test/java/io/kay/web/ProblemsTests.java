@@ -18,6 +18,7 @@ import io.kay.KayException;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.query.InvalidQueryException;
+import io.kay.reply.FailureSummary;
 
 class ProblemsTests {
 
@@ -35,6 +36,20 @@ class ProblemsTests {
         assertThat(inDoubt.getProperties()).containsEntry("mayTakeEffect", true);
         assertThat(inDoubt.getStatus()).isNotEqualTo(429);
         assertThat(Problems.headers(inDoubt).isEmpty()).isTrue();
+    }
+
+    @Test
+    void aTransactionWithTooManyCallsTellsItsClient() {
+        RuntimeException ofLambda = new IllegalStateException(FailureSummary.CALL_LIMIT + "256 calls");
+        KayException ofHandler = FailureSummary.failure("It threw", 0, "Cart", 1, "Checkout", ofLambda);
+
+        assertThat(Stream.of(ofLambda, ofHandler).map(Problems::of)).allSatisfy(problem -> {
+            assertThat(problem.getStatus()).isEqualTo(422);
+            assertThat(problem.getDetail()).contains("more calls than one transaction");
+            assertThat(problem.getProperties()).containsEntry("mayTakeEffect", false);
+        });
+        assertThat(Problems.of(KayException.inDoubt(ofHandler))).returns(500, ProblemDetail::getStatus);
+        assertThat(Problems.of(new IllegalStateException("Another"))).isNull();
     }
 
     @Test

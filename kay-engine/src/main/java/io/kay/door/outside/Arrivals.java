@@ -371,7 +371,7 @@ final class Arrivals {
         } else if (home == Envelope.ASKED_FROM_OUTSIDE) {
             run.end(block);
             publisher.flush(); // what the asker sends next must not overtake the messages before the answer
-            asks.answered(number, question, block, offset, routing.refusals());
+            asks.answered(number, question, block, offset, routing);
         } else if (home < registry.mailboxes().size()) { // else a former start of this domain asked
             Envelope.adopt(block, offset, question.tag(), number);
             run.add(block, offset, registry.laneOf(home, question.essential()));

@@ -193,7 +193,7 @@ public final class Rechecks {
         try {
             if (response != null && response.length > 0) {
                 pending.answered(answer.number(), question.type(), RecheckProtocol.asAnswer(question.type(), response),
-                        0, ingress.routing().refusals());
+                        0, ingress.routing());
             } else if (!answer.isDone()) {
                 try (Entry entry = admit(question, trace)) {
                     if (birth == null) {

@@ -255,7 +255,7 @@ final class Coordinator {
         long now = site.now();
         for (Transaction transaction : List.copyOf(open.values())) {
             boolean waits = transaction.call != null || !transaction.voters.isEmpty();
-            if (now - transaction.deadline >= 0) {
+            if (now - transaction.deadline >= 0 && site.services.time().timesOut()) {
                 giveUp(transaction, new Setback(Setback.Kind.TIMEOUT, awaitedBy(transaction)));
             } else if (waits && site.domain.options.inCluster()
                     && now - transaction.waitingSince >= transaction.patience) {

@@ -340,12 +340,13 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         while ((bits = domain.keys.draw(creation, Runnable::run)) == null) {
             KeyNumbers numbers = domain.keys.numbers(creation);
             long now = time.nanoTime();
-            if (retries.nanosLeft(now) <= 0) {
+            if (retries.nanosLeft(now, time) <= 0) {
                 retries.note(numbers.setback(creation.type().name()));
                 requireTime();
             }
             domain.lifeCycle.requireBefore(LifeCycle.Phase.STOPPING);
-            if (!system.await(numbers.refill(Runnable::run), Duration.ofNanos(retries.nanosLeft(now))).orElse(true)) {
+            Duration left = Duration.ofNanos(retries.nanosLeft(now, time));
+            if (!system.await(numbers.refill(Runnable::run), left).orElse(true)) {
                 var _ = system.await(new CompletableFuture<>(), PAUSE);
             }
         }
@@ -353,7 +354,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
     }
 
     private void requireTime() {
-        RuntimeException failure = retries.failure(time.nanoTime());
+        RuntimeException failure = retries.failure(time.nanoTime(), time);
         Duration timeout = series.options.timeout();
         if (failure instanceof Throttled && timeout != null) {
             failure = new Throttled.Unavailable("The transaction did not end within its timeout of " + timeout
@@ -416,7 +417,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
     }
 
     private Response request(Attempt known, @Nullable Invocation call, boolean keeps) {
-        long nanosLeft = retries.nanosLeft(time.nanoTime());
+        long nanosLeft = retries.nanosLeft(time.nanoTime(), time);
         Request request = new Request(known, nanosLeft, retries.patienceNanos(), call, keeps,
                 keeps ? letters() : List.of(), CallSource.ofLambda(domain.routing.tracing()));
         Duration timeout = keeps ? domain.options.timeout()
@@ -424,7 +425,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         int home = Id.domain(known.root());
         attempt = known;
         setback = UNHEARD; // stays if the wait throws, which the lambda may catch
-        Optional<Response> heard = system.await(system.deliver(request, timeout), timeout);
+        Optional<Response> heard = await(system.deliver(request, timeout), timeout);
         if (heard.isEmpty() && keeps) {
             throw KayException.inDoubt(
                     new AskTimeoutException("Domain " + home + " has not confirmed the commit of a transaction."
@@ -435,6 +436,16 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         attempt = response.attempt();
         setback = response.setback();
         return response;
+    }
+
+    private Optional<Response> await(CompletableFuture<Response> answer, Duration timeout) {
+        boolean last;
+        Optional<Response> heard;
+        do {
+            last = answer.isDone() || domain.lifeCycle.isStopped();
+            heard = system.await(answer, timeout);
+        } while (heard.isEmpty() && !last && !time.timesOut());
+        return heard;
     }
 
     /** Throws if there is no time for another attempt. */

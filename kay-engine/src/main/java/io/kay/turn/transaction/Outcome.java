@@ -17,11 +17,13 @@ import io.kay.inbox.BlockShelf;
 import io.kay.link.InconvertibleException;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
+import io.kay.plain.CallerFrames;
 import io.kay.reply.FailureSummary;
 import io.kay.reply.InstanceOutcome;
 import io.kay.reply.Throttled;
 import io.kay.route.EncodedMessage;
 import io.kay.route.PayloadConverter;
+import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.state.RowAccess;
@@ -144,15 +146,18 @@ record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
             case ANSWER -> readAnswer(blocks, typeOf(call));
             case ID -> readId();
             case REFUSED -> throw refusal(call, null);
-            case NO_INSTANCE -> throw new NoSuchInstanceException(text());
+            case NO_INSTANCE -> {
+                RegisteredType<?> type = registry.typeAnywhere(call.to());
+                throw new NoSuchInstanceException(text(), type == null ? null : type.name());
+            }
             case KEY_TAKEN -> {
                 if (bytes.length == Long.BYTES) {
                     throw new KeyTakenException(String.valueOf(registry.typeAnywhere(readId().bits())), readId());
                 }
                 yield new Spent(ByteBuffer.wrap(bytes).getLong(Long.BYTES));
             }
-            case FAILED -> throw original instanceof HandlerFailedException known ? known
-                    : Objects.requireNonNull(FailureSummary.read(bytes));
+            case FAILED -> throw CallerFrames.added(original instanceof HandlerFailedException known ? known
+                    : Objects.requireNonNull(FailureSummary.read(bytes)));
             case UNAVAILABLE -> throw new Throttled.Unavailable(text());
             case THROTTLED -> throw new Throttled(text());
             case ILLEGAL -> throw new IllegalStateException(text());

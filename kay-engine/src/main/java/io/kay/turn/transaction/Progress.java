@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
+import io.kay.reply.FailureSummary;
 import io.kay.turn.Bytes;
 
 /**
@@ -19,7 +20,7 @@ import io.kay.turn.Bytes;
 record Progress(int calls, BitSet undone, List<Long> sites) {
 
     static final int MAX_CALLS = 256;
-    static final String TOO_MANY = "A transaction makes at most " + MAX_CALLS
+    static final String TOO_MANY = FailureSummary.CALL_LIMIT + MAX_CALLS
             + " calls, those for unique values included; split it, or send messages";
     static final Progress NONE = new Progress(0, new BitSet(), List.of());
 

@@ -29,8 +29,8 @@ final class Retries {
         this.deadline = now + Durations.nanos(timeout) / 10 * 9;
     }
 
-    long nanosLeft(long now) {
-        return deadline - now;
+    long nanosLeft(long now, TimeSource time) {
+        return deadline - now > 0 || time.timesOut() ? deadline - now : Durations.nanos(timeout);
     }
 
     /** How long the next attempt waits for a call or a vote that another domain may have lost. */
@@ -52,12 +52,12 @@ final class Retries {
 
     /** Why there is no further attempt; null if there is one. */
     @Nullable
-    RuntimeException failure(long now) {
+    RuntimeException failure(long now, TimeSource time) {
         if (divergences >= MAX_DIVERGENCES) {
             return new IllegalStateException(last.reason()
                     + " does something else each time that it runs. " + Divergence.WAY_OUT);
         }
-        return nanosLeft(now) > 0 && last.kind() != Setback.Kind.TIMEOUT ? null
+        return nanosLeft(now, time) > 0 && last.kind() != Setback.Kind.TIMEOUT ? null
                 : new Throttled.Unavailable("The transaction did not end within " + timeout
                         + " (kay.ask.timeout), and nothing was changed. It was waiting for " + last.reason()
                         + ". Try again");

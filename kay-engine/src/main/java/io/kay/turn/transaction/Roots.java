@@ -235,7 +235,8 @@ final class Roots {
                 retries = new Retries(site.domain.options.timeout(), site.now());
             }
             Coordinator.Transaction begun =
-                    coordinator.begin(this, age, false, retries.nanosLeft(site.now()), retries.patienceNanos());
+                    coordinator.begin(this, age, false, retries.nanosLeft(site.now(), site.services.time()),
+                            retries.patienceNanos());
             transaction = begun;
             ofAttempt = first;
             var _ = locks.take(lock, begun.attempt, true, site.now());

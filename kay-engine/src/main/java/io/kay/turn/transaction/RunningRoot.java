@@ -155,7 +155,7 @@ public final class RunningRoot implements TransactionHooks {
     /** The frame of a handler that is about to call. */
     Frame frameForCall() {
         if (failure == null && running != null && running.transaction == null && running.retries != null) {
-            failure = running.retries.failure(site.now());
+            failure = running.retries.failure(site.now(), site.services.time());
         }
         if (failure != null) {
             throw failure;

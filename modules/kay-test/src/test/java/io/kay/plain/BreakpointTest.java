@@ -1,0 +1,130 @@
+package io.kay.plain;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+import com.sun.jdi.Bootstrap;
+import com.sun.jdi.VirtualMachine;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.Actors;
+import io.kay.SnapshotSettings;
+import io.kay.World;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.query.Query;
+import io.kay.transaction.Transactions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Calls wait for a handler as long as a debugger is attached, and only then. */
+@FromTier(Tier.CI)
+@Timeout(180)
+class BreakpointTest {
+
+    private static final Duration TIMEOUT = Duration.ofMillis(200);
+
+    /** Holds the handler as a breakpoint does that suspends only its thread. */
+    private static volatile CountDownLatch resumed = new CountDownLatch(0);
+
+    @ActorType
+    static class Till {
+        private World world;
+        @Key private int number;
+        private int sum;
+
+        public int add() {
+            try {
+                resumed.await();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+            return ++sum;
+        }
+
+        public int pass() { return world.of(Till.class, 9).add(); }
+    }
+
+    /** Makes calls of each kind for each byte of its input, and prints how many have succeeded. */
+    static void main(String[] arguments) throws IOException, InterruptedException {
+        try (Engine system = new ActorSystemBuilder().actorType(Till.class)
+                .workers(1)
+                .failurePolicy(FailurePolicy.UNDO)
+                .snapshots(SnapshotSettings.in(Path.of(arguments[0])))
+                .commits(true)
+                .askTimeout(TIMEOUT)
+                .inboxWait(TIMEOUT)
+                .start(); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Actors<Till> tills = system.actors(Till.class);
+            List<Supplier<Object>> calls = List.of(() -> tills.of(1).add(), () -> tills.of(2).pass(),
+                    () -> Transactions.of(system).get(() -> tills.of(3).add() + tills.of(4).add()), () -> {
+                        LockSupport.parkNanos(TIMEOUT.toNanos()); // until a handler holds up the commit
+                        tills.send(5, Till::add);
+                        return "sent";
+                    }, () -> Query.from(tills).within(TIMEOUT).count().join());
+            while (System.in.read() >= 0) {
+                resumed = new CountDownLatch(1);
+                var results = calls.stream()
+                        .map(call -> CompletableFuture.supplyAsync(call, threads).handle((value, _) -> value != null))
+                        .toList();
+                Thread.sleep(TIMEOUT.multipliedBy(8));
+                resumed.countDown();
+                System.out.println("succeeded " + results.stream().map(CompletableFuture::join).toList());
+            }
+        }
+    }
+
+    @Test
+    void noCallTimesOutWhileADebuggerIsAttached(@TempDir Path data) throws Exception {
+        Process program = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0", "-XX:TieredStopAtLevel=1",
+                "-cp", System.getProperty("java.class.path"), BreakpointTest.class.getName(), data.toString())
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader output = program.inputReader()) {
+            var connector = Bootstrap.virtualMachineManager()
+                    .attachingConnectors()
+                    .stream()
+                    .filter(each -> each.transport().name().equals("dt_socket"))
+                    .findFirst()
+                    .orElseThrow();
+            var arguments = connector.defaultArguments();
+            arguments.get("hostname").setValue("127.0.0.1");
+            arguments.get("port").setValue(after("Listening for transport dt_socket at address: ", output));
+            VirtualMachine debugger = connector.attach(arguments);
+
+            assertThat(round(program, output)).isEqualTo("[true, true, true, true, true]");
+
+            debugger.dispose();
+            round(program, output); // kay may take a second to notice
+            assertThat(round(program, output)).isEqualTo("[false, false, false, false, false]");
+        } finally {
+            program.destroyForcibly().waitFor();
+        }
+    }
+
+    private static String round(Process program, BufferedReader output) throws IOException {
+        program.getOutputStream().write(0);
+        program.getOutputStream().flush();
+        return after("succeeded ", output);
+    }
+
+    private static String after(String start, BufferedReader output) {
+        return output.lines().filter(line -> line.startsWith(start)).findFirst().orElseThrow().substring(start.length());
+    }
+}

@@ -22,6 +22,9 @@ public abstract class OpenTransaction extends Caller {
     /** Spares the senders of a process without lambdas the lookup. A thread needs to see only its own write. */
     private static boolean used;
 
+    /** The forks of a {@code StructuredTaskScope} inherit {@link #CURRENT}, but take no part. */
+    private final Thread thread = Thread.currentThread();
+
     /**
      * How a lambda is run. A nested one ignores them, as in Spring.
      *
@@ -32,7 +35,7 @@ public abstract class OpenTransaction extends Caller {
     /** How an attempt has ended. */
     public enum End {
         COMMITTED, ROLLED_BACK,
-        /** It is undone, and another attempt follows if there is time. */
+        /** It is undone, and another attempt follows. */
         REPEATED,
         /** Its commit was not confirmed. */
         UNKNOWN
@@ -43,6 +46,9 @@ public abstract class OpenTransaction extends Caller {
 
         /** The outermost lambda has returned, and may commit. This may still call, or throw to roll back. */
         void beforeCommit();
+
+        /** The attempt is undone, and there is time for another. This may throw to end the transaction instead. */
+        default void beforeRepetition() {}
 
         /** Is called once, outside the transaction. What it throws goes to the caller of the lambda. */
         void ended(End end);
@@ -55,7 +61,8 @@ public abstract class OpenTransaction extends Caller {
             return null;
         }
         requireAllowed();
-        return CURRENT.get().orElse(null);
+        OpenTransaction open = CURRENT.get().orElse(null);
+        return open != null && open.thread.equals(Thread.currentThread()) ? open : null;
     }
 
     /** Runs code whose calls, sends and queries throw with a reason. Each of them asks for the {@link #current} one. */

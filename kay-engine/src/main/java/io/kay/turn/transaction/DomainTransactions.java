@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.extension.EventSink;
+import io.kay.guard.PlaceWarnings;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
@@ -34,6 +35,7 @@ public final class DomainTransactions {
     final Map<Long, Attempt> promised = new ConcurrentHashMap<>();
 
     public final TransactionCounts counts = new TransactionCounts();
+    final PlaceWarnings warnings = new PlaceWarnings();
     final LongAdder locked = new LongAdder();
     /** Volatile: set while a front is built, read by any caller. */
     private volatile boolean supported;

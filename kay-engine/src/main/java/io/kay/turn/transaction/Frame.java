@@ -33,6 +33,8 @@ final class Frame implements GeneratedKeys.Creator {
     private @Nullable Setback setback;
     Progress progress;
     private @Nullable Returned returned;
+    /** Those of this run. */
+    private @Nullable UsedRequestIds requestIds;
 
     /** The last run of a callee, while its unique values are being claimed. */
     record Returned(Callees.Target target, Callees.Result result, List<UniqueValues.Change> changes, int steps,
@@ -68,6 +70,7 @@ final class Frame implements GeneratedKeys.Creator {
         nextKey = 0;
         pending = null;
         setback = null;
+        requestIds = null;
     }
 
     /** The callee has returned, and will not run again. */
@@ -126,6 +129,7 @@ final class Frame implements GeneratedKeys.Creator {
             throw Suspended.SIGNAL;
         }
         nextStep++;
+        noteRequestId(step);
         if (step.answer != null) {
             return step.answer;
         }
@@ -134,6 +138,18 @@ final class Frame implements GeneratedKeys.Creator {
         EncodedMessage asked = step.invocation.question();
         step.answer = asked != null && asked.type().question().isAnswerMutable() ? null : answer;
         return answer;
+    }
+
+    /** A callee that refuses does not remember the id. */
+    private void noteRequestId(Step step) {
+        EncodedMessage asked = step.invocation.question();
+        if (asked != null && step.question != null && UsedRequestIds.isIn(asked)
+                && Objects.requireNonNull(step.outcome).kind() == Outcome.Kind.ANSWER) {
+            if (requestIds == null) {
+                requestIds = new UsedRequestIds(site.domain.warnings);
+            }
+            requestIds.note(step.invocation.to(), step.invocation.suffix(), asked, step.question);
+        }
     }
 
     private Invocation encode(Object to, @Nullable Object question) {

@@ -58,6 +58,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
     private boolean rollbackOnly;
     private @Nullable TransactionReads reads;
     private @Nullable LambdaSends sends;
+    private @Nullable UsedRequestIds requestIds;
 
     /** The address of the partition that coordinates the attempt, once that is chosen. */
     private @Nullable Long coordinator;
@@ -236,6 +237,13 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
 
     // Requests
 
+    UsedRequestIds requestIds() {
+        if (requestIds == null) {
+            requestIds = new UsedRequestIds(warnings());
+        }
+        return requestIds;
+    }
+
     @Override
     @SuppressWarnings({"unchecked", "NullAway"}) // the request declares the type of the answer
     public <R extends @Nullable Object> R once(LambdaRequest request, Supplier<R> calls) {
@@ -247,6 +255,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         Receipts receipt = new Receipts(request);
         long[] known = receipt.read(this);
         if (known.length > 0) {
+            requestIds().note(request.operation(), request.id());
             return (R) receipt.outcome(known, system.classOfApplication(), system.domain.routing.refusals());
         }
         R answer;
@@ -260,6 +269,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
             throw thrown;
         }
         keepOrRollBack(() -> receipt.keepAnswer(this, answer));
+        requestIds().note(request.operation(), request.id());
         return answer;
     }
 
@@ -288,7 +298,11 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         requireNoSetback();
         domain.lifeCycle.requireBefore(LifeCycle.Phase.STOPPED); // a system that has stopped has no memory for the call
         if (to instanceof Creation creation) {
-            return domain.keys.create(creation, this);
+            Object key = domain.keys.create(creation, this);
+            if (creation.request() != null) {
+                requestIds().note("the creation of a " + creation.type().name(), creation.request());
+            }
+            return key;
         }
         Object recipient = to instanceof Invocation.Drawn drawn ? drawn.birth() : to;
         if (!(to instanceof Id || to instanceof KeyAddress)) {
@@ -304,6 +318,10 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
                 Invocation.of(registry, system.blocks, to instanceof Spawning ? birthplace() : registry.domain(),
                         to, question);
         Outcome outcome = exchange(call);
+        EncodedMessage asked = call.question();
+        if (question != null && asked != null && UsedRequestIds.isIn(asked) && outcome.kind() == Outcome.Kind.ANSWER) {
+            requestIds().note(call.to(), call.suffix(), asked, question);
+        }
         if (sends != null && outcome.kind() == Outcome.Kind.ILLEGAL && outcome.text().equals(Progress.TOO_MANY)) {
             sends.callsAreUsedUp();
         }
@@ -376,7 +394,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
 
     // The end
 
-    /** Returns whether the attempt has come to its end without a setback. */
+    /** Returns whether the attempt has come to its end without a setback. Otherwise another follows, or this throws. */
     boolean end(boolean returned) {
         try {
             if (series.forcesRepetition && setback == null) {
@@ -385,6 +403,10 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
             }
             if (setback == null) {
                 decide(returned && !isReadOnly());
+            }
+            if (setback != null) {
+                end = End.ROLLED_BACK;
+                prepareNext();
             }
             end = setback != null ? End.REPEATED : returned ? End.COMMITTED : End.ROLLED_BACK;
             return setback == null;
@@ -402,7 +424,7 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         if (attempt != null) {
             end = keeps ? End.UNKNOWN : end;
             if (LambdaProtocol.OTHER_BUILD.equals(request(attempt, null, keeps).setback())) {
-                end = End.REPEATED;
+                end = End.ROLLED_BACK;
                 abort(series.otherBuilds++ == 0 ? Setback.WOUNDED : LambdaProtocol.OTHER_BUILD);
             }
         }
@@ -448,8 +470,8 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
         return heard;
     }
 
-    /** Throws if there is no time for another attempt. */
-    void prepareNext() {
+    /** Throws if no further attempt may follow, as for lack of time. */
+    private void prepareNext() {
         Setback last = Objects.requireNonNull(setback);
         retries.note(last);
         requireTime();
@@ -457,5 +479,9 @@ public final class LambdaAttempt extends OpenTransaction implements GeneratedKey
             var _ = system.await(new CompletableFuture<>(), PAUSE);
         }
         series.age = attempt == null ? series.age : attempt.age();
+        system.requireRunning();
+        if (listener != null) {
+            listener.beforeRepetition();
+        }
     }
 }

@@ -116,6 +116,10 @@ final class LambdaSends implements OpenWork {
             pinned(each.to()).forEach(address -> written.add(encoded.letter(each.kind(), address)));
         }
         letters.addAll(written);
+        EncodedMessage sent = (EncodedMessage) input.message();
+        if (UsedRequestIds.isIn(sent)) {
+            attempt.requestIds().note(recipient.to, recipient.suffix, sent, message);
+        }
         return new Held(recipient, written, birth, input);
     }
 

@@ -53,7 +53,6 @@ public final class LambdaTransactions {
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
     final BlockShelf blocks;
     final AtomicInteger births = new AtomicInteger();
-    private final PlaceWarnings warnings = new PlaceWarnings();
 
     /** Volatile: any thread may make it first. */
     private volatile @Nullable LetterCodec letterCodec;
@@ -130,7 +129,7 @@ public final class LambdaTransactions {
     }
 
     public PlaceWarnings warnings() {
-        return warnings;
+        return domain.warnings;
     }
 
     /** Runs a lambda until an attempt has an outcome, or as a part of the transaction that is open. */
@@ -146,17 +145,14 @@ public final class LambdaTransactions {
         domain.requireSupported();
         Series series = series(options, check);
         series.forcesRepetition = forcesRepetition;
+        requireRunning();
         while (true) {
-            domain.lifeCycle.requireBefore(LifeCycle.Phase.STOPPING);
-            ingress.durability().requireWritable();
             LambdaAttempt attempt = new LambdaAttempt(this, series);
             R result;
             try {
                 result = OpenTransaction.within(attempt, () -> attempt.runOutermost(calls));
             } catch (Throwable thrown) { // rethrown, once it is certain that what the lambda has seen was true
-                if (!attempt.end(false)) {
-                    attempt.prepareNext();
-                } else if (keepRefusals(attempt.refusedBy(thrown), check)) {
+                if (attempt.end(false) && keepRefusals(attempt.refusedBy(thrown), check)) {
                     throw thrown;
                 }
                 continue;
@@ -164,8 +160,13 @@ public final class LambdaTransactions {
             if (attempt.end(true)) {
                 return result;
             }
-            attempt.prepareNext();
         }
+    }
+
+    /** Throws if no attempt may begin. */
+    void requireRunning() {
+        domain.lifeCycle.requireBefore(LifeCycle.Phase.STOPPING);
+        ingress.durability().requireWritable();
     }
 
     /** {@link Retries} leaves a tenth of the time to an asker, but a lambda may use all of a timeout of its own. */

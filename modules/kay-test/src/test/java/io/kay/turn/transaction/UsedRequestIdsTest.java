@@ -1,0 +1,124 @@
+package io.kay.turn.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Consumer;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import io.kay.Actors;
+import io.kay.RefusedException;
+import io.kay.World;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.RequestId;
+import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.test.ActorTestKit;
+
+/** One request id twice in a transaction gets a warning, and a retry gets none. */
+@FromTier(Tier.CI)
+class UsedRequestIdsTest {
+
+    private static final String WARNING = "the same request id twice";
+
+    @ActorType
+    public static class Shelf {
+
+        private World world;
+        @Key private String item;
+        private int taken;
+
+        public void take(@RequestId String request, int count) {
+            if (count < 0) {
+                throw new RefusedException("Negative");
+            }
+            taken += count;
+        }
+
+        public void order(List<String> items) {
+            items.forEach(each -> world.of(Shelf.class, each).take("secret", 1));
+        }
+
+        public int taken() {
+            return taken;
+        }
+    }
+
+    private final PrintStream console = System.err;
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+    private final ActorTestKit kay =
+            ActorTestKit.of(Shelf.class, TestBed.Tally.class).failurePolicy(FailurePolicy.UNDO).inOrder();
+    private final Actors<Shelf> shelves = kay.actors(Shelf.class);
+
+    @BeforeEach
+    void listen() {
+        kay.repeatTransactions();
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+    }
+
+    @AfterEach
+    void close() {
+        System.setErr(console);
+        kay.close();
+    }
+
+    private String log() {
+        return log.toString(StandardCharsets.UTF_8);
+    }
+
+    private void assertWarnsOfTwoEqualItems(Consumer<List<String>> order) {
+        order.accept(List.of("pear", "plum"));
+        order.accept(List.of("pear", "plum"));
+        assertThat(log()).doesNotContain(WARNING);
+
+        order.accept(List.of("fig", "plum", "fig"));
+        assertThat(log()).containsOnlyOnce(WARNING).contains("UsedRequestIdsTest").doesNotContain("secret");
+    }
+
+    private Consumer<List<String>> inLambda(Consumer<String> each) {
+        return items -> kay.transactions().run(() -> items.forEach(each));
+    }
+
+    @Test
+    void inTheCallsOfALambda() {
+        assertWarnsOfTwoEqualItems(inLambda(item -> shelves.of(item).take("secret", 1)));
+    }
+
+    @Test
+    void inTheSendsOfALambda() {
+        assertWarnsOfTwoEqualItems(inLambda(item -> shelves.send(item, shelf -> shelf.take("secret", 1))));
+    }
+
+    @Test
+    void inTheCreationsOfALambda() {
+        assertWarnsOfTwoEqualItems(
+                inLambda(item -> kay.actors(TestBed.Tally.class).create(Long.class, item, TestBed.Tally::bump)));
+    }
+
+    @Test
+    void inTheCallsOfAHandler() {
+        assertWarnsOfTwoEqualItems(shelves.of("basket")::order);
+    }
+
+    @Test
+    void aRefusedCallHasNotUsedItsId() {
+        kay.transactions().run(() -> {
+            try {
+                shelves.of("pear").take("a", -1);
+            } catch (RefusedException _) {
+                shelves.of("pear").take("a", 1);
+            }
+        });
+
+        assertThat(shelves.of("pear").taken()).isEqualTo(1);
+        assertThat(log()).doesNotContain(WARNING);
+    }
+}

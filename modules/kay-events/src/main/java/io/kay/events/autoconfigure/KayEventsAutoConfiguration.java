@@ -3,7 +3,6 @@ package io.kay.events.autoconfigure;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -26,8 +25,8 @@ public final class KayEventsAutoConfiguration {
     KayEventsAutoConfiguration() {}
 
     @Bean
-    static MadeBeans kayMadeBeans(ConfigurableListableBeanFactory beans) {
-        return new MadeBeans(beans);
+    static MadeBeans kayMadeBeans() {
+        return new MadeBeans();
     }
 
     @Bean

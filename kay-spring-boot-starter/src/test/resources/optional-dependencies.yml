@@ -3,7 +3,7 @@
 # The packages of each library. A tilde stands for org.springframework.
 packages:
   always: [java, javax, jdk, com.sun, io.kay, org.jctools, org.slf4j, org.apache.commons.logging, org.aopalliance, ~aop,
-           ~beans, ~boot, ~context, ~core, ~expression, ~format, ~scheduling, ~stereotype, ~util, ~validation,
+           ~beans, ~boot, ~cache, ~context, ~core, ~expression, ~format, ~scheduling, ~stereotype, ~ui, ~util, ~validation,
            io.micrometer.common, io.micrometer.observation,
            com.fasterxml.jackson.annotation] # The JVM passes over an annotation that it cannot load.
   kay-cluster: [io.kay.cluster, io.microraft, org.jgroups]
@@ -20,6 +20,7 @@ packages:
   data-jdbc: [~data.jdbc, ~data.relational]
   graphql: [~graphql, graphql]
   health: [~boot.health]
+  hibernate: [org.hibernate]
   hikari: [com.zaxxer.hikari]
   jackson: [tools.jackson]
   jdbc: [~jdbc]
@@ -49,6 +50,7 @@ brings:
   actuator-autoconfigure: [actuator]
   data-jdbc: [data, jdbc]
   graphql: [reactor]
+  hibernate: [jpa]
   jdbc: [tx]
   servlet: [web]
   webflux: [web, reactor]
@@ -63,6 +65,7 @@ guarded:
   ClusterRoutes: [kay-cluster]
   DomainClient: [jackson]
   DomainViews: [kay-cluster]
+  Entities: [hibernate]
   ExportFormat: [jackson]
   GroupsInCluster: [kay-cluster, jackson]
   HikariLogins: [hikari, boot-jdbc]

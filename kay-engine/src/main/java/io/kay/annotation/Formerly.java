@@ -14,6 +14,9 @@ import java.lang.annotation.Target;
  * <p>A property has it on its getter. A class is named as in Java: {@code "Expire"}, {@code "Cart.Expire"} or
  * {@code "com.example.Cart.Expire"}.
  *
+ * <p>On a bean or its method with {@code @Transactional("kay")}, it keeps the {@linkplain RequestId request ids}. A method
+ * that has come from another class names that too: {@code "Payments.pay"}.
+ *
  * <p>On an enum constant, it names the stored constants or texts that become this one.
  *
  * <p>A name that is still in use keeps its values, whatever this annotation says. So give an old name to another

@@ -23,7 +23,18 @@ import io.kay.worker.WorkerMarks;
 @SuppressWarnings("doclint:missing")
 public final class SystemTransactions extends Caller implements Transactions {
 
+    /** Volatile: set when an application starts, and read by the thread of each lambda. */
+    private static volatile @Nullable Framework framework;
+
     private final Supplier<Backend> system;
+
+    /** Lets the lambdas of users take part in what a framework knows of transactions, such as Spring's callbacks. */
+    @Internal
+    public interface Framework {
+
+        /** Returns what each attempt runs in the place of the calls, which stand for a lambda of the user. */
+        <R extends @Nullable Object> Supplier<R> around(Object lambda, Supplier<R> calls);
+    }
 
     /** What a running system contributes. */
     @Internal
@@ -40,14 +51,36 @@ public final class SystemTransactions extends Caller implements Transactions {
         this.system = system;
     }
 
+    /** Sets the one framework of this process. Spring keeps its transactions by thread, and not by application. */
+    public static void runLambdasThrough(Framework only) {
+        framework = only;
+    }
+
+    @Override
+    public void run(Runnable calls) {
+        var _ = runLambda(false, calls, answering(calls));
+    }
+
     @Override
     public <R extends @Nullable Object> R get(Supplier<R> calls) {
-        return execute(new Options(false, null), calls);
+        return runLambda(false, calls, calls);
     }
 
     @Override
     public <R extends @Nullable Object> R read(Supplier<R> calls) {
-        return execute(new Options(true, null), calls);
+        return runLambda(true, calls, calls);
+    }
+
+    private static Supplier<Boolean> answering(Runnable calls) {
+        return () -> {
+            calls.run();
+            return true;
+        };
+    }
+
+    private <R extends @Nullable Object> R runLambda(boolean readOnly, Object lambda, Supplier<R> calls) {
+        Framework known = framework;
+        return execute(new Options(readOnly, null), known == null ? calls : known.around(lambda, calls));
     }
 
     /** Whether the calling thread runs a handler that the methods of {@code ActorSystem} join. */
@@ -72,7 +105,7 @@ public final class SystemTransactions extends Caller implements Transactions {
                 Duration.ofHours(24), List.of(), KeptValues.typeOf(void.class)));
     }
 
-    private record SystemRequest(Transactions transactions, LambdaRequest of) implements Request {
+    private record SystemRequest(SystemTransactions transactions, LambdaRequest of) implements Request {
 
         @Override
         public Request content(@Nullable Object... values) {
@@ -88,20 +121,18 @@ public final class SystemTransactions extends Caller implements Transactions {
 
         @Override
         public void run(Runnable calls) {
-            var _ = once(of, () -> {
-                calls.run();
-                return calls;
-            });
+            var _ = once(of, calls, answering(calls));
         }
 
         @Override
         public <R> R get(Class<R> answer, Supplier<R> calls) {
             return once(new LambdaRequest(of.operation(), of.id(), of.keep(), of.content(), KeptValues.typeOf(answer)),
-                    calls);
+                    calls, calls);
         }
 
-        private <R> R once(LambdaRequest request, Supplier<R> calls) {
-            return transactions.get(() -> Objects.requireNonNull(OpenTransaction.current()).once(request, calls));
+        private <R> R once(LambdaRequest request, Object lambda, Supplier<R> calls) {
+            return transactions.runLambda(false, lambda,
+                    () -> Objects.requireNonNull(OpenTransaction.current()).once(request, calls));
         }
     }
 

@@ -25,16 +25,22 @@ import io.kay.api.Internal;
  * }</pre>
  *
  * <p>The lambda runs on the caller's thread, and again after a conflict, so it should do nothing but call and send. Its
- * sends, spawns and timers leave with its commit. If it throws, all is undone and the caller gets the exception.
+ * sends, spawns and timers leave with its commit. If it throws, all is undone and the caller gets the exception. Other
+ * threads take no part, not even the forks of a {@code StructuredTaskScope}. In a Spring application with spring-tx,
+ * transactional event listeners, caches and JPA see a lambda as they see a method with {@code @Transactional("kay")}.
  *
  * <p>A nested lambda is a part of the outer transaction, which also decides whether it may change anything. If the nested
  * lambda throws, the outer one can only roll back.
  *
  * <h2>Request ids of methods and lambdas</h2>
  *
- * <p>Each transactional method has its own set of ids, which kay forgets if you rename the method or its class. A
+ * <p>Each transactional method has its own set of ids, and the operation of a lambda names one. A
  * repetition must have equal arguments; a {@code Principal} is compared by its name. The answer must have a type that
  * kay can store.
+ *
+ * <p>If you rename or move such a method or its class, give the old name in {@link io.kay.annotation.Formerly}, or kay
+ * forgets the ids. Each request is then stored under all names, so that the old version knows it too. Remove the
+ * annotation when {@code keep} has passed since the old version last ran. The names of parameters do not count.
  *
  * <p>Requests are instances of the built-in type {@code KayRequest}. kay adds that type if it finds a request id in the
  * class of a bean. Otherwise set {@code kay.transactions.request-ids=true}, or call {@code transactionRequestIds()} on
@@ -44,9 +50,9 @@ import io.kay.api.Internal;
  * <p>A later version may append parameters and add components. A repetition is recognised if each new value equals its
  * {@code @Backfill}, or is absent and has none. Kept answers follow {@code @Formerly} and {@code @Backfill}.
  *
- * <p>A request id uses two of the 256 calls that a transaction may make. Its answer stays until {@code keep} is over,
- * even if the data is erased, and downtime does not count towards that time. If a called handler has a request id of
- * its own, two equal calls of it still take effect once.
+ * <p>A request id uses two of the 256 calls that a transaction may make, and two more for each former name. Its answer
+ * stays until {@code keep} is over, even if the data is erased, and downtime does not count towards that time. If a
+ * called handler has a request id of its own, two equal calls of it still take effect once, with a warning.
  *
  * <h2>Sends, spawns and futures</h2>
  *

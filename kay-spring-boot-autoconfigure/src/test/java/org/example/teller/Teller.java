@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.springframework.transaction.annotation.Propagation;
@@ -52,6 +53,9 @@ class Teller {
 
     @Transactional("kay")
     <T> T intercepted(Supplier<T> work) { return work.get(); }
+
+    @Transactional("kay")
+    <T> void with(T argument, Consumer<T> work) { work.accept(argument); }
 
     @Transactional("kay")
     Slip book(UUID account, @RequestId String request, long cents) {

@@ -3,14 +3,23 @@ package org.example.teller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
@@ -20,6 +29,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import reactor.core.publisher.Mono;
 
 import io.kay.ActorSystem;
+import io.kay.Actors;
 import io.kay.annotation.RequestId;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -115,6 +125,59 @@ class TransactionalSetUpsTests {
         assertThat(heard).hasValue(0);
         runner.withBean(Counter.class).run(context -> context.publishEvent(heard));
         assertThat(heard).hasValue(1);
+    }
+
+    static class Doubtful {
+
+        private Actors<Account> accounts;
+
+        @Transactional
+        void pay() { accounts.of(UUID.randomUUID()).book(1); }
+
+        @Transactional("kay")
+        void upload(InputStream lines) {}
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void theStartWarnsOfWhatMayNotWork(CapturedOutput log) {
+        runner.withBean(Doubtful.class)
+                .run(_ -> assertThat(log).contains("Doubtful.pay does not cover actors",
+                        "Doubtful.upload runs again after a conflict, but its InputStream"));
+    }
+
+    @ConfigurationProperties("payment")
+    static class Settings {
+
+        private String mode = "sandbox";
+
+        public void setMode(String mode) { this.mode = mode; }
+    }
+
+    @EnableConfigurationProperties(Settings.class)
+    static class Gateways {
+
+        @Bean
+        static FactoryBean<Object> gateway(Settings settings, Qualified service) {
+            return new FactoryBean<>() {
+                @Override
+                public Object getObject() { return List.of(settings.mode, AopUtils.isAopProxy(service)); }
+
+                @Override
+                public Class<?> getObjectType() { return List.class; }
+            };
+        }
+    }
+
+    @Test
+    void aFactoryBeanGetsItsSettingsAndProxies() {
+        var application = runner.withUserConfiguration(Gateways.class, Qualified.class)
+                .withPropertyValues("payment.mode=live");
+
+        application.run(context -> assertThat(context.getBean("gateway")).isEqualTo(List.of("live", true)));
+        // Spring's own configuration of transactions makes the factory before its advisor.
+        application.withUserConfiguration(Managed.class)
+                .run(context -> assertThat(context.getBean("gateway")).asString().contains("live"));
     }
 
     record Orders(Transactions transactions) {

@@ -5,8 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -14,39 +24,27 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.junit.jupiter.api.BeforeEach;
+import org.example.teller.Bank.Way;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.aop.framework.Advised;
-import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
-import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
-import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.ui.ExtendedModelMap;
+import org.springframework.ui.Model;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -55,63 +53,36 @@ import io.kay.RequestConflictException;
 import io.kay.engine.SystemTransactions;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
-import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;
 import io.kay.transaction.Transactions;
 
-/** {@code @Transactional("kay")} does the same with and without Spring Boot's own transaction manager. */
+/** The annotation and a lambda do the same, with and without Spring Boot's own transaction manager. */
 @FromTier(Tier.CI)
-@ParameterizedClass(name = "with a DataSource: {0}")
-@ValueSource(booleans = {false, true})
+@ParameterizedClass(name = "{0}")
+@EnumSource(Bank.Sql.class)
 @ExtendWith(OutputCaptureExtension.class)
 class TransactionalTests {
 
-    private static final AtomicInteger INTERCEPTED = new AtomicInteger();
-    private static ConfigurableApplicationContext context;
-
-    @Configuration(proxyBeanMethods = false)
-    @AutoConfigurationPackage
-    @ImportAutoConfiguration({KayAutoConfiguration.class, KayTransactionAutoConfiguration.class,
-            DataSourceTransactionManagerAutoConfiguration.class, TransactionAutoConfiguration.class})
-    @Import({Teller.class, Injected.class})
-    static class Application {}
-
-    @ImportAutoConfiguration(DataSourceAutoConfiguration.class)
-    static class Database {}
-
-    record Injected(@Qualifier("kay") PlatformTransactionManager kays, Optional<PlatformTransactionManager> usual,
-            Optional<TransactionTemplate> template) {}
-
-    @Parameter private boolean database;
-    private final Teller teller = context.getBean(Teller.class);
-    private final Injected injected = context.getBean(Injected.class);
-    private final SystemTransactions transactions = (SystemTransactions) context.getBean(Transactions.class);
-    private final Actors<Account> accounts = context.getBean(ActorSystem.class).actors(Account.class);
+    private final Bank bank;
+    private final boolean database;
+    private final ConfigurableApplicationContext context;
+    private final Teller teller;
+    private final Bank.Injected injected;
+    private final SystemTransactions transactions;
+    private final Actors<Account> accounts;
     private final UUID number = UUID.randomUUID();
-    private final Account ann = accounts.of(number);
-    private final Account bob = accounts.of(UUID.randomUUID());
+    private final Account ann;
+    private final Account bob;
 
-    @BeforeParameterizedClassInvocation
-    static void start(boolean database) {
-        context = new SpringApplicationBuilder(Application.class, database ? Database.class : Application.class)
-                .web(WebApplicationType.NONE)
-                .run("--kay.failures.policy=undo", "--kay.ask.timeout=2m");
-        var inner = new NameMatchMethodPointcutAdvisor((MethodInterceptor) invocation -> {
-            INTERCEPTED.incrementAndGet();
-            return invocation.proceed();
-        });
-        inner.setMappedName("intercepted");
-        ((Advised) context.getBean(Teller.class)).addAdvisor(inner);
-    }
-
-    @AfterParameterizedClassInvocation
-    static void stop() { context.close(); }
-
-    @BeforeEach
-    void reset() {
-        transactions.repeatEach(false);
-        teller.heard().clear();
-        INTERCEPTED.set(0);
+    TransactionalTests(Bank.Sql sql) {
+        bank = Bank.with(sql);
+        database = sql != Bank.Sql.NONE;
+        context = bank.context();
+        teller = bank.teller();
+        injected = context.getBean(Bank.Injected.class);
+        transactions = bank.transactions();
+        accounts = bank.accounts();
+        ann = accounts.of(number);
+        bob = accounts.of(UUID.randomUUID());
     }
 
     private void refusedTransfer() {
@@ -179,12 +150,13 @@ class TransactionalTests {
         assertThat(teller.read(ann::balance)).isEqualTo(1);
     }
 
-    @Test
-    void eachPropagationWorksOrIsRefusedByName() {
+    @ParameterizedTest
+    @EnumSource
+    void eachPropagationWorksOrIsRefusedByName(Way way) {
         for (Propagation propagation : Propagation.values()) {
             String name = propagation.name();
             long before = ann.balance();
-            assertThatThrownBy(() -> teller.run(() -> with(propagation, this::refusedTransfer)))
+            assertThatThrownBy(() -> bank.run(way, () -> with(propagation, this::refusedTransfer)))
                     .hasMessageContaining(name.matches("REQUIRED|SUPPORTS|MANDATORY") ? "Too little" : name);
             assertThatThrownBy(() -> with(propagation, this::refusedTransfer))
                     .hasMessageContaining(propagation == Propagation.MANDATORY ? name : "Too little");
@@ -200,7 +172,7 @@ class TransactionalTests {
         teller.intercepted(() -> ann.book(1));
         teller.lenient(() -> bob.book(runs.getAndIncrement() == 0 ? -1 : 1));
 
-        assertThat(INTERCEPTED).hasValue(2);
+        assertThat(bank.intercepted()).hasValue(2);
         assertThat(List.of(ann.balance(), bob.balance())).containsOnly(1L);
     }
 
@@ -214,17 +186,18 @@ class TransactionalTests {
             teller.heard().add("end");
         });
 
-        assertThat(teller.heard()).containsExactly("end", "undone a", "undone b", "end", "committed a", "committed b");
+        assertThat(teller.heard()).containsExactly("end", "end", "committed a", "committed b");
         assertThat(TransactionSynchronizationManager.isActualTransactionActive()).isFalse();
     }
 
-    @Test
-    void aListenerTakesPartBeforeTheCommitAndHasItsOwnTransactionAfterwards() {
-        assertThatThrownBy(() -> teller.run(() -> {
+    @ParameterizedTest
+    @EnumSource
+    void aListenerTakesPartBeforeTheCommitAndHasItsOwnTransactionAfterwards(Way way) {
+        assertThatThrownBy(() -> bank.run(way, () -> {
             book("vetoed");
             context.publishEvent((Teller.Work) this::refusedTransfer);
         })).hasMessage("Too little");
-        teller.run(() -> {
+        bank.run(way, () -> {
             context.publishEvent((Runnable) () -> book("second"));
             ann.book(10);
         });
@@ -233,10 +206,11 @@ class TransactionalTests {
         assertThat(ann.balance()).isEqualTo(11);
     }
 
-    @Test
-    void rivalsLoseNoUpdateAndEachCommitIsHeardOnce() {
+    @ParameterizedTest
+    @EnumSource
+    void rivalsLoseNoUpdateAndEachCommitIsHeardOnce(Way way) {
         try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
-            IntStream.range(0, 200).mapToObj(i -> CompletableFuture.runAsync(() -> teller.run(() -> {
+            IntStream.range(0, 200).mapToObj(i -> CompletableFuture.runAsync(() -> bank.run(way, () -> {
                 context.publishEvent(new Teller.Booked("x"));
                 List<Account> pair = i % 2 == 0 ? List.of(ann, bob) : List.of(bob, ann);
                 assertThat(pair.getFirst().book(1)).isEqualTo(pair.getLast().book(1));
@@ -245,6 +219,171 @@ class TransactionalTests {
 
         assertThat(ann.balance()).isEqualTo(200);
         assertThat(teller.heard()).filteredOn("committed x"::equals).hasSize(200);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aListenerHearsOnlyHowTheLastRunEnds(Way way) {
+        transactions.repeatEach(true);
+        List<Integer> ends = new ArrayList<>();
+
+        bank.run(way, () -> {
+            book("stored");
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) { ends.add(status); }
+            });
+        });
+        assertThatThrownBy(() -> bank.run(way, () -> {
+            book("refused");
+            refusedTransfer();
+        })).hasMessage("Too little");
+        assertThatThrownBy(() -> teller.late(() -> book("late"))).hasMessageContaining("its timeout");
+
+        assertThat(teller.heard()).containsExactly("committed stored", "undone refused", "undone late");
+        assertThat(ends).containsExactly(TransactionSynchronization.STATUS_UNKNOWN,
+                TransactionSynchronization.STATUS_COMMITTED);
+    }
+
+    @Test
+    void eachKindOfLambdaHasListeners() {
+        Transactions.of(context.getBean(ActorSystem.class)).run(() -> book("run"));
+        transactions.request("book", number).run(() -> book("request"));
+        var _ = transactions.read(() -> {
+            context.publishEvent(new Teller.Booked("read"));
+            return ann.balance();
+        });
+
+        assertThat(teller.heard()).containsExactly("committed run", "committed request", "committed read");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatARunUsesUpFailsOnlyItsRepetition(Way way) {
+        Consumer<Iterator<Long>> pay = amounts -> bank.run(way, () -> {
+            context.publishEvent(new Teller.Booked("all"));
+            amounts.forEachRemaining(ann::book);
+        });
+
+        pay.accept(List.of(1L, 2L).iterator());
+        transactions.repeatEach(true);
+        assertThatThrownBy(() -> pay.accept(List.of(4L).iterator()))
+                .hasMessageContainingAll("cannot be repeated", "Iterator");
+
+        assertThat(ann.balance()).isEqualTo(3);
+        assertThat(teller.heard()).containsExactly("committed all", "undone all");
+    }
+
+    static final class Cart {
+
+        final List<Cart> parts = new ArrayList<>();
+        long cents;
+        transient int hash;
+    }
+
+    record Upload(InputStream content) {}
+
+    private <T> void assertNotRepeated(T argument, Consumer<T> use, String reason) {
+        assertThatThrownBy(() -> teller.with(argument, given -> {
+            ann.book(1);
+            use.accept(given);
+        })).hasMessageContainingAll("Teller.with", "its parameter argument", reason);
+    }
+
+    @Test
+    void aMethodIsRepeatedOnlyWithTheArgumentsThatItWasGiven() {
+        transactions.repeatEach(true);
+        Cart cart = new Cart();
+        cart.parts.addAll(List.of(cart, new Cart()));
+
+        assertNotRepeated(new Upload(InputStream.nullInputStream()), _ -> {}, "InputStream");
+        assertNotRepeated(Map.of("a", new StringReader("")), _ -> {}, "Reader");
+        assertNotRepeated(Stream.of(1), _ -> {}, "Stream");
+        assertNotRepeated(new ArrayDeque<>(List.of(1)), ArrayDeque::poll, "has changed");
+        assertNotRepeated(new HashMap<>(Map.of(1, 2, 2, 1)), map -> map.replaceAll((key, _) -> key), "has changed");
+        assertNotRepeated(ByteBuffer.allocate(2), ByteBuffer::get, "has changed");
+        assertNotRepeated(new long[1], numbers -> numbers[0]++, "has changed");
+        assertNotRepeated(new StringBuilder(), text -> text.append('a'), "has changed");
+        assertNotRepeated(new AtomicInteger(), AtomicInteger::incrementAndGet, "has changed");
+        assertNotRepeated(Optional.of(cart), _ -> cart.parts.getLast().cents++, "has changed");
+        assertThat(ann.balance()).isZero();
+
+        teller.with(List.of(cart, ann, accounts, teller, new ExtendedModelMap(), new byte[1]), given -> {
+            cart.hash++;
+            ((Model) given.get(4)).addAttribute("balance", ann.book(1));
+        });
+        assertThat(ann.balance()).isEqualTo(1);
+    }
+
+    @Test
+    void aLambdaThatEmptiesItsCollectionIsWarnedOfWhenItIsRepeated(CapturedOutput log) {
+        Queue<Long> amounts = new ArrayDeque<>(List.of(1L, 2L));
+        Runnable payNext = () -> ann.book(Objects.requireNonNullElse(amounts.poll(), 0L));
+
+        transactions.run(payNext);
+        assertThat(log).doesNotContain("runs again");
+        transactions.repeatEach(true);
+        transactions.run(payNext);
+
+        assertThat(log).contains("its first run has changed the ArrayDeque");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCacheIsWarnedOfOnlyIfItIsFilledWithin(Way way, CapturedOutput log) {
+        Bank.Rates rates = context.getBean(Bank.Rates.class);
+        Runnable read = way == Way.LAMBDA ? rates::buying : rates::selling;
+
+        read.run();
+        rates.inItsOwnTransaction();
+        bank.run(way, () -> {
+            rates.forget();
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() { read.run(); }
+            });
+        });
+        assertThat(log).doesNotContain("uses a cache");
+        bank.run(way, read);
+        bank.run(way, read);
+
+        assertThat(log).containsOnlyOnce("ing uses a cache within the transaction of " + way.origin);
+    }
+
+    /** {@code StructuredTaskScope} is a preview, which only reflection can use without a compiler option. */
+    private static void fork(Runnable work) {
+        try {
+            Class<?> scopes = Class.forName("java.util.concurrent.StructuredTaskScope");
+            try (var scope = (AutoCloseable) scopes.getMethod("open").invoke(null)) {
+                scopes.getMethod("fork", Runnable.class).invoke(scope, work);
+                scopes.getMethod("join").invoke(scope);
+            }
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aForkTakesNoPartAndMayHaveItsOwnTransaction(Way way) {
+        assertThatThrownBy(() -> bank.run(way, () -> {
+            fork(() -> ann.book(10));
+            fork(() -> bank.run(way, () -> book("fork")));
+            refusedTransfer();
+        })).hasMessage("Too little");
+
+        assertThat(ann.balance()).isEqualTo(11);
+        assertThat(teller.heard()).containsExactly("committed fork");
+    }
+
+    @Test
+    void oneRequestTwiceInATransactionIsWarnedOf(CapturedOutput log) {
+        teller.book(number, "twice", 1);
+        transactions.run(() -> List.of("twice", "other").forEach(request -> teller.book(number, request, 1)));
+        assertThat(log).doesNotContain("request id twice");
+
+        transactions.run(() -> List.of("again", "again").forEach(request -> teller.book(number, request, 1)));
+        assertThat(log).contains("the same request id twice for org.example.teller.Teller.book");
     }
 
     @Test
@@ -272,22 +411,23 @@ class TransactionalTests {
         assertThatThrownBy(() -> teller.unqualified(this::refusedTransfer)).hasMessage("Too little");
 
         assertThat(ann.balance()).isEqualTo(5);
-        assertThat(log).contains(database ? "Account.book is not part of the transaction of org.example.teller.Teller"
-                : "Teller.unqualified does not cover actors");
+        assertThat(log.getAll().contains("Account.book is not part of the transaction of org.example.teller.Teller"))
+                .isEqualTo(database);
         assertThat(List.of(injected.usual().isPresent(), injected.template().isPresent())).containsOnly(database);
     }
 
-    @Test
-    void onlyAChangeUnderAnotherManagerIsWarnedOfOnceForEachPlace(CapturedOutput log) {
+    @ParameterizedTest
+    @EnumSource
+    void onlyAChangeUnderAnotherManagerIsWarnedOfOnceForEachPlace(Way way, CapturedOutput log) {
         for (int i = 0; i < 2; i++) {
-            teller.run(() -> ann.book(1));
+            bank.run(way, () -> ann.book(1));
             teller.unqualified(() -> {
                 ann.balance();
                 var _ = accounts.message(account -> account.book(1));
                 context.publishEvent((Runnable) () -> ann.book(1));
                 ann.note("asked");
                 accounts.send(number, account -> account.note("sent"));
-                teller.run(() -> ann.note("in kay's transaction"));
+                bank.run(way, () -> ann.note("in kay's transaction"));
             });
         }
 
@@ -295,22 +435,23 @@ class TransactionalTests {
                 .allMatch(line -> line.contains("Account.note"));
     }
 
-    @Test
-    void sqlKeepsItsOwnTransactionsAndGivesItsConnectionsBack() {
+    @ParameterizedTest
+    @EnumSource
+    void sqlKeepsItsOwnTransactionsAndGivesItsConnectionsBack(Way way) {
         assumeTrue(database);
         HikariDataSource pool = context.getBean(HikariDataSource.class);
         JdbcTemplate sql = new JdbcTemplate(pool);
-        sql.execute("create table slip (id int)");
+        sql.execute("drop table if exists slip; create table slip (id int)");
 
         assertThatThrownBy(() -> teller.unqualified(() -> {
             context.publishEvent(new Teller.Booked("sql"));
-            teller.run(() -> book("kay"));
+            bank.run(way, () -> book("kay"));
             sql.update("insert into slip values (1)");
             throw new RefusedException("No");
         })).hasMessage("No");
-        teller.run(() -> {
+        bank.run(way, () -> {
             sql.update("insert into slip values (2)");
-            teller.unqualified(() -> teller.run(() -> sql.update("insert into slip values (3)")));
+            teller.unqualified(() -> bank.run(way, () -> sql.update("insert into slip values (3)")));
         });
 
         assertThat(teller.heard()).containsExactly("committed kay", "undone sql");

@@ -39,10 +39,31 @@ record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartIn
                         throw TransactionalMethod.refusal(name, "is private or static, so no proxy sees its calls."
                                 + " Annotate the method that other beans call, or use the bean Transactions");
                     }
-                } else if (TransactionalMethod.of(method, type, attributes).isEmpty()) {
+                    continue;
+                }
+                TransactionalMethod kays = TransactionalMethod.of(method, type, attributes, beans).orElse(null);
+                if (kays != null) {
+                    warn(kays, method);
+                } else {
                     TransactionAttribute other = attributes.getTransactionAttribute(method, type);
                     warn(name, method, !hasOtherManager && other != null && !other.isReadOnly() && holdsActors(type));
                 }
+            }
+        }
+    }
+
+    private static void warn(TransactionalMethod kays, Method method) {
+        TransactionalMethod.Request request = kays.request();
+        if (request != null) {
+            request.former()
+                    .ignored()
+                    .forEach(why -> logger.warn("A @Formerly of " + kays.name() + " has no effect, as " + why));
+        }
+        for (Class<?> parameter : method.getParameterTypes()) {
+            if (KayTransactionManager.needsTransaction(kays.attribute()) && (Inputs.usedUpAs(parameter) != null
+                    || parameter.getName().matches("jakarta\\.servlet\\..*(Request|Response)"))) {
+                logger.warn(kays.name() + " runs again after a conflict, but its " + parameter.getSimpleName() + " can"
+                        + " be read or written only once. Do that outside the transaction, and pass the values");
             }
         }
     }

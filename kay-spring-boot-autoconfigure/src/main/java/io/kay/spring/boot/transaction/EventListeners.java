@@ -4,6 +4,8 @@ import java.lang.reflect.Method;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -19,11 +21,13 @@ import org.springframework.util.function.SingletonSupplier;
  * no manager. So an event from outside any transaction is dropped, as with a DataSource, only if all transactional
  * methods are kay's.
  */
-final class EventListeners extends RestrictedTransactionalEventListenerFactory {
+final class EventListeners extends RestrictedTransactionalEventListenerFactory implements BeanFactoryAware {
 
-    private final Supplier<Boolean> allAreKays;
+    private Supplier<Boolean> allAreKays = () -> false;
 
-    EventListeners(ConfigurableListableBeanFactory beans) {
+    @Override
+    public void setBeanFactory(BeanFactory factory) {
+        var beans = (ConfigurableListableBeanFactory) factory;
         var attributes = new AnnotationTransactionAttributeSource(false);
         this.allAreKays = SingletonSupplier.of(() -> BeanClasses.of(beans)
                 .stream()

@@ -2,10 +2,13 @@ package io.kay.spring.boot.transaction;
 
 import java.util.Optional;
 
+import jakarta.persistence.EntityManagerFactory;
 import org.aopalliance.intercept.MethodInvocation;
+import org.hibernate.Session;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -16,12 +19,16 @@ import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvisor;
+import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.annotation.Role;
+import org.springframework.context.support.ApplicationObjectSupport;
 import org.springframework.core.Ordered;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.core.env.Environment;
@@ -34,10 +41,14 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 import io.kay.ActorSystem;
+import io.kay.engine.SystemTransactions;
 
 /**
  * Auto-configuration for {@code @Transactional("kay")}. It comes last, so that no other one takes kay's manager for the
  * application's.
+ *
+ * <p>The static beans are made before the post-processors are in place, and so take no parameters. To resolve one, Spring
+ * would make each {@code FactoryBean} of the application, whose settings would then never be bound.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration")
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
@@ -63,19 +74,28 @@ public final class KayTransactionAutoConfiguration {
     }
 
     @Bean
-    static AdvisorExtension kayTransactionAdvisorExtension(ApplicationContext context) {
-        return new AdvisorExtension(context);
+    SmartInitializingSingleton kayTransactionalLambdas() {
+        return () -> SystemTransactions.runLambdasThrough(Synchronizations::around);
+    }
+
+    @Bean
+    static AdvisorExtension kayTransactionAdvisorExtension() {
+        return new AdvisorExtension();
     }
 
     /** Teaches Spring's advisor kay's methods, so that they keep its order among the interceptors, and its rules. */
-    record AdvisorExtension(ApplicationContext context) implements BeanPostProcessor, PriorityOrdered {
+    static final class AdvisorExtension extends ApplicationObjectSupport implements BeanPostProcessor, PriorityOrdered {
 
         @Override
         public Object postProcessAfterInitialization(Object bean, String name) {
             if (bean instanceof BeanFactoryTransactionAttributeSourceAdvisor advisor
                     && advisor.getAdviceBeanName() == null && advisor.getAdvice() instanceof TransactionInterceptor own
                     && !(own instanceof MethodTransactions) && own.getTransactionAttributeSource() != null) {
-                advisor.setAdvice(new MethodTransactions(own.getTransactionAttributeSource(), own, context));
+                advisor.setAdvice(
+                        new MethodTransactions(own.getTransactionAttributeSource(), own, obtainApplicationContext()));
+            } else if (bean instanceof BeanFactoryCacheOperationSourceAdvisor advisor
+                    && advisor.getAdviceBeanName() == null && advisor.getAdvice() instanceof CacheInterceptor own) {
+                advisor.setAdvice(new CacheWarning(own));
             }
             return bean;
         }
@@ -96,23 +116,43 @@ public final class KayTransactionAutoConfiguration {
 
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static Advisor kayTransactionAdvisor(ApplicationContext context, Environment environment) {
-            var all = new AnnotationTransactionAttributeSource(false);
-            all.setEmbeddedValueResolver(environment::resolvePlaceholders);
-            TransactionAttributeSource kays = (method, type) -> Optional
-                    .ofNullable(all.getTransactionAttribute(method, type))
-                    .filter(MethodTransactions::isOfKay)
-                    .orElse(null);
-            var advisor = new BeanFactoryTransactionAttributeSourceAdvisor();
-            advisor.setTransactionAttributeSource(kays);
-            advisor.setAdvice(new MethodTransactions(kays, MethodInvocation::proceed, context));
-            return advisor;
+        static Advisor kayTransactionAdvisor() {
+            return new KaysAdvisor();
         }
 
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static EventListeners kayTransactionalEventListeners(ConfigurableListableBeanFactory beans) {
-            return new EventListeners(beans);
+        static EventListeners kayTransactionalEventListeners() {
+            return new EventListeners();
+        }
+    }
+
+    @SuppressWarnings("serial") // it is never serialized
+    static final class KaysAdvisor extends BeanFactoryTransactionAttributeSourceAdvisor
+            implements ApplicationContextAware {
+
+        @Override
+        public void setApplicationContext(ApplicationContext context) {
+            var all = new AnnotationTransactionAttributeSource(false);
+            all.setEmbeddedValueResolver(context.getEnvironment()::resolvePlaceholders);
+            TransactionAttributeSource kays = (method, type) -> Optional
+                    .ofNullable(all.getTransactionAttribute(method, type))
+                    .filter(MethodTransactions::isOfKay)
+                    .orElse(null);
+            setTransactionAttributeSource(kays);
+            setAdvice(new MethodTransactions(kays, MethodInvocation::proceed, context));
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(Session.class)
+    static class WithHibernate {
+
+        WithHibernate() {}
+
+        @Bean
+        EntityEvents kayEntityEvents(ObjectProvider<EntityManagerFactory> factories) {
+            return new EntityEvents(factories);
         }
     }
 

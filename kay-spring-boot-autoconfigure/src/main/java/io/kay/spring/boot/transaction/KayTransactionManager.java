@@ -65,7 +65,7 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
         TransactionDefinition definition = given == null ? TransactionDefinition.withDefaults() : given;
         String name = Objects.requireNonNullElse(definition.getName(), "TransactionTemplate");
         requireIsolation(definition, name);
-        return (T) run(definition, name, callback::doInTransaction);
+        return (T) run(definition, name, () -> Inputs.ofLambda(callback), callback::doInTransaction);
     }
 
     static void requireIsolation(TransactionDefinition definition, String name) {
@@ -78,7 +78,8 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
 
     /** Runs code as its definition says. Whatever that throws passes unchanged, even if it is checked. */
     @Nullable
-    Object run(TransactionDefinition definition, String name, Function<Scope, @Nullable Object> code) {
+    Object run(TransactionDefinition definition, String name, Supplier<Inputs> given,
+            Function<Scope, @Nullable Object> code) {
         boolean outermost = OpenTransaction.current() == null;
         requirePropagation(definition, name, outermost);
         if (outermost && !needsTransaction(definition)) {
@@ -86,9 +87,10 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
         }
         var options = new OpenTransaction.Options(definition.isReadOnly(),
                 definition.getTimeout() < 0 ? null : Duration.ofSeconds(definition.getTimeout()));
+        Inputs inputs = outermost ? given.get() : Inputs.NESTED;
         Outcome outcome;
         try {
-            outcome = transactions.get().execute(options, () -> attempt(name, outermost, code));
+            outcome = transactions.get().execute(options, () -> attempt(name, outermost, inputs, code));
         } catch (Undo undo) {
             return undo.result;
         }
@@ -98,12 +100,13 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
         return outcome.result;
     }
 
-    private static Outcome attempt(String name, boolean outermost, Function<Scope, @Nullable Object> code) {
+    private static Outcome attempt(String name, boolean outermost, Inputs inputs,
+            Function<Scope, @Nullable Object> code) {
         OpenTransaction open = Objects.requireNonNull(OpenTransaction.current());
         Scope scope = new Scope(name, open, outermost);
         Outcome outcome;
         try {
-            outcome = new Outcome(Synchronizations.of(open, name).bound(() -> code.apply(scope)), null);
+            outcome = new Outcome(Synchronizations.of(open, name, inputs).bound(() -> code.apply(scope)), null);
         } catch (Throwable thrown) { // any of them: the rollback rules have decided
             if (!scope.commitsDespiteException || scope.isLocalRollbackOnly()) {
                 throw thrown;

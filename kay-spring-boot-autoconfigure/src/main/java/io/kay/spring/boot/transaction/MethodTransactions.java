@@ -11,7 +11,9 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.MethodClassKey;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -23,7 +25,7 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.function.SingletonSupplier;
 
-import io.kay.turn.Suspended;
+import io.kay.plain.OpenTransaction;
 
 /**
  * Takes the place of Spring's interceptor for the methods with {@code @Transactional("kay")}, and leaves all others to
@@ -57,16 +59,19 @@ final class MethodTransactions extends TransactionInterceptor {
 
     private final TransactionAttributeSource attributes;
     private final MethodInterceptor others;
+    private final ConfigurableListableBeanFactory beans;
     private final Supplier<KayTransactionManager> manager;
     private final Map<MethodClassKey, Optional<TransactionalMethod>> methods = new ConcurrentHashMap<>();
 
     MethodTransactions(TransactionAttributeSource attributes, MethodInterceptor others, ApplicationContext context) {
         this.attributes = attributes;
         this.others = others;
+        this.beans = ((ConfigurableApplicationContext) context).getBeanFactory();
         this.manager = SingletonSupplier.of(() -> context.getBean(BeanClasses.MANAGER, KayTransactionManager.class));
         setTransactionAttributeSource(attributes);
         setApplicationEventPublisher(event -> {
-            if (!(event instanceof MethodRollbackEvent rollback && rollback.getFailure() instanceof Suspended)) {
+            OpenTransaction open = OpenTransaction.current();
+            if (!(event instanceof MethodRollbackEvent && open != null && open.hasSetback())) {
                 context.publishEvent(event);
             }
         });
@@ -83,14 +88,16 @@ final class MethodTransactions extends TransactionInterceptor {
         Class<?> type = bean == null ? called.getDeclaringClass() : AopUtils.getTargetClass(bean);
         TransactionalMethod method = methods
                 .computeIfAbsent(new MethodClassKey(called, type),
-                        _ -> TransactionalMethod.of(called, type, attributes))
+                        _ -> TransactionalMethod.of(called, type, attributes, beans))
                 .orElse(null);
         if (method == null) {
             return others.invoke(invocation);
         }
         return manager.get()
-                .run(method.attribute(), method.name(), scope -> method.once(invocation.getArguments(),
-                        () -> proceed((ProxyMethodInvocation) invocation, scope)));
+                .run(method.attribute(), method.name(),
+                        () -> Inputs.ofMethod(method.name(), called, type, invocation.getArguments()),
+                        scope -> method.once(invocation.getArguments(),
+                                () -> proceed((ProxyMethodInvocation) invocation, scope)));
     }
 
     private @Nullable Object proceed(ProxyMethodInvocation invocation, Scope scope) {

@@ -20,26 +20,41 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
+import org.springframework.util.ClassUtils;
 
 import io.kay.plain.OpenTransaction;
 
 /**
- * Spring's callbacks for one attempt, such as those of {@code @TransactionalEventListener}. The attempt may be that of a
- * lambda, which outlasts the methods that it calls. So the callbacks are bound to the thread only while such a method
- * runs, and are kept here in between. The attempt's thread only.
+ * Spring's callbacks for one attempt, such as those of {@code @TransactionalEventListener}. They are bound to the thread
+ * while its method, its lambda or they themselves run, and are kept here in between. So no JDBC connection is held during
+ * the commit. The attempt's thread only.
  */
 final class Synchronizations implements OpenTransaction.Listener {
 
     /** Begins the name of each transaction that kay has begun, also for a listener's SQL. */
     static final String PREFIX = "kay ";
 
+    private static final boolean HIBERNATE =
+            ClassUtils.isPresent("org.hibernate.Session", Synchronizations.class.getClassLoader());
+    private static final String OF_EVENTS = TransactionalEventListener.class.getPackageName();
+    /** Unlike Spring's own marks, it stays while a transaction of another manager runs within kay's. */
+    private static final ThreadLocal<@Nullable Synchronizations> CURRENT = new ThreadLocal<>();
+
+    /** Null without Hibernate. */
+    final @Nullable Entities entities;
+
+    private final OpenTransaction attempt;
+    private final String origin;
     private final String name;
     private final boolean readOnly;
+    private final Inputs inputs;
     private final @Nullable String foreign = ForeignTransactions.current();
     private final List<TransactionSynchronization> kept = new ArrayList<>();
     private int bindings;
+    private boolean ended;
 
     /** What Spring knows of a thread's transaction. The callbacks are null if it takes none. */
     private record Binding(@Nullable List<TransactionSynchronization> callbacks, @Nullable String name,
@@ -71,18 +86,47 @@ final class Synchronizations implements OpenTransaction.Listener {
         }
     }
 
-    private Synchronizations(String name, boolean readOnly) {
-        this.name = PREFIX + name;
-        this.readOnly = readOnly;
+    private Synchronizations(OpenTransaction attempt, String origin, Inputs inputs) {
+        this.attempt = attempt;
+        this.origin = origin;
+        this.name = PREFIX + origin;
+        this.readOnly = attempt.isReadOnly();
+        this.inputs = inputs;
+        this.entities = HIBERNATE ? new Entities(origin) : null;
+        if (entities != null) {
+            kept.addAll(entities.adoptOpenSessions());
+        }
     }
 
-    static Synchronizations of(OpenTransaction attempt, String name) {
+    /** The outermost method or lambda comes first, so its name and inputs count. */
+    static Synchronizations of(OpenTransaction attempt, String name, Inputs inputs) {
         if (attempt.listener() instanceof Synchronizations known) {
             return known;
         }
-        Synchronizations first = new Synchronizations(name, attempt.isReadOnly());
+        Synchronizations first = new Synchronizations(attempt, name, inputs);
         attempt.listen(first);
         return first;
+    }
+
+    /** Gives the runs of a lambda of {@code Transactions} what those of a method have. */
+    static <R extends @Nullable Object> Supplier<R> around(Object lambda, Supplier<R> calls) {
+        Inputs inputs = OpenTransaction.current() == null ? Inputs.ofLambda(lambda) : Inputs.NESTED;
+        return () -> of(Objects.requireNonNull(OpenTransaction.current()), "a lambda of Transactions", inputs)
+                .bound(calls);
+    }
+
+    /** Those of the attempt whose code or callbacks the thread runs; null if there is none. */
+    static @Nullable Synchronizations current() {
+        return CURRENT.get();
+    }
+
+    /** The outermost method or lambda, for messages. */
+    String origin() {
+        return origin;
+    }
+
+    boolean hasEnded() {
+        return ended;
     }
 
     /** The name of another manager's transaction around this one; null if there is none. */
@@ -97,6 +141,8 @@ final class Synchronizations implements OpenTransaction.Listener {
             return code.get();
         }
         Binding outer = Binding.suspend();
+        Synchronizations around = CURRENT.get();
+        CURRENT.set(this);
         bindings++;
         try {
             Binding own = new Binding(List.copyOf(kept), name, readOnly, null, true);
@@ -105,6 +151,7 @@ final class Synchronizations implements OpenTransaction.Listener {
             return code.get();
         } finally {
             bindings--;
+            CURRENT.set(around);
             try {
                 kept.addAll(0, Objects.requireNonNullElse(Binding.suspend().callbacks, List.of()));
             } finally {
@@ -119,14 +166,30 @@ final class Synchronizations implements OpenTransaction.Listener {
     @Override
     public void beforeCommit() {
         trigger(() -> TransactionSynchronizationUtils.triggerBeforeCommit(readOnly));
+        if (entities != null) {
+            entities.warnOfChanges(attempt.warnings());
+        }
     }
 
     @Override
+    public void beforeRepetition() {
+        inputs.requireRepeatable(attempt.warnings());
+    }
+
+    /**
+     * A run that is repeated is no rollback of the transaction, so its events are dropped. Other callbacks must release
+     * their resources, and hear that the outcome is not known.
+     */
+    @Override
     public void ended(OpenTransaction.End end) {
+        ended = true;
+        if (end == OpenTransaction.End.REPEATED) {
+            kept.removeIf(callback -> callback.getClass().getPackageName().equals(OF_EVENTS));
+        }
         int status = switch (end) {
             case COMMITTED -> TransactionSynchronization.STATUS_COMMITTED;
-            case ROLLED_BACK, REPEATED -> TransactionSynchronization.STATUS_ROLLED_BACK;
-            case UNKNOWN -> TransactionSynchronization.STATUS_UNKNOWN;
+            case ROLLED_BACK -> TransactionSynchronization.STATUS_ROLLED_BACK;
+            case REPEATED, UNKNOWN -> TransactionSynchronization.STATUS_UNKNOWN;
         };
         trigger(() -> {
             try {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -40,10 +41,12 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
 
     private static final Set<Class<?>> ID_TYPES = Set.of(String.class, UUID.class, long.class, Long.class);
 
-    record Request(int parameter, Duration keep, ValueType answer, List<Optional<Backfill>> backfills) {}
+    record Request(int parameter, Duration keep, ValueType answer, List<Optional<Backfill>> backfills,
+            FormerOperations former) {}
 
     /** Is empty for a method of another manager or of none, and throws for one that cannot work. */
-    static Optional<TransactionalMethod> of(Method called, Class<?> type, TransactionAttributeSource attributes) {
+    static Optional<TransactionalMethod> of(Method called, Class<?> type, TransactionAttributeSource attributes,
+            ConfigurableListableBeanFactory beans) {
         TransactionAttribute attribute = attributes.getTransactionAttribute(called, type);
         if (attribute == null || !MethodTransactions.isOfKay(attribute)) {
             return Optional.empty();
@@ -65,10 +68,13 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
         } else if (attribute.isReadOnly() || !KayTransactionManager.needsTransaction(attribute)) {
             throw refusal(name, "cannot store its @RequestId; remove readOnly and the propagation, or the @RequestId");
         }
-        return Optional.of(new TransactionalMethod(name, attribute, request(name, method, type, ids.getFirst())));
+        Request request = request(name, method, type, ids.getFirst(),
+                FormerOperations.of(method, ClassUtils.getUserClass(type), beans));
+        return Optional.of(new TransactionalMethod(name, attribute, request));
     }
 
-    private static Request request(String name, Method method, Class<?> type, MethodParameter id) {
+    private static Request request(String name, Method method, Class<?> type, MethodParameter id,
+            FormerOperations former) {
         for (Class<?> parameter : method.getParameterTypes()) {
             if (!Principal.class.isAssignableFrom(parameter)
                     && parameter.getName()
@@ -86,7 +92,8 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
         return new Request(id.getParameterIndex(), DurationStyle.detectAndParse(keep), answer,
                 Stream.of(method.getParameters())
                         .map(parameter -> Optional.ofNullable(parameter.getAnnotation(Backfill.class)))
-                        .toList());
+                        .toList(),
+                former);
     }
 
     static IllegalStateException refusal(String name, String problem) {
@@ -109,6 +116,7 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
         }
         Object id = arguments[request.parameter];
         return Objects.requireNonNull(OpenTransaction.current())
-                .once(new LambdaRequest(name, id == null ? "" : id, request.keep, content, request.answer), method);
+                .once(new LambdaRequest(name, request.former.names(), id == null ? "" : id, request.keep, content,
+                        request.answer), method);
     }
 }

@@ -1,0 +1,169 @@
+package org.example.teller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+import com.zaxxer.hikari.HikariDataSource;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.TransactionRequiredException;
+import org.example.teller.Bank.Way;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.context.request.ServletWebRequest;
+import org.springframework.web.context.request.WebRequest;
+import org.springframework.web.context.request.WebRequestInterceptor;
+
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+/** JPA's changes within kay's transaction are written, refused or warned of. */
+@FromTier(Tier.CI)
+@ParameterizedClass(name = "{0}, open in view: {1}")
+@CsvSource({"ANNOTATION, false", "ANNOTATION, true", "LAMBDA, false", "LAMBDA, true"})
+@ExtendWith(OutputCaptureExtension.class)
+class EntityTests {
+
+    private static final String WARNING = "The JPA entity org.example.teller.Invoice was changed in ";
+
+    @Parameter(0) private Way way;
+    @Parameter(1) private boolean openInView;
+    private final Bank bank = Bank.with(Bank.Sql.JPA);
+    private final EntityManager entities = bank.context().getBean("entityManager", EntityManager.class);
+    private final TransactionTemplate jpa = bank.context().getBean(TransactionTemplate.class);
+    private final HikariDataSource pool = bank.context().getBean(HikariDataSource.class);
+    private final JdbcTemplate sql = new JdbcTemplate(pool);
+    private final WebRequestInterceptor view = bank.context().getBean(WebRequestInterceptor.class);
+    private final WebRequest request = new ServletWebRequest(new MockHttpServletRequest());
+    private final Account ann = bank.accounts().of(UUID.randomUUID());
+    private final UUID id = jpa.execute(_ -> entities.merge(new Invoice())).id;
+
+    @BeforeEach
+    void beginRequest() throws Exception {
+        if (openInView) {
+            view.preHandle(request);
+        }
+    }
+
+    @AfterEach
+    void allIsReleased() throws Exception {
+        if (openInView) {
+            view.afterCompletion(request, null);
+        }
+        assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+        assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+    }
+
+    private Invoice find() { return entities.find(Invoice.class, id); }
+
+    private Invoice query() {
+        return entities.createQuery("from Invoice where id = ?1", Invoice.class).setParameter(1, id).getSingleResult();
+    }
+
+    private long stored() { return sql.queryForObject("select cents from Invoice where id = ?", Long.class, id); }
+
+    @Test
+    void aWriteWithoutATransactionOfJpaIsRefused() {
+        for (Runnable write : List.<Runnable>of(() -> entities.persist(new Invoice()),
+                () -> entities.merge(new Invoice()), () -> entities.remove(find()))) {
+            assertThatThrownBy(() -> bank.run(way, () -> {
+                ann.book(1);
+                write.run();
+            })).isInstanceOf(TransactionRequiredException.class).hasMessageContainingAll(way.origin, "@Transactional");
+        }
+
+        assertThat(ann.balance()).isZero();
+    }
+
+    @Test
+    void aChangeThatNobodyWritesIsWarnedOf(CapturedOutput log) {
+        List<Runnable> changes = List.of(() -> find().cents++, () -> query().lines.add("plum"),
+                () -> find().parts.add(new Invoice()), () -> find().correction = new Invoice(),
+                () -> jpa.execute(_ -> find()).cents++, () -> jpa.execute(_ -> entities.merge(new Invoice())).cents++,
+                () -> assertThat(++find().cents).isEqualTo(find().cents));
+
+        for (int i = 0; i < changes.size(); i++) {
+            entities.clear();
+            bank.forgetWarnings();
+            bank.run(way, changes.get(i));
+            assertThat(log.getAll().lines().filter(line -> line.contains(WARNING + way.origin))).hasSize(i + 1);
+        }
+        assertThat(stored()).isZero();
+    }
+
+    @Test
+    void anEntityFromBeforeCountsOnlyIfItIsManagedAndChangedWithin(CapturedOutput log) {
+        Invoice invoice = find();
+        invoice.cents++;
+
+        bank.run(way, () -> assertThat(find().cents).isEqualTo(openInView ? 1 : 0));
+        assertThat(log).doesNotContain(WARNING);
+        bank.run(way, () -> invoice.cents++);
+        assertThat(log.getAll().contains(WARNING)).isEqualTo(openInView);
+    }
+
+    @Test
+    void whatATransactionOfJpaWritesGetsNoWarning(CapturedOutput log) {
+        bank.run(way, () -> jpa.executeWithoutResult(_ -> {
+            find().cents += 1;
+            find().lines = new ArrayList<>(List.of("plum"));
+            entities.persist(new Invoice());
+        }));
+        bank.run(way, () -> {
+            Invoice invoice = find();
+            invoice.cents += 2;
+            invoice.lines.add("fig");
+            jpa.execute(_ -> entities.merge(invoice));
+        });
+        entities.clear();
+        jpa.executeWithoutResult(_ -> bank.run(way, () -> {
+            find().cents += 4;
+            entities.persist(new Invoice());
+        }));
+
+        assertThat(stored()).isEqualTo(7);
+        assertThat(log).doesNotContain(WARNING);
+    }
+
+    @Test
+    void aRepetitionDoesNotFindTheChangesOfTheFirstRun() {
+        bank.transactions().repeatEach(true);
+        List<Long> seen = new ArrayList<>();
+
+        bank.run(way, () -> seen.add(find().cents++));
+
+        assertThat(seen).containsExactly(0L, 0L);
+    }
+
+    @Test
+    void aReadSeesWhatWasWrittenSinceTheLastOne(CapturedOutput log) {
+        bank.run(way, () -> {
+            Invoice first = query();
+            jpa.executeWithoutResult(_ -> find().cents = 5);
+            assertThat(query().cents).isEqualTo(5);
+
+            sql.update("update Invoice set cents = 6 where id = ?", id);
+            assertThat(find().cents).isEqualTo(6);
+            assertThat(first.lines).containsExactly("pear");
+
+            jpa.executeWithoutResult(_ -> entities.remove(find()));
+            assertThat(find()).isNull();
+        });
+
+        assertThat(log).doesNotContain(WARNING);
+    }
+}

@@ -227,6 +227,22 @@ class IncidentTests {
     }
 
     @Test
+    void anErasureRefusesATransactionThatWouldMissTheNewestRows() {
+        TransactionTemplate own = new TransactionTemplate(context.getBean(TransactionTemplate.class).getTransactionManager());
+        deliver(death("ike", Instant.now()));
+
+        for (String isolation : List.of("repeatable read", "serializable")) {
+            own.executeWithoutResult(_ -> {
+                sql.execute("set transaction isolation level " + isolation);
+                assertThatThrownBy(() -> history.erase(Purse.class, "ike")).isInstanceOf(IllegalStateException.class)
+                        .hasMessageContaining("READ_COMMITTED");
+            });
+        }
+
+        assertThat(own.<Integer>execute(_ -> history.erase(Purse.class, "ike"))).isOne();
+    }
+
+    @Test
     void aClockThatIsAheadBringsNoErasedDeathBack() {
         history.erase(Purse.class, "ida");
         deliver(death("ida", Instant.now().plusSeconds(1)));

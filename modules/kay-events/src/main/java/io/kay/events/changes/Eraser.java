@@ -28,6 +28,11 @@ record Eraser(HistoryTable table, EventsRuntime runtime, Supplier<Lanes> lanes) 
         if (runtime.isReadOnly()) {
             throw new IllegalStateException("With kay.read-only no history is erased; do that in the running service");
         }
+        if (table.isInSnapshotOfCaller()) {
+            throw new IllegalStateException("The history of this " + type.name() + " was not erased, as a transaction"
+                    + " with the isolation repeatable read or serializable does not see its newest rows. Use"
+                    + " Isolation.READ_COMMITTED, or erase after that transaction");
+        }
         if (!table.schema().isCurrent()) {
             return eraseWithoutTombstone(type.name(), name);
         }

@@ -1,5 +1,6 @@
 package io.kay.events.changes;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -101,6 +103,13 @@ final class HistoryTable {
             return RecordedType.nameOf(List.of(key.parts(address.key())));
         }
         return recipient.toString();
+    }
+
+    /** Whether the caller's transaction reads from one snapshot, and so misses the rows that were written since. */
+    boolean isInSnapshotOfCaller() {
+        ConnectionCallback<Boolean> stricter =
+                connection -> connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
+        return transaction.execute(status -> !status.isNewTransaction() && jdbc.execute(stricter));
     }
 
     int delete(String type, String instance) {

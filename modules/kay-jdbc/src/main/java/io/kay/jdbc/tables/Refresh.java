@@ -57,6 +57,9 @@ final class Refresh implements AutoCloseable {
         sql.connection().setAutoCommit(false);
         sql.execute("set transaction isolation level read committed; set local statement_timeout = 0;"
                 + " set local idle_in_transaction_session_timeout = 0; set local jit = off");
+        if (sql.connection().getMetaData().getDatabaseMajorVersion() >= 17) {
+            sql.execute("set local transaction_timeout = 0");
+        }
         searchPath = sql.texts("show search_path").getFirst();
         sql.execute("set local search_path = pg_catalog");
         if (!sql.holds("pg_try_advisory_xact_lock(hashtext('kay.tables'), hashtext(?))", schema)) {

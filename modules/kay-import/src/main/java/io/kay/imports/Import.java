@@ -62,8 +62,9 @@ import io.kay.imports.read.Shown;
  * lines with content precede the header. Checking keys takes 24 bytes for each row in {@code java.io.tmpdir}, and a
  * stream is copied to a private file there first.
  *
- * <p>In CSV, {@code ""} is absent for an {@code Optional<String>}. A record or class that may be null is null if all
- * its cells are empty. If a field without a column has an initial value that varies, such as the present time, a mended
+ * <p>In CSV, {@code ""} is absent for an {@code Optional<String>}, and in a file whose cells all have quotes, the
+ * header's too. A record or class that may be null is null if all its cells are empty.
+ * If a field without a column has an initial value that varies, such as the present time, a mended
  * file no longer fits the rows that kay remembers. For a {@code LocalDateTime}, a time with an offset needs the option
  * {@code zone}, and is converted to it. A {@code Date} drops what is finer than a millisecond.
  */

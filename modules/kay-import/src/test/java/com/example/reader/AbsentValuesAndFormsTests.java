@@ -82,6 +82,19 @@ class AbsentValuesAndFormsTests {
     }
 
     @Test
+    void aFileThatQuotesAllCellsHasNoEmptyText() {
+        String quoted = "\"number\",\"text\"\n\"1\",\"\"\n";
+        Note absent = new Note(1, null, null, Optional.empty());
+        Note empty = new Note(1, "", null, Optional.empty());
+
+        assertThat(Read.of(Note.class, quoted).all()).containsExactly(absent);
+        assertThat(Read.of(Note.class, quoted + "\"1\",\n").all()).containsExactly(empty, absent);
+        assertThat(Read.of(Note.class, "number,text\n\"1\",\"\"\n").all()).containsExactly(empty);
+        assertThat(Read.of(Note.class, quoted + "\"2\",\"b\"\n".repeat(40_000) + "\"3\",\n").problem())
+                .contains("first without quotes", "line 2");
+    }
+
+    @Test
     void eachFormatTellsNullFromAnEmptyText() {
         Note absent = new Note(1, null, null, Optional.empty());
         List<Note> notes = List.of(absent, new Note(2, "", null, Optional.empty()));

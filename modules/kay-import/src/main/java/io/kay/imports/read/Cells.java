@@ -53,6 +53,12 @@ final class Cells extends CsvCallbackHandler<Cells> {
         return quoted.get(column);
     }
 
+    /** Returns the first of some columns whose cell has no quotes, or -1. */
+    int firstWithoutQuotes(int columns) {
+        int column = quoted.nextClearBit(0);
+        return column < Math.min(columns, texts.size()) ? column : -1;
+    }
+
     /** Returns the first cell from this column on that is an empty text and not a missing value, or -1. */
     int nextEmptyText(int column) {
         return emptyTexts.nextSetBit(column);

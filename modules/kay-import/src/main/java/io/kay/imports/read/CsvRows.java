@@ -46,6 +46,10 @@ final class CsvRows<B> implements RowReader<B> {
     /** Whether a row that ends with a value in the last column is right, however many empty cells follow. */
     private final boolean endsWithValue;
     private final int[] unnamed;
+    /** Whether each cell so far has had quotes. The program that has written such a file has only "" for no value. */
+    private boolean quotesAll;
+    /** The first line in which "" was therefore read as no value, although it could be an empty text; 0 if none. */
+    private long firstAbsentText;
 
     CsvRows(FileText text, Births<B> births, Header header) throws IOException {
         this.text = text;
@@ -60,6 +64,7 @@ final class CsvRows<B> implements RowReader<B> {
         advance();
         names = cells.texts.stream().limit(cells.filled()).map(Names::trim).toList();
         headerInQuotes = cells.isQuoted(0);
+        quotesAll = dump == null && headerInQuotes && header.quotesAll(beginning, names.size());
         binding = births.shape.bindingOf(names);
         requireColumns(header);
         mayBeExport = Exports.beginsWithId(names);
@@ -184,6 +189,10 @@ final class CsvRows<B> implements RowReader<B> {
         if (options.backslashEscapes() == null && !exported) {
             requireNoDump();
         }
+        if (quotesAll && cells.firstWithoutQuotes(names.size()) >= 0) {
+            requireNoAbsentText();
+            quotesAll = false;
+        }
         try {
             requireData();
             requireWidth();
@@ -213,11 +222,24 @@ final class CsvRows<B> implements RowReader<B> {
         List<Object> row = new ArrayList<>(cells.texts);
         for (int column = cells.nextEmptyText(0); column >= 0; column = cells.nextEmptyText(column + 1)) {
             Shape shape = binding.shapeOf(column);
-            if (shape != null && shape.hasEmptyText()) {
+            boolean mayBeText = shape != null && shape.hasEmptyText();
+            if (mayBeText && !quotesAll) {
                 row.set(column, Binding.Cell.EMPTY_TEXT);
+            } else if (mayBeText && firstAbsentText == 0) {
+                firstAbsentText = cells.line();
             }
         }
         return row;
+    }
+
+    /** A cell without quotes shows that the earlier rows may have been misread. */
+    private void requireNoAbsentText() {
+        if (firstAbsentText > 0) {
+            throw new UnreadableFileException(cells.line(),
+                    "cell " + (cells.firstWithoutQuotes(names.size()) + 1) + " is the first without quotes, so \"\" in line "
+                            + firstAbsentText + " may be an empty text or a missing value",
+                    "put all cells in quotes if it is missing, or write the header without quotes if it is a text");
+        }
     }
 
     /** It concerns the whole file, as other rows of a dump are misread without a sign. */

@@ -78,9 +78,31 @@ record Header(int offset, int linesAbove, char separator, int named) {
                 .toList();
     }
 
+    /** Whether the first columns of the header, and of all rows in the beginning of the file, have quotes. */
+    boolean quotesAll(String beginning, int columns) {
+        String lines = wholeLines(beginning);
+        Iterator<Cells> rows =
+                Cells.below(0).rows(new StringReader(lines.substring(Math.min(offset, lines.length()))), separator);
+        try {
+            while (rows.hasNext()) {
+                Cells row = rows.next();
+                if (row.filled() > 0 && row.firstWithoutQuotes(columns) >= 0) {
+                    return false;
+                }
+            }
+        } catch (CsvParseException _) {
+            // the end of the beginning; reading the file reports what is wrong in it
+        }
+        return true;
+    }
+
+    private static String wholeLines(String beginning) {
+        return beginning.substring(0, Math.max(beginning.lastIndexOf('\n'), beginning.lastIndexOf('\r')) + 1);
+    }
+
     /** The first rows below it that have content and are whole. */
     List<List<String>> below(String beginning) {
-        String lines = beginning.substring(0, Math.max(beginning.lastIndexOf('\n'), beginning.lastIndexOf('\r')) + 1);
+        String lines = wholeLines(beginning);
         return rowsAt(lines, Math.min(offset, lines.length()), separator, Limits.HEADER_LINES).stream()
                 .skip(1)
                 .filter(row -> !row.stream().allMatch(String::isEmpty))

@@ -368,7 +368,8 @@ public interface ActorSystem extends AutoCloseable {
      * It fails with {@link RefusedException} if one refuses to answer, and with {@link NoSuchInstanceException} if the
      * address belongs to a domain that cannot be reached, to nobody, or to a type that does not understand the question.
      * It fails with {@link PanickedException} if a panic pauses an addressed type before all have answered.
-     * Cancelling the future ends the work early.
+     * It has no timeout, but fails with {@link AskTimeoutException} if another domain sends no answer for one to two
+     * minutes, or for one to two ask timeouts if those are longer. Cancelling the future ends the work early.
      *
      * @param <A> an actor type or a trait
      * @param <R> type of the answer

@@ -259,7 +259,8 @@ final class Assembly {
         execution.built(partitions);
         slowCalls = new SlowCalls(workers, partitions, execution, settings.scheduling().slowHandler());
         offloaded = new BlockingTasks(execution.blockingTasks(name), gate, durability);
-        DomainQuestions elsewhere = new DomainQuestions(routing, domainAnswers, results, callbacks);
+        DomainQuestions elsewhere = new DomainQuestions(routing, domainAnswers, results, callbacks, timers, execution,
+                sending.askTimeout());
         questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, sending.askTimeout());
         AnswerPages pages = new AnswerPages(questions, elsewhere, ingress);
         rechecks = new Rechecks(ingress, questions, expiry, pendingAsks, callbacks, sending.askTimeout(),

@@ -41,7 +41,10 @@ final class DomainPart<R, C> implements DomainAnswers.Receiver {
     private final AtomicInteger unfolded = new AtomicInteger();
     private @Nullable C container;
     private boolean begun;
-    private boolean over;
+    /** Volatile: written by the thread that folds, read by it and by the clock. */
+    private volatile boolean over;
+    /** Volatile: set by the link, cleared by the clock. */
+    private volatile boolean heard;
 
     /** Learns of the end. Called once. */
     interface Listener<C> {
@@ -79,7 +82,15 @@ final class DomainPart<R, C> implements DomainAnswers.Receiver {
 
     @Override
     public void flush() {
+        heard = true;
         filling.done();
+    }
+
+    /** Whether answers are still awaited, and none has arrived since the last call. Only the clock calls it. */
+    boolean isSilent() {
+        boolean silent = !heard && unfolded.get() == 0 && !over;
+        heard = false;
+        return silent;
     }
 
     private void offer(Block block) {

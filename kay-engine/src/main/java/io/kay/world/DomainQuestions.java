@@ -1,18 +1,22 @@
 package io.kay.world;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AnswerPage;
+import io.kay.AskTimeoutException;
 import io.kay.Id;
 import io.kay.guard.UserCode;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.Callbacks;
+import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.PageRequest;
 import io.kay.reply.DomainAnswers;
@@ -21,28 +25,40 @@ import io.kay.route.EncodedMessage;
 import io.kay.route.Outbox;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
+import io.kay.timer.Timers;
 
 /** Asks all instances of other domains. Any thread; each call by the owner of the outbox. */
 public final class DomainQuestions {
+
+    /** A question to all has no timeout, as it may take long. But a domain that answers nothing for so long is given up. */
+    private static final Duration SILENCE = Duration.ofMinutes(1);
 
     private final Registry registry;
     private final BlockPool blocks;
     private final DomainAnswers answers;
     private final Results results;
     private final Callbacks callbacks;
+    private final Timers timers;
+    private final TimeSource time;
+    private final Duration patience;
 
     /**
      * The questions of one system.
      *
      * @param answers gets the answers
      * @param callbacks run the collectors
+     * @param timeout of a question to one instance
      */
-    public DomainQuestions(Routing routing, DomainAnswers answers, Results results, Callbacks callbacks) {
+    public DomainQuestions(Routing routing, DomainAnswers answers, Results results, Callbacks callbacks, Timers timers,
+            TimeSource time, Duration timeout) {
         this.registry = routing.registry();
         this.blocks = routing.blocks();
         this.answers = answers;
         this.results = results;
         this.callbacks = callbacks;
+        this.timers = timers;
+        this.time = time;
+        this.patience = timeout.compareTo(SILENCE) > 0 ? timeout : SILENCE;
     }
 
     /** The lanes to the other domains that an address of many instances means. */
@@ -64,10 +80,24 @@ public final class DomainQuestions {
 
     private <R, C> long expect(int domain, EncodedMessage question, Collector<R, C, ?> collector,
             CompletableFuture<?> result, DomainPart.Listener<C> listener) {
-        long number = answers.add(
-                new DomainPart<>(domain, question.type().question(), collector, blocks, callbacks, listener));
+        var part = new DomainPart<>(domain, question.type().question(), collector, blocks, callbacks, listener);
+        long number = answers.add(part);
         UserCode.whenDone(result, (_, _) -> answers.remove(number));
+        failIfSilent(part, question.type().codec().type(), result);
         return number;
+    }
+
+    private void failIfSilent(DomainPart<?, ?> part, Class<?> question, CompletableFuture<?> result) {
+        Future<?> check = timers.cancellable(patience, () -> {
+            if (part.isSilent() && time.timesOut()) {
+                part.failed(new AskTimeoutException("Domain " + part.domain() + " has sent no answer to "
+                        + question.getSimpleName() + " for " + patience + ". Check that its machine runs and can be"
+                        + " reached; if it is only slow, raise kay.ask.timeout above that time"));
+            } else if (!result.isDone()) {
+                failIfSilent(part, question, result);
+            }
+        });
+        UserCode.whenDone(result, (_, _) -> check.cancel(false));
     }
 
     /** Asks the next instances of another domain. Their cursor is one within that domain. */

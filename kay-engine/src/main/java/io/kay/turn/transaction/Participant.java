@@ -127,7 +127,8 @@ final class Participant {
         branch.settle(prepare.undone());
         // The next holder of a guard queries without locks, so it must not get the guard before the decision.
         boolean guards = !prepare.undone().get(Note.ROOT) && branch.locks.stream().anyMatch(lock -> lock.guardsQueries);
-        if (branch.writes.isEmpty() && !guards) {
+        // Actions, such as the cancellation of a timer, are not stored, but they too must wait for the decision.
+        if (branch.writes.isEmpty() && branch.writes.actions.isEmpty() && !guards) {
             end(branch);
             voteAsReader(attempt);
         } else {

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.RecordComponentElement;
@@ -49,11 +48,7 @@ record ClassDescription(Mirrors mirrors, List<String> listed) {
                     .map(each -> type(each.asType()) + " " + each.getSimpleName())
                     .toList();
         }
-        return type.getEnclosedElements()
-                .stream()
-                .filter(member -> member.getKind() == ElementKind.ENUM_CONSTANT)
-                .map(constant -> constant.getSimpleName().toString())
-                .toList();
+        return DeclaredOrder.constants(type);
     }
 
     /** The declarations that count for a role, sorted. */

@@ -487,11 +487,7 @@ final class ShapeReader {
     }
 
     private Optional<Shape> readEnum(TypeElement element, Element where, String path) {
-        var constants = element.getEnclosedElements()
-                .stream()
-                .filter(member -> member.getKind() == ElementKind.ENUM_CONSTANT)
-                .map(constant -> constant.getSimpleName().toString())
-                .toList();
+        List<String> constants = DeclaredOrder.constants(element);
         if (constants.isEmpty()) {
             diagnostics.error(where, path + ": the enum " + Names.display(element) + " has no constants; declare one");
             return Optional.empty();

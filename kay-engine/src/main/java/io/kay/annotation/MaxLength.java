@@ -15,7 +15,10 @@ import java.lang.annotation.Target;
  * limits the number of elements. The row reserves room for all of them, which makes a short list faster. Adding one more
  * fails with a {@link io.kay.ListFullException}.
  *
- * <p>On a component of a message, or of a record in one, it also limits what a Spring application accepts as JSON.
+ * <p>On a {@code String} parameter or component of a message, it refuses a longer text before the message is sent: by
+ * Java, a page, JSON, an import or a correction. That also holds within the records and classes of an argument. If Java
+ * sends a message as a record, the records inside it are checked only when a handler stores them. The compiler warns
+ * where the annotation has no effect.
  *
  * <p>The bound of a list may be added, changed or removed between two starts. With a journal, stop normally before
  * adding or lowering one, as it also applies to the messages that are replayed. The compiler copies a constant such as

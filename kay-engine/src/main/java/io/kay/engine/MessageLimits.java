@@ -8,6 +8,7 @@ import io.kay.LimitExceededException;
 import io.kay.MessageTooLargeException;
 import io.kay.dispatch.TextLimit;
 import io.kay.door.Ingress;
+import io.kay.form.TextBounds;
 import io.kay.message.BrowserCodec;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
@@ -62,12 +63,15 @@ final class MessageLimits {
     /**
      * Checks a message.
      *
-     * @throws LimitExceededException if no actor type that handles it could store its texts
+     * @throws LimitExceededException if a text exceeds its bound, or no actor type that handles it could store it
      * @throws MessageTooLargeException if it is larger than the system allows
      */
     void check(MessageType type, Object message) {
         if (type.size() != MessageCodec.VARIABLE) {
             return;
+        }
+        if (type.hasBounds()) {
+            TextBounds.requireOwn(message);
         }
         if (texts[type.tag()].length > 0) {
             checkTexts(texts[type.tag()], message);

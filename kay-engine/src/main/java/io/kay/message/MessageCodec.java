@@ -105,6 +105,11 @@ public abstract class MessageCodec<M> {
         return false;
     }
 
+    /** Whether the record has a component with {@code @MaxLength} that no reference to a plain class has checked. */
+    public boolean hasBounds() {
+        return false;
+    }
+
     /**
      * Whether {@link #bound} and {@link #write} run user code: custom accessors, or methods of users' lists, maps and
      * numbers. Such code may do anything, so it must not run under a lock.

@@ -10,8 +10,10 @@ import io.kay.MessageTooLargeException;
  * @param essential as in the codec; here HotSpot trusts that it does not change
  * @param size as in the codec
  * @param runsUserCode as in the codec
+ * @param hasBounds as in the codec
  */
-public record MessageType(short tag, MessageCodec<?> codec, boolean essential, int size, boolean runsUserCode) {
+public record MessageType(short tag, MessageCodec<?> codec, boolean essential, int size, boolean runsUserCode,
+        boolean hasBounds) {
 
     /**
      * Maximum payload size, in bytes. With its envelope and the marker of an answer, a message still fits in 64 MiB.
@@ -19,7 +21,7 @@ public record MessageType(short tag, MessageCodec<?> codec, boolean essential, i
     public static final int MAX_BYTES = (64 << 20) - 64;
 
     MessageType(short tag, MessageCodec<?> codec) {
-        this(tag, codec, codec.essential(), codec.size(), codec.runsUserCode());
+        this(tag, codec, codec.essential(), codec.size(), codec.runsUserCode(), codec.hasBounds());
     }
 
     /** Whether the sender may be able to change a message after it was made, through an array, a list or a map. */

@@ -5,6 +5,7 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.form.TextBounds;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.BlockShelf;
 import io.kay.message.Block;
@@ -132,13 +133,18 @@ public final class Outbox {
     }
 
     /**
-     * Finds the type of a message about to be sent. HotSpot should inline it, and all of {@link #send(long,
-     * MessageType, Object)}, into the code that creates the message. It then knows the message's class, so looking up
-     * type and codec is free. The record is never allocated: its fields are written straight into the block. Both are
-     * lost if the message escapes on any path.
+     * Finds the type of a message about to be sent, and checks the bounds of its texts.
+     *
+     * <p>HotSpot should inline it, and all of {@link #send(long, MessageType, Object)}, into the code that creates the
+     * message. It then knows the message's class, so looking up type and codec is free. The record is never allocated:
+     * its fields are written straight into the block. Both are lost if the message escapes on any path.
      */
     public MessageType find(Object message) {
-        return finder.find(message.getClass());
+        MessageType type = finder.find(message.getClass());
+        if (type.hasBounds()) {
+            TextBounds.requireOwn(message);
+        }
+        return type;
     }
 
     /** Sends a message to all recipients of an address. */

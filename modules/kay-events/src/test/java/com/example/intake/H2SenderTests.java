@@ -56,6 +56,8 @@ class H2SenderTests extends SenderContract {
                 assertThatThrownBy(() -> sender.send(open, new Note(1, null))).hasMessageContaining("text is null");
                 assertThatThrownBy(() -> sender.send(new Open(null), new Add(1))).hasMessageContaining("name is null");
                 assertThatThrownBy(() -> sender.send(open, new Label("too long"))).hasMessageContaining("@MaxLength");
+                assertThatThrownBy(() -> sender.send(open, new Label("far too long")))
+                        .hasMessageContaining("at most 9 are allowed");
                 assertThatThrownBy(() -> sender.send(open, new Note(1, "x".repeat(70_000))))
                         .isInstanceOf(LimitExceededException.class);
                 assertThatThrownBy(() -> sender.send(open, new Note(1, "€".repeat(60_000))))

@@ -25,7 +25,7 @@ public abstract class Ledger implements Actor<Ledger> {
 
     public record Note(int number, String text) implements Message<Ledger> {}
 
-    public record Label(String label) implements Message<Ledger> {}
+    public record Label(@MaxLength(9) String label) implements Message<Ledger> {}
 
     /** Pauses the ledgers, or the system. */
     public record Spoil() implements Message<Ledger> {}

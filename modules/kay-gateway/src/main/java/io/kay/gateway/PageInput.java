@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.LimitExceededException;
+import io.kay.form.TextBounds;
 import io.kay.guest.Guest;
 import io.kay.guest.Guest.Outcome;
 import io.kay.inbox.BlockPool;
@@ -178,11 +179,11 @@ final class PageInput {
     }
 
     private void requireValid(MessageType type, byte[] payload) {
-        if (!checks.covers(type.codec().type())) {
+        if (!checks.covers(type.codec().type()) && !TextBounds.areWithin(type.codec().type())) {
             return;
         }
         try {
-            var _ = checks.checked(EncodedMessage.checked(type, payload).decode(memory));
+            var _ = checks.checked(TextBounds.checked(EncodedMessage.checked(type, payload).decode(memory)));
         } catch (LimitExceededException e) {
             throw new RefusedException(Refusal.INVALID, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) { // a record's constructor or a validator has thrown; its text is not for pages

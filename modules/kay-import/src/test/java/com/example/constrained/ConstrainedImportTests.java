@@ -12,8 +12,10 @@ import io.kay.ActorSystem;
 import io.kay.LimitExceededException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.annotation.MaxLength;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.imports.ImportProblem;
 import io.kay.imports.ImportResult;
 import io.kay.imports.Imports;
 import io.kay.plain.CallChecks;
@@ -29,6 +31,30 @@ class ConstrainedImportTests {
 
         @Spawn
         public void pack(int kilos) { this.kilos = kilos; }
+    }
+
+    public record Address(@MaxLength(3) String city) {}
+
+    @ActorType
+    public static class Label {
+
+        @Key private int number;
+
+        @Spawn
+        public void print(@MaxLength(3) String name, Address to) {}
+    }
+
+    @Test
+    void aTextBeyondItsBoundRejectsTheFile() {
+        try (ActorSystem system = new ActorSystemBuilder().actorType(Label.class).start()) {
+            String file = "number,name,to.city\n1,ann,Ulm\n2,anna,Ulm\n3,ann,Rome\n";
+            ImportResult result = Imports.of(system)
+                    .into(Label.class)
+                    .from(new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8)));
+
+            assertThat(result.problems()).extracting(ImportProblem::line).containsExactly(3L, 4L);
+            assertThat(system.actors(Label.class).count()).isZero();
+        }
     }
 
     @Test

@@ -40,6 +40,7 @@ import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.annotation.MaxLength;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.fixtures.FromTier;
@@ -99,7 +100,8 @@ class CorrectionTests {
         @Hidden private String pin;
 
         @Correction
-        public void adjust(long cents, @RequestId(keep = "30d") String request, Optional<String> note) {
+        public void adjust(long cents, @RequestId(keep = "30d") String request,
+                @MaxLength(40) Optional<String> note) {
             balance += cents;
             if (balance < 0) {
                 throw new RefusedException("Too little");
@@ -266,6 +268,16 @@ class CorrectionTests {
         assertThat(post(ADJUST + "e", "customer,cents\n" + "fay,1\n".repeat(100_001))).contains("400",
                 "more than 100000");
         assertThat(deposit(0, "fay", "gus")).containsExactly(2L, 1L);
+    }
+
+    @Test
+    void aTextBeyondItsBoundChangesNothing() {
+        deposit(1, "uma");
+        String file = "customer,cents,note\numa,1," + "x".repeat(40);
+
+        assertThat(post(ADJUST + "bound", file + "x")).contains("REJECTED", "note", "problemCount:1");
+        assertThat(post(ADJUST + "bound&dryRun=true", file)).contains("CHECKED");
+        assertThat(deposit(0, "uma")).containsExactly(1L);
     }
 
     @Test

@@ -208,9 +208,22 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
         }
         TypeName result = actor.result(call);
         String blank = result.equals(TypeName.BOOLEAN) ? "false" : result.isPrimitive() ? "(" + result + ") 0" : "null";
-        return code + (result.equals(TypeName.VOID) ? "" : "return (" + result.box() + ") ")
-                + "route$.call(new %s.%s(%s), %s);".formatted(Names.plain(actor.name()).simpleName(),
-                        PlainModel.record(call), String.join(", ", arguments), blank);
+        String message = "new %s.%s(%s)".formatted(Names.plain(actor.name()).simpleName(), PlainModel.record(call),
+                String.join(", ", arguments));
+        return code + (result.equals(TypeName.VOID) ? "" : "return (" + result.box() + ") ") + "route$.call(%s, %s);"
+                .formatted(hasBoundsInside(call) ? "io.kay.form.TextBounds.checked(" + message + ")" : message, blank);
+    }
+
+    /** Whether a record or a class in an argument has a {@code @MaxLength}. Other calls do not pay for the search. */
+    private boolean hasBoundsInside(ExecutableElement call) {
+        return actor.members()
+                .signature(call)
+                .getParameterTypes()
+                .stream()
+                .flatMap(type -> new StateValues(mirrors, actor.type()).in(type).stream())
+                .flatMap(value -> mirrors.hierarchy(value).stream())
+                .flatMap(value -> value.getEnclosedElements().stream())
+                .anyMatch(member -> mirrors.has(member, Names.MAX_LENGTH));
     }
 
     /** The definition implements this interface, so the start can check the class before the code that scans it runs. */

@@ -5,6 +5,7 @@ import static io.kay.processor.Names.overriding;
 import java.util.List;
 import java.util.Optional;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
@@ -59,6 +60,9 @@ final class CodecWriter {
         if (message.runsUserCode()) {
             codec.addMethod(returningTrue("runsUserCode"));
         }
+        if (hasBounds()) {
+            codec.addMethod(returningTrue("hasBounds"));
+        }
         message.browser().ifPresent(_ -> codec.addMethod(browser()));
         message.answer().filter(Sequences::anyIn).ifPresent(_ -> codec.addMethod(returningTrue("isAnswerMutable")));
         if (message.declaration().answersNothing()) { // each asker then gets a copy, which is null
@@ -86,6 +90,15 @@ final class CodecWriter {
                 .initializer("new $T()", name)
                 .build());
         return codec.addFields(enums.fieldSpecs());
+    }
+
+    /** The reference to a plain class checks its arguments itself. */
+    private boolean hasBounds() {
+        TypeElement record = message.declaration().record();
+        return !Names.isOfPlain(record) && record.getEnclosedElements()
+                .stream()
+                .flatMap(member -> member.getAnnotationMirrors().stream())
+                .anyMatch(mark -> mark.getAnnotationType().toString().equals(Names.MAX_LENGTH.canonicalName()));
     }
 
     private TypeName superclass() {

@@ -299,6 +299,11 @@ final class Board__Codecs {
         }
 
         @Override
+        public boolean hasBounds() {
+            return true;
+        }
+
+        @Override
         public BrowserCodec browser() {
             return Board_Post__BrowserCodec.INSTANCE;
         }

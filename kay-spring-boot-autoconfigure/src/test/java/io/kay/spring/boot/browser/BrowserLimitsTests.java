@@ -60,6 +60,22 @@ class BrowserLimitsTests {
         }
     }
 
+    @Test
+    void aTextBeyondItsBoundIsRefusedAtAnyDepth() {
+        try (BoardApplication application = new BoardApplication("kay.packages=io.kay.ballots," + getClass().getPackageName());
+                TestPage page = application.page()) {
+            long ballot = application.system().actors(Ballot.class).create().bits();
+            int comment = page.tags.get(Ballot.class.getName() + "$Comment");
+
+            page.raw(Wire.record(comment, 2, ballot, Wire.empty().large(1).text("four").number(0).bytes()));
+            page.raw(Wire.record(comment, 2, ballot, Wire.empty().large(2).text("").number(1).text("four").bytes()));
+            page.raw(Wire.record(comment, 2, ballot, Wire.empty().large(3).text("one").number(1).text("two").bytes()));
+
+            await().untilAsserted(
+                    () -> assertThat(page.received).containsExactly("1: no answer", "2: no answer", "3: 1"));
+        }
+    }
+
     /** It gets fewer messages, and the last one of each car. */
     @Test
     void aPageThatReadsSlowlyIsCurrent() {

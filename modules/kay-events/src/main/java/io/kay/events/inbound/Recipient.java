@@ -16,6 +16,7 @@ import io.kay.dispatch.KeyDefinition;
 import io.kay.dispatch.TextLimit;
 import io.kay.events.stored.EventJson;
 import io.kay.extension.KeyText;
+import io.kay.form.TextBounds;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
 import io.kay.state.KeyFormat;
@@ -53,6 +54,9 @@ final class Recipient {
         MessageCodec<Object> codec = (MessageCodec<Object>) handled.get(message.getClass());
         if (codec == null) {
             throw new IllegalArgumentException(name() + " has no handler for " + name + "; send it to a type that has");
+        }
+        if (codec.hasBounds()) {
+            TextBounds.requireOwn(message);
         }
         for (TextLimit<?> limit : definition.textLimits()) {
             if (limit.message() == message.getClass() && limit.lengthIn(message) > limit.maxLength()) {

@@ -1,0 +1,139 @@
+package io.kay.plain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import org.junit.jupiter.api.Test;
+
+import io.kay.Actor;
+import io.kay.Id;
+import io.kay.LimitExceededException;
+import io.kay.Message;
+import io.kay.Question;
+import io.kay.RefusedException;
+import io.kay.Spawning;
+import io.kay.World;
+import io.kay.annotation.ActorType;
+import io.kay.annotation.Key;
+import io.kay.annotation.MaxLength;
+import io.kay.annotation.Receive;
+import io.kay.annotation.Spawn;
+import io.kay.failure.FailurePolicy;
+import io.kay.failure.OnFailure;
+import io.kay.test.ActorTestKit;
+
+/** A {@code @MaxLength} in a call holds although no field of the recipient has a bound. */
+class BoundsTest {
+
+    public record Tag(@MaxLength(3) Optional<String> text) {}
+
+    public static class Post {
+        @MaxLength(3) String title = "";
+        Map<String, List<Tag>> tags = Map.of();
+    }
+
+    private static Post post(String title, String tag) {
+        Post post = new Post();
+        post.title = title;
+        post.tags = Map.of("secret", List.of(new Tag(Optional.empty()), new Tag(Optional.of(tag))));
+        return post;
+    }
+
+    @ActorType
+    @OnFailure(FailurePolicy.UNDO)
+    public static class Forum {
+
+        private World world;
+        @Key private int number;
+        private int heard;
+
+        public int say(@MaxLength(3) String text) { return ++heard; }
+
+        public int publish(Post post) { return ++heard; }
+
+        public int passText(String text) { return world.of(Forum.class, number + 1).say(text); }
+
+        public int passPost(String tag) { return world.of(Forum.class, number + 1).publish(post("", tag)); }
+    }
+
+    @ActorType
+    abstract static class Room implements Actor<Room> {
+
+        record Open() implements Spawning<Room> {}
+
+        record Say(@MaxLength(3) String text) implements Message<Room> {}
+
+        record Pass(String text) implements Question<Room, Boolean> {}
+
+        record Heard() implements Question<Room, String> {}
+
+        abstract String heard();
+
+        abstract void heard(String value);
+
+        @Spawn
+        void open(Open open) {}
+
+        @Receive
+        void say(Say say) { heard(heard() + say.text()); }
+
+        @Receive
+        boolean pass(Pass pass, World world) {
+            world.send(id(), new Say(pass.text()));
+            return true;
+        }
+
+        @Receive
+        String tell(Heard heard) { return heard(); }
+    }
+
+    @Test
+    void anArgumentIsCheckedAtAnyDepthInEachCall() {
+        try (ActorTestKit kit = ActorTestKit.of(Forum.class).inOrder()) {
+            requireChecks(kit.actors(Forum.class).of(1));
+        }
+    }
+
+    @Test
+    void anArgumentIsCheckedBeforeItGoesToAnotherMachine() {
+        try (ActorTestKit kit = ActorTestKit.of(Forum.class).machines(2).inOrder()) {
+            for (int machine = 0; machine < 2; machine++) {
+                requireChecks(kit.machine(machine).actors(Forum.class).of(10 * machine));
+            }
+        }
+    }
+
+    private static void requireChecks(Forum forum) {
+        assertThatThrownBy(() -> forum.say("four")).isInstanceOf(LimitExceededException.class);
+        assertThatThrownBy(() -> forum.publish(post("four", ""))).isInstanceOf(LimitExceededException.class)
+                .hasMessage("post.title has 4 characters; at most 3 are allowed");
+        assertThatThrownBy(() -> forum.publish(post("", "four"))).isInstanceOf(LimitExceededException.class)
+                .hasMessage("post.tags.text has 4 characters; at most 3 are allowed");
+        assertThatThrownBy(() -> forum.passText("four")).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> forum.passPost("four")).isInstanceOf(RefusedException.class)
+                .hasMessageContaining("post.tags.text");
+
+        assertThat(forum.publish(post("one", "two"))).isOne();
+        assertThat(forum.passPost("two")).isOne();
+    }
+
+    @Test
+    void aComponentIsCheckedWhoeverSendsItsRecord() {
+        try (ActorTestKit kit = ActorTestKit.of(Room.class).inOrder()) {
+            Id<Room> room = kit.spawn(new Room.Open());
+
+            assertThatThrownBy(() -> kit.send(room, new Room.Say("four"))).isInstanceOf(LimitExceededException.class)
+                    .hasMessage("text has 4 characters; at most 3 are allowed");
+            assertThatThrownBy(() -> kit.ask(room, new Room.Pass("four"))).isInstanceOf(RefusedException.class);
+            kit.send(room, new Room.Say("one"));
+            assertThat(kit.ask(room, new Room.Pass("two"))).isTrue();
+            kit.run();
+
+            assertThat(kit.ask(room, new Room.Heard())).isEqualTo("onetwo");
+        }
+    }
+}

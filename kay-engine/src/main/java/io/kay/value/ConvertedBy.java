@@ -15,6 +15,12 @@ import java.lang.annotation.Target;
  * <p>Put this annotation on {@code T} itself, or on the actor type, record or class that uses {@code T}. It then applies
  * to all fields, parameters and answers of that class, of its subclasses and of the classes inside it, at any depth.
  *
+ * <p>{@code T} must be exactly the declared type, and none that kay stores itself, such as {@code String}: wrap that
+ * in a record. The compiler warns of a converter that kay does not call.
+ *
+ * <p>Equal values must give equal stored values, since kay compares these to find changes, repeated requests and
+ * duplicates. So encrypt deterministically, without a random salt. The log warns of a converter that varies.
+ *
  * <p>Queries compare the stored values. They refuse orders and ranges, unless the converter has {@link KeepsOrder}.
  */
 @Documented

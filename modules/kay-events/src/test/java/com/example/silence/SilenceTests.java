@@ -44,6 +44,7 @@ class SilenceTests {
         void hang(Hang hang) {}
 
         @KayListener("inside")
+        @SuppressWarnings("kay") // the start must say so too
         void inside(Rung rung) {}
     }
 

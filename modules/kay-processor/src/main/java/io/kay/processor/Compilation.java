@@ -57,6 +57,8 @@ final class Compilation {
 
     private final SequencedSet<String> waiting = new LinkedHashSet<>();
     private final SequencedSet<String> messages = new LinkedHashSet<>();
+    /** The user's own classes that have had their round. */
+    private final SequencedSet<String> checked = new LinkedHashSet<>();
     private final LombokRound lombok = new LombokRound();
     private final Set<String> refused = new HashSet<>();
     /** The former names of refusals. Two of them may guess the same one. */
@@ -103,6 +105,9 @@ final class Compilation {
         if (types.isEmpty() || writesPlainClassesFirst(types) || hasStaleRecords(types)) {
             return;
         }
+        types.stream()
+                .filter(type -> !Names.isOfPlain(type))
+                .forEach(type -> checked.add(type.getQualifiedName().toString()));
         List<MessageDeclaration> found =
                 types.stream().flatMap(type -> MessageDeclaration.of(type, mirrors).stream()).toList();
         types.forEach(browserPlacement::check);
@@ -176,10 +181,14 @@ final class Compilation {
         return stale.isPresent();
     }
 
-    /** Everything is compiled: writes what concerns whole packages. */
+    /** Everything is compiled: writes what concerns whole packages, and checks what needs all classes. */
     void finish() {
         if (diagnostics.count() == 0) {
             pageFiles.write(known());
+            new PlacementCheck(mirrors, warnings).check(checked.stream()
+                    .map(mirrors.elements()::getTypeElement)
+                    .filter(Objects::nonNull)
+                    .toList());
         }
     }
 

@@ -13,6 +13,7 @@ final class CompositeCode {
 
     static final ClassName KEY_ADDRESS = ClassName.get("io.kay", "KeyAddress");
     static final ClassName VALUE_CLASS = ClassName.get("io.kay.form", "ValueClass");
+    private static final ClassName CONVERTER_TRIAL = ClassName.get("io.kay.form", "ConverterTrial");
     private static final ClassName ADDRESS_KEYS = ClassName.get("io.kay.message", "AddressKeys");
 
     private CompositeCode() {}
@@ -48,7 +49,9 @@ final class CompositeCode {
     // ValueClass.<String>get(value, Invoice.Address.class, "city")
     static CodeBlock component(Shape.Composite composite, Object value, Shape.Component component) {
         if (composite.origin() instanceof Shape.Origin.Converted converted) {
-            return CodeBlock.of("$T.toStored($L)", converted.converter(), value);
+            return CodeBlock.of("$T.toStored($L)", converted.converter(), converted.form().startsWith("$")
+                    ? CodeBlock.of("$T.of($T.class, $L)", CONVERTER_TRIAL, converted.converter(), value)
+                    : value);
         } else if (composite.origin() instanceof Shape.Origin.Filled) {
             return CodeBlock.of("$T.<$T>get($L, $T.class, $S)", VALUE_CLASS, component.shape().type().box(), value,
                     raw(composite.type()), component.name());

@@ -31,14 +31,20 @@ record Converters(Mirrors mirrors) {
                         .reversed()
                         .stream()
                         .filter(each -> each.equals(outer) || each.getKind().isClass()))
-                .flatMap(each -> mirrors.annotation(each, CONVERTED_BY).stream())
+                .flatMap(this::namedOn)
+                .distinct()
+                .toList();
+    }
+
+    /** The classes in the annotation of this very class. */
+    Stream<TypeElement> namedOn(TypeElement type) {
+        return mirrors.annotation(type, CONVERTED_BY)
+                .stream()
                 .map(named -> mirrors.value(named, "value"))
                 .flatMap(value -> value.getValue() instanceof List<?> several ? several.stream() : Stream.of(value))
                 .map(value -> ((AnnotationValue) value).getValue())
                 .filter(DeclaredType.class::isInstance)
-                .map(type -> mirrors.element((DeclaredType) type))
-                .distinct()
-                .toList();
+                .map(named -> mirrors.element((DeclaredType) named));
     }
 
     /** The annotation that gives a generated class the converters of a user's class; empty if that has none. */

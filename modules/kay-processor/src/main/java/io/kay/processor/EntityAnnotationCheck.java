@@ -11,12 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.ElementKind;
-import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.Name;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
@@ -28,8 +25,6 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
 
     private static final Pattern MAPPING = Pattern.compile("((jakarta|javax)\\.persistence\\.(?!PersistenceContext)"
             + "|org\\.hibernate\\.(annotations|envers)\\.|org\\.springframework\\.data\\.).*");
-    private static final Pattern CONSTRAINT =
-            Pattern.compile("(jakarta|javax)\\.validation\\.(Constraint|constraints\\..*)");
 
     private static final String UNIQUE = "use kay's @Unique";
     private static final String INDEX = "use kay's @Index or @OrderedIndex on the field";
@@ -84,18 +79,18 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
     void check(TypeElement actor) {
         for (Element declaration : declarations(actor)) {
             checkMapping(declaration, actor);
-            checkConstraints(declaration, actor);
+            new ConstraintCheck(mirrors, warnings).checkMember(declaration, actor);
         }
         Members members = new Members(mirrors, actor);
         Stream.<Element>concat(mirrors.variableFields(actor).stream(),
                 members.abstractMethods().stream().filter(Members::isGetter))
-                .forEach(state -> checkValues(members.valueType(state), sources.reportable(state, actor)));
+                .forEach(state -> checkValues(members.valueType(state), actor, sources.reportable(state, actor)));
     }
 
-    /** Constraints are left alone here, because they do have an effect where the value is a request's body. */
-    private void checkValues(TypeMirror type, Element user) {
+    private void checkValues(TypeMirror type, TypeElement actor, Element user) {
         for (TypeElement value : new StateValues(mirrors, user).in(type)) {
             declarations(value).forEach(declaration -> checkMapping(declaration, user));
+            new ConstraintCheck(mirrors, warnings).checkStored(value, declarations(value), actor, user);
         }
     }
 
@@ -139,26 +134,6 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
 
     private static Optional<String> lookUp(Map<String, String> table, String text) {
         return table.keySet().stream().filter(text::matches).sorted().findFirst().map(table::get);
-    }
-
-    private void checkConstraints(Element declaration, TypeElement actor) {
-        boolean isField = declaration.getKind() == ElementKind.FIELD;
-        // Neither a final field nor a method with parameters stands for state.
-        if ((isField && declaration.getModifiers().contains(Modifier.FINAL))
-                || (declaration instanceof ExecutableElement method && !method.getParameters().isEmpty())) {
-            return;
-        }
-        Stream.concat(declaration.getAnnotationMirrors().stream(), isField ? inside(declaration.asType()) : Stream.of())
-                .flatMap(BeanAnnotationCheck::repeated)
-                .filter(annotation -> meaning(annotation, CONSTRAINT).isPresent())
-                .forEach(annotation -> warn(declaration, actor, annotation, "kay does not validate state; move it to"
-                        + " the parameter of the handler that sets the value, or throw a RefusedException there"));
-    }
-
-    private static Stream<AnnotationMirror> inside(TypeMirror type) {
-        return Stream.concat(type.getAnnotationMirrors().stream(), type instanceof DeclaredType generic
-                ? generic.getTypeArguments().stream().flatMap(EntityAnnotationCheck::inside)
-                : Stream.of());
     }
 
     /** The name that fits a pattern: that of the annotation, or of one that it is composed of. */

@@ -72,6 +72,7 @@ class ChangedValuesTest {
         @Key private long key;
         private T field;
         private List<T> elements;
+        @SuppressWarnings("kay") // the bounds in T are meant for the other places
         private Map<String, List<T>> packed;
 
         public void put(int place, T value) {

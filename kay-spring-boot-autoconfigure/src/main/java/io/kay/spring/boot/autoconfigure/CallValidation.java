@@ -35,6 +35,7 @@ import io.kay.Id;
 import io.kay.LimitExceededException;
 import io.kay.extension.HandlerMethods;
 import io.kay.guard.ActorClasses;
+import io.kay.plain.UncheckedConstraints;
 import io.kay.query.QuerySource;
 
 /**
@@ -56,7 +57,9 @@ record CallValidation(ExecutableValidator validator, Object reference, Method me
                 continue;
             }
             try {
-                validator(beans).ifPresent(validator -> add(withTimeOfTest(validator, actors, beans), actors, checks));
+                validator(beans).ifPresentOrElse(
+                        validator -> add(withTimeOfTest(validator, actors, beans), actors, checks),
+                        () -> UncheckedConstraints.warn(actors.type(), "Add spring-boot-starter-validation"));
             } catch (ValidationException e) {
                 logger.warn("Constraints on the parameters of " + actors.name() + " have no effect. " + e.getMessage());
             }

@@ -1,0 +1,70 @@
+package io.kay.processor;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+
+/** Tells what a declaration is to kay and to Spring, as far as the declaration itself shows. */
+record Places(Mirrors mirrors) {
+
+    /** A class as {@code Cart}, a member as {@code Cart.total}, and a parameter as {@code Cart.add(count)}. */
+    static String path(Element element) {
+        return element instanceof TypeElement type ? Names.display(type) : ActorParts.path(element);
+    }
+
+    /** Whether a method is called through references if a plain class has it. */
+    boolean hasFormOfCall(Element element) {
+        return element instanceof ExecutableElement method && method.getKind() == ElementKind.METHOD
+                && method.getModifiers().contains(Modifier.PUBLIC) && !method.getModifiers().contains(Modifier.STATIC)
+                && !ActorParts.isOfObject(method) && !mirrors.has(method, Names.ON_ALARM) && !takesRecord(method)
+                && !mirrors.has(Members.declaring(method), Names.ACTOR_TRAIT);
+    }
+
+    /** Whether a method is marked as the handler of a message or a birth that is a record. */
+    boolean takesRecord(ExecutableElement method) {
+        return mirrors.has(method, Names.RECEIVE) || (mirrors.has(method, Names.SPAWN) && method.getParameters()
+                .stream()
+                .limit(1)
+                .anyMatch(first -> mirrors.types().asElement(first.asType()) instanceof TypeElement type
+                        && MessageDeclaration.of(type, mirrors).isPresent()));
+    }
+
+    /** Whether Spring makes a bean of a class. */
+    boolean isBean(TypeElement type) {
+        return !mirrors.has(type, Names.ACTOR_TYPE) && isMarked(type, "org.springframework.stereotype.Component");
+    }
+
+    /** Whether a method, a method that it may override, or one of their classes has Spring's {@code @Transactional}. */
+    boolean isTransactional(ExecutableElement method) {
+        return Stream.<Element>concat(mirrors.hierarchy(Members.declaring(method)).stream(), namesakes(method))
+                .anyMatch(each -> isMarked(each, "org.springframework.transaction.annotation.Transactional"));
+    }
+
+    /** Whether Spring's web frameworks may resolve the arguments of a method. */
+    boolean mayBeMapped(ExecutableElement method) {
+        return namesakes(method).anyMatch(each -> isMarked(each, "org.springframework.web.")
+                || each.getModifiers().contains(Modifier.ABSTRACT));
+    }
+
+    /** A method, and those of its name in the supertypes of its class. */
+    private Stream<ExecutableElement> namesakes(ExecutableElement method) {
+        return mirrors.hierarchy(Members.declaring(method))
+                .stream()
+                .flatMap(type -> ElementFilter.methodsIn(type.getEnclosedElements()).stream())
+                .filter(other -> other.getSimpleName().equals(method.getSimpleName()));
+    }
+
+    /** Whether an annotation of an element, or one that it is composed of, has a name with this beginning. */
+    private boolean isMarked(Element element, String start) {
+        Set<String> names = new HashSet<>();
+        element.getAnnotationMirrors()
+                .forEach(mark -> BeanAnnotationCheck.composition(mirrors.element(mark.getAnnotationType()), names));
+        return names.stream().anyMatch(name -> name.startsWith(start));
+    }
+}

@@ -5,8 +5,7 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.StringJoiner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -63,21 +62,30 @@ public final class SqlValues {
             case Enum<?> constant -> quoted(constant.name());
             case byte[] bytes -> quoted(Base64.getEncoder().encodeToString(bytes));
             case KeyAddress<?> address -> json(address.key());
-            case Collection<?> elements -> array(elements.stream().map(this::json));
-            case Map<?, ?> map ->
-                object(map.entrySet().stream().map(entry -> member(entry.getKey(), entry.getValue())));
+            case Collection<?> elements -> array(elements);
+            case Map<?, ?> map -> object(map);
             case Record record when HiddenComponents.hasParts(record.getClass()) ->
                 json(ShownRecord.of(record.getClass()).components(record));
             default -> quoted(value.toString());
         };
     }
 
-    private static String array(Stream<String> elements) {
-        return elements.collect(Collectors.joining(",", "[", "]"));
+    // Streams would take more stack than a thread has for a value with all the levels that state may have.
+
+    private String array(Collection<?> elements) {
+        StringJoiner json = new StringJoiner(",", "[", "]");
+        for (Object element : elements) {
+            json.add(json(element));
+        }
+        return json.toString();
     }
 
-    private static String object(Stream<String> members) {
-        return members.collect(Collectors.joining(",", "{", "}"));
+    private String object(Map<?, ?> members) {
+        StringJoiner json = new StringJoiner(",", "{", "}");
+        for (Map.Entry<?, ?> entry : members.entrySet()) {
+            json.add(member(entry.getKey(), entry.getValue()));
+        }
+        return json.toString();
     }
 
     private String member(Object key, @Nullable Object value) {

@@ -48,6 +48,9 @@ import io.kay.redact.ShownRecord;
  */
 final class StateSanitizer {
 
+    /** Jackson reads and writes 500 levels. What lies deeper than this within a value is shown as one text. */
+    private static final int MAX_LEVELS = 400;
+
     private final Sanitizer sanitizer;
     /** Whether a function has thrown. Set by the thread of any request. */
     private final AtomicBoolean failed;
@@ -201,8 +204,8 @@ final class StateSanitizer {
                 seen.changes()
                         .stream()
                         .map(change -> new WatchDescriptor.Message.Change(change.field(),
-                                part(type + "." + change.field(), change.before(), showValues),
-                                part(type + "." + change.field(), change.after(), showValues)))
+                                part(type + "." + change.field(), change.before(), showValues, 0),
+                                part(type + "." + change.field(), change.after(), showValues, 0)))
                         .toList(),
                 seen.sender(), sent(type, seen, showValues), seen.sentCount());
     }
@@ -244,8 +247,25 @@ final class StateSanitizer {
     }
 
     private Map<String, @Nullable Object> sanitize(String key, Map<?, ?> values, boolean showValues) {
+        return members(key, values, showValues, 0);
+    }
+
+    // Streams would take more stack than a thread has for a value with all the levels that state may have.
+
+    private Map<String, @Nullable Object> members(String key, Map<?, ?> values, boolean showValues, int level) {
         Map<String, @Nullable Object> sanitized = new LinkedHashMap<>();
-        values.forEach((name, value) -> sanitized.put(name.toString(), part(key + "." + name, value, showValues)));
+        for (Map.Entry<?, ?> entry : values.entrySet()) {
+            sanitized.put(entry.getKey().toString(),
+                    part(key + "." + entry.getKey(), entry.getValue(), showValues, level + 1));
+        }
+        return sanitized;
+    }
+
+    private List<@Nullable Object> elements(String key, List<?> values, boolean showValues, int level) {
+        List<@Nullable Object> sanitized = new ArrayList<>();
+        for (Object element : values) {
+            sanitized.add(part(key, element, showValues, level + 1));
+        }
         return sanitized;
     }
 
@@ -253,7 +273,7 @@ final class StateSanitizer {
      * A field, a component or an element. Spring passes null by all functions, which would tell that a masked value is
      * absent, so they are asked about an empty text in its place.
      */
-    private @Nullable Object part(String key, @Nullable Object value, boolean showValues) {
+    private @Nullable Object part(String key, @Nullable Object value, boolean showValues, int level) {
         if (value == null) {
             UserCode.Outcome<Object> asked =
                     UserCode.call(() -> sanitizer.sanitize(new SanitizableData(null, key, ""), showValues));
@@ -261,24 +281,29 @@ final class StateSanitizer {
                 return SanitizableData.SANITIZED_VALUE;
             }
         }
-        return sanitize(key, value, showValues);
+        Object shown = sanitize(key, value, showValues, level);
+        return level == MAX_LEVELS && (shown instanceof Map || shown instanceof List) ? shown.toString() : shown;
     }
 
     @Nullable
     Object sanitize(String key, @Nullable Object value, boolean showValues) {
+        return sanitize(key, value, showValues, 0);
+    }
+
+    private @Nullable Object sanitize(String key, @Nullable Object value, boolean showValues, int level) {
         HiddenFields parts = hidden.at(key);
         if (parts.isWhole()) {
             return SanitizableData.SANITIZED_VALUE;
         }
         Object visible = value == null ? null : parts.mask(value);
         return switch (shortens ? excerpt(visible) : visible) {
-            case Excerpt beginning -> beginning(key, beginning, showValues);
+            case Excerpt beginning -> beginning(key, beginning, showValues, level);
             case Map<?, ?> entries when hidesKeys(key, entries, showValues) -> SanitizableData.SANITIZED_VALUE;
-            case Map<?, ?> nested -> sanitize(key, nested, showValues);
-            case List<?> elements -> elements.stream().map(element -> part(key, element, showValues)).toList();
+            case Map<?, ?> nested -> members(key, nested, showValues, level);
+            case List<?> elements -> elements(key, elements, showValues, level);
             case Id<?> id -> sanitized(key, id.toString(), showValues);
             case Answer<?> handle -> sanitized(key, handle.toString(), showValues);
-            case Record components -> sanitizeRecord(key, MessageComponents.of(components), showValues);
+            case Record components -> sanitizeRecord(key, MessageComponents.of(components), showValues, level);
             case TemporalAccessor time when Form.ofJdk(time.getClass()).isPresent() -> {
                 Object shown = sanitized(key, time, showValues);
                 yield time.equals(shown) ? ValueTexts.of(time) : shown; // Jackson would leave out a zone
@@ -310,9 +335,9 @@ final class StateSanitizer {
     }
 
     /** The excerpt shown of a value that is too large, with its extent. */
-    private Map<String, @Nullable Object> beginning(String key, Excerpt excerpt, boolean showValues) {
+    private Map<String, @Nullable Object> beginning(String key, Excerpt excerpt, boolean showValues, int level) {
         Map<String, @Nullable Object> shown = new LinkedHashMap<>();
-        shown.put("first", sanitize(key, excerpt.first(), showValues));
+        shown.put("first", sanitize(key, excerpt.first(), showValues, level));
         shown.put("shown", excerpt.extent());
         return shown;
     }
@@ -332,8 +357,8 @@ final class StateSanitizer {
         };
     }
 
-    private @Nullable Object sanitizeRecord(String key, Object components, boolean showValues) {
-        return components instanceof Map<?, ?> map ? sanitize(key, map, showValues)
-                : sanitize(key, components, showValues);
+    private @Nullable Object sanitizeRecord(String key, Object components, boolean showValues, int level) {
+        return components instanceof Map<?, ?> map ? members(key, map, showValues, level)
+                : sanitize(key, components, showValues, level);
     }
 }

@@ -63,6 +63,19 @@ class StateSanitizerTests {
     }
 
     @Test
+    void aValueWithAllTheLevelsOfStateIsSanitizedAndFitsJackson() {
+        Object thread = Map.of("text", "first", "password", "secret");
+        for (int level = 1; level < 256; level++) {
+            thread = Map.of("replies", Map.of("ann", List.of(thread)));
+        }
+
+        Object shown = shown(thread, true,
+                data -> data.getKey().endsWith("password") ? data.withSanitizedValue() : data);
+
+        assertThat(Json.MAPPER.writeValueAsString(shown)).contains("text=first", "password=******");
+    }
+
+    @Test
     void anIdIsShownAsText() {
         assertThat(shown(CAR, true)).isEqualTo("0.1.17.1");
     }

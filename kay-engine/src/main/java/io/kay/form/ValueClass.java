@@ -1,5 +1,6 @@
 package io.kay.form;
 
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -7,8 +8,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes apart and makes the objects of an ordinary class that is used as a value. As JPA's field access does, it reaches
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValueClass {
 
+    private static final String FINAL_OPTION = "--enable-final-field-mutation";
     private static final ClassValue<ValueClass> OF_CLASSES = new ClassValue<>() {
         @Override
         protected ValueClass computeValue(Class<?> type) {
@@ -37,6 +41,23 @@ public final class ValueClass {
                 .findFirst()
                 .<Constructor<?>>map(Reflection::opened)
                 .orElseGet(() -> bareConstructor(type));
+        warnOfFinalFields(type);
+    }
+
+    /** Calling a constructor in their place could change the values, and nothing says which parameter sets which field. */
+    private static void warnOfFinalFields(Class<?> type) {
+        List<String> names =
+                fieldsOf(type).stream().filter(it -> Modifier.isFinal(it.getModifiers())).map(Field::getName).toList();
+        if (!names.isEmpty() && ManagementFactory.getRuntimeMXBean()
+                .getInputArguments()
+                .stream()
+                .noneMatch(option -> option.startsWith(FINAL_OPTION))) {
+            LoggerFactory.getLogger(ValueClass.class)
+                    .warn("kay copies a {} by writing its final fields {} through reflection. JDK 26 warns of that, and"
+                            + " a later JDK will refuse it. Make the class a record, remove final, or from JDK 26 on"
+                            + " start the JVM with {}={}", type.getName(), names, FINAL_OPTION,
+                            Objects.requireNonNullElse(ValueClass.class.getModule().getName(), "ALL-UNNAMED"));
+        }
     }
 
     /** The fields that are stored, those of superclasses first. */
@@ -93,7 +114,10 @@ public final class ValueClass {
         return (T) Reflection.<@Nullable Object>call(() -> OF_CLASSES.get(type).field(field).get(value));
     }
 
-    /** Begins to measure an object that may contain itself. Unless this throws, {@link #leave} must follow. */
+    /**
+     * For code that was generated up to Fir: begins to measure an object that may contain itself. Unless this throws,
+     * {@link #leave} must follow.
+     */
     public static void enter(Class<?> type, int maxDepth) {
         int[] depth = DEPTH.get();
         if (depth[0] >= maxDepth) {

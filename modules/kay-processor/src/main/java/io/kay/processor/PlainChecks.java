@@ -43,6 +43,7 @@ final class PlainChecks {
         new CollectionClassCheck(mirrors, source, parts, warnings).check();
         new ChangedParameterCheck(source, parts, warnings).check();
         MigrationParameterCheck.check(mirrors, source, type, warnings);
+        new SharedObjectCheck(mirrors, source, parts, warnings).check(type);
         new ReferenceCheck(mirrors, source, parts, warnings).check(type);
         new RepeatedHandlerCheck(mirrors, source, parts, asynchronous, warnings, warnsOfUnrepeatable).check(type);
     }

@@ -1,6 +1,7 @@
 package io.kay.plain;
 
 import io.kay.message.PackedCodec;
+import io.kay.message.schema.DeepValues;
 
 /** Also reads the {@link DeepValues} of older releases, for which the stack of a worker may be too small. */
 public abstract class DeepCodec<T> extends PackedCodec<T> {

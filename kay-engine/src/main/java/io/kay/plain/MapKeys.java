@@ -94,7 +94,9 @@ final class MapKeys<K> implements Iterator<K> {
                 && ((String) stored.keyAt(next)).regionMatches(0, (String) first, 0, beginning)) {
             run.add(map.key(take(stored)));
         }
-        run.sort(null);
+        if (run.stream().allMatch(Comparable.class::isInstance)) { // of the ids of zones, only offsets have an order
+            run.sort(null);
+        }
         inRun = 1;
         return run.getFirst();
     }

@@ -75,7 +75,7 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
     }
 
     private boolean has(@Nullable Object key, @Nullable V value) {
-        return value != null || (detached != null ? detached.containsKey(key) : holdsNull(key));
+        return value != null || (detached != null ? detached.containsKey(key) : holdsNull(UriKeys.spelled(key, this)));
     }
 
     private MapView<K, V> stored() {
@@ -99,7 +99,7 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
 
     @Override
     public final @Nullable V get(@Nullable Object key) {
-        return detached != null ? detached.get(key) : stored().read(key);
+        return detached != null ? detached.get(key) : stored().read(UriKeys.spelled(key, this));
     }
 
     @Override
@@ -117,7 +117,7 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
     public final @Nullable V put(K key, V value) {
         V before = get(key);
         boolean had = has(key, before);
-        stored().write(present(key), allowed(value));
+        stored().write(UriKeys.spelled(present(key), this), allowed(value));
         changes += had ? 0 : 1;
         return before;
     }
@@ -127,7 +127,7 @@ public abstract class MapView<K, V> extends AbstractMap<K, V> {
     public final @Nullable V remove(Object key) {
         V before = get(key);
         if (has(key, before)) {
-            stored().delete((K) key);
+            stored().delete(UriKeys.spelled((K) key, this));
             changes++;
         }
         return before;

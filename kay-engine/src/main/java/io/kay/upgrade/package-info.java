@@ -47,6 +47,22 @@
  * <p>An actor class may be renamed or moved if the name of its {@code @ActorType} stays. Otherwise the old type is
  * gone. That is refused if it has instances or unread births, unless {@code kay.snapshot.discard-types} names it.
  *
+ * <h2>Stricter classes</h2>
+ *
+ * <p>A value may fit the layout, but not the new code. So after the migrations, a start reads each field whose record
+ * constructors, converters or {@code equals} have changed, or whose map now has {@code Integer} keys. It is refused if
+ * one of them rejects a value, or if two elements of a set are now equal. A migration that runs during the start can
+ * repair such values.
+ *
+ * <ul>
+ * <li>kay compares the class files of that code, and of up to 32 classes that it calls. It does not see a rule that
+ *     depends on the time or on a setting, nor classes in a package that is not open to it.
+ * <li>The release Fir did not note its classes. So on its state, a field with an unchanged layout only gets a warning.
+ * <li>Stored messages whose components are unchanged are not checked. Neither is the second state that an open
+ *     transaction or panic keeps of its instance.
+ * <li>A {@code ZonedDateTime} keeps its instant when the rules of its zone change, also as the key of a map.
+ * </ul>
+ *
  * <h2>Dropped values</h2>
  *
  * <p>The values of a removed field are dropped, and the start warns with their number: {@code Wallet.balance: 1200

@@ -78,8 +78,8 @@ public final class FieldForms {
 
         @Override
         public Object show(Object stored, @Nullable Object rest) {
-            return Objects.requireNonNull(
-                    next(SchemaParser.ofLoaded(schema), PackedCodec.open((byte[]) stored)));
+            return DeepValues.call(() -> Objects
+                    .requireNonNull(next(SchemaParser.ofLoaded(schema), PackedCodec.open((byte[]) stored))));
         }
     }
 

@@ -35,12 +35,13 @@ public final class MessageValues {
             return true;
         }
         Schema schema = SchemaParser.ofLoaded(declaredSchema);
-        return new MessageValues(one).all(schema).equals(new MessageValues(other).all(schema));
+        return DeepValues.call(() -> new MessageValues(one).all(schema).equals(new MessageValues(other).all(schema)));
     }
 
     /** The values of a payload as lists, maps, numbers, handles and buffers. Stored hashes of requests follow from them. */
     public static Object of(String declaredSchema, byte[] payload) {
-        return new MessageValues(payload).value(SchemaParser.ofLoaded(declaredSchema.replace(" with a key", "")));
+        Schema schema = SchemaParser.ofLoaded(declaredSchema.replace(" with a key", ""));
+        return DeepValues.call(() -> new MessageValues(payload).value(schema));
     }
 
     private List<Object> all(Schema schema) {

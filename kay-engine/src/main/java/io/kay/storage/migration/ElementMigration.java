@@ -41,15 +41,17 @@ final class ElementMigration {
     private final Map<String, String> renamedKeys;
     /** Whether it is a set whose converted elements may be equal. */
     private final boolean deduplicates;
+    /** Whether it is a map whose keys may have the offsets that their zones once had. */
+    private final boolean rezones;
     /** Whether it is a map whose converted keys may have another order. */
     private final boolean sorts;
 
     /**
      * Compares the elements of a list or map as it was stored with those that are declared.
      *
-     * @param wasSet tells by its name whether a stored field was a set
+     * @param isSettled tells by its name whether a stored field was a set, or a map under the present rules of zones
      */
-    ElementMigration(StateField before, StateField now, Predicate<String> wasSet, Findings findings) {
+    ElementMigration(StateField before, StateField now, Predicate<String> isSettled, Findings findings) {
         this.before = before;
         this.now = now;
         this.findings = findings;
@@ -64,14 +66,15 @@ final class ElementMigration {
                             : " held plain values and now holds records without a @Formerly(\"this\") component"));
         }
         deduplicates = findings.backfills().sets().contains(now.name())
-                && (findings.changes().size() > known || !wasSet.test(before.name()));
+                && (findings.changes().size() > known || !isSettled.test(before.name()));
         oldKey = Conversions.stored(FieldSchemas.key(before));
         newKey = Conversions.stored(FieldSchemas.key(now));
         renamedKeys = oldKey.equals(newKey) ? Map.of()
                 : findings.backfills().formerConstants(Backfills.path(now.name(), Backfills.KEY));
-        sorts = !renamedKeys.isEmpty() || FieldSchemas.container(before) != FieldSchemas.container(now);
-        unchanged = oldKey.equals(newKey) && before.kind() == now.kind() && before.elementBytes() == now.elementBytes()
-                && before.element().equals(now.element());
+        rezones = StoredZones.hasZonedKeys(now) && !isSettled.test(before.name());
+        sorts = rezones || !renamedKeys.isEmpty() || FieldSchemas.container(before) != FieldSchemas.container(now);
+        unchanged = !rezones && oldKey.equals(newKey) && before.kind() == now.kind()
+                && before.elementBytes() == now.elementBytes() && before.element().equals(now.element());
         report();
     }
 
@@ -83,6 +86,8 @@ final class ElementMigration {
             findings.changes().add(keys + " was " + JavaTypes.of(oldKey) + " and is now " + JavaTypes.of(newKey));
         } else if (deduplicates) {
             findings.changes().add(now.name() + " is a Set, and keeps the first of equal elements");
+        } else if (rezones) {
+            findings.changes().add(keys + " keeps its instant, and gets the offset of the present time-zone data");
         }
     }
 
@@ -90,8 +95,9 @@ final class ElementMigration {
         return deduplicates || components.drops();
     }
 
-    boolean deduplicates() {
-        return deduplicates;
+    /** Whether a value may change although its layout has not. */
+    boolean rearranges() {
+        return deduplicates || rezones;
     }
 
     /** Counts what a stored value of any size loses. */
@@ -169,13 +175,15 @@ final class ElementMigration {
                 FieldBytes.ofElement(list, entries(list, elements.element(index)).getFirst().value())));
     }
 
-    /** Only constants, bytes and shorts change their order, so the keys fit the heap. */
+    /** Only constants, bytes, shorts and zoned times change their order. Their keys are sorted on the heap. */
     private int[] orderOfKeys(ValuePieces entries) {
         Map<Object, Integer> sorted = new TreeMap<>();
         for (int index = 0; index < entries.count(); index++) {
             Object key = key(now, entry(entries, index));
             if (sorted.put(key, index) != null) {
-                throw Conversions.sameKey(now.name(), key);
+                throw !rezones ? Conversions.sameKey(now.name(), key)
+                        : new SnapshotException(now.name() + " has one time as two keys, with a former and a later"
+                                + " offset of its zone. Merge them in a migration that takes the keys as Strings");
             }
         }
         return sorted.values().stream().mapToInt(Integer::intValue).toArray();
@@ -209,7 +217,9 @@ final class ElementMigration {
 
     private SlottedPage.Entry convertEntry(SlottedPage.Entry stored) {
         byte[] key = stored.key();
-        if (!oldKey.equals(newKey)) {
+        if (rezones) {
+            key = TextBytes.encode(StoredZones.presentText((String) key(before, stored)));
+        } else if (!oldKey.equals(newKey)) {
             String text = (String) Scalars.convert("a key of " + now.name(), key(before, stored).toString(), oldKey,
                     newKey, renamedKeys);
             key = now.kind() == FieldKind.TEXT_MAP ? TextBytes.encode(text)

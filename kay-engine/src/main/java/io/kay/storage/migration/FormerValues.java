@@ -24,6 +24,7 @@ import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
 import io.kay.guard.UserCode;
+import io.kay.message.schema.DeepValues;
 import io.kay.state.StateReader;
 import io.kay.upgrade.Backfill;
 
@@ -53,11 +54,11 @@ final class FormerValues {
 
     private FormerValues() {}
 
-    /** Whether a type contains a record or a converter, whose code may reject a stored value. */
+    /** Whether a type contains a record or a converter, whose code may reject a stored value, or narrow keys. */
     static boolean mayReject(ValueType type, Set<ValueType> seen) {
         return switch (type.present()) {
             case ValueType.Sequence all -> mayReject(all.element(), seen);
-            case ValueType.Mapping map -> mayReject(map.value(), seen);
+            case ValueType.Mapping map -> map.key().type() == Integer.class || mayReject(map.value(), seen);
             case ValueType.Converted converted -> !converted.form().isOfJdk();
             case ValueType.Composite whole -> whole.type().isRecord() || (seen.add(whole)
                     && whole.components().stream().anyMatch(part -> mayReject(part.type(), seen)));
@@ -73,11 +74,16 @@ final class FormerValues {
 
     /** As {@link #of}, but only a lack of memory is thrown. */
     static UserCode.Outcome<Object> attempt(String path, ValueType type, @Nullable Object shown) {
-        UserCode.Outcome<Object> outcome = UserCode.call(() -> of(path, type, shown));
+        UserCode.Outcome<Object> outcome = UserCode.call(() -> ofAnyDepth(path, type, shown));
         if (outcome.failure() instanceof OutOfMemoryError full) {
             throw full;
         }
         return outcome;
+    }
+
+    /** As {@link #of}, for an outermost value. */
+    static @Nullable Object ofAnyDepth(String path, ValueType type, @Nullable Object shown) {
+        return DeepValues.<@Nullable Object>call(() -> of(path, type, shown));
     }
 
     /** Throws an {@link IllegalArgumentException} that names the path if the type cannot hold the value. */

@@ -58,15 +58,15 @@ public final class LayoutMigration {
      * @param old the layout in the snapshot
      * @param now the layout of the class
      * @param backfills those of the class
-     * @param wasSet see {@link StoredSets#read}
+     * @param isSettled see {@link StoredSets#read}
      */
     public LayoutMigration(String type, StateLayout old, StateLayout now, Backfills backfills,
-            Predicate<String> wasSet) {
-        this(type, old, now, backfills, wasSet, MigrationSketch.Past.NONE);
+            Predicate<String> isSettled) {
+        this(type, old, now, backfills, isSettled, MigrationSketch.Past.NONE);
     }
 
     /** As above, for instances that may have had migrations. */
-    LayoutMigration(String type, StateLayout old, StateLayout now, Backfills backfills, Predicate<String> wasSet,
+    LayoutMigration(String type, StateLayout old, StateLayout now, Backfills backfills, Predicate<String> isSettled,
             MigrationSketch.Past past) {
         this.past = past;
         this.type = type;
@@ -81,7 +81,7 @@ public final class LayoutMigration {
         for (FieldStep step : rows.steps()) {
             if (step.isPossible() && FieldSchemas.isCollection(step.now)) {
                 elements.put(step.now.name(), findings.about(step.now.name(),
-                        () -> new ElementMigration(step.before, step.now, wasSet, findings)));
+                        () -> new ElementMigration(step.before, step.now, isSettled, findings)));
             }
         }
         findings.fields().sketchBy(this::sketchOfDropped);
@@ -91,7 +91,7 @@ public final class LayoutMigration {
     /** {@return whether nothing has changed, so that rows can be used as they are} */
     public boolean isIdentity() {
         return ManifestWriter.layout(old).equals(ManifestWriter.layout(now))
-                && elements.values().stream().noneMatch(ElementMigration::deduplicates);
+                && elements.values().stream().noneMatch(ElementMigration::rearranges);
     }
 
     /** {@return what marks the converted instances for new online migrations} */

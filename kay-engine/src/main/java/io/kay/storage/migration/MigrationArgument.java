@@ -140,6 +140,6 @@ final class MigrationArgument {
         boolean lacking = part == null || (shown == null && !(parameter.type() instanceof ValueType.Option));
         Backfill backfill = lacking ? parameter.field().getAnnotation(Backfill.class) : null;
         return backfill != null ? FormerValues.parse(parameter.type(), backfill.value())
-                : FormerValues.of(parameter.name(), parameter.type(), shown);
+                : FormerValues.ofAnyDepth(parameter.name(), parameter.type(), shown);
     }
 }

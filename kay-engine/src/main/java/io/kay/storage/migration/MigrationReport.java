@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.guard.Text;
+import io.kay.message.schema.DeepValues;
 import io.kay.plain.MigrationMethod;
 import io.kay.redact.HiddenFields;
 import io.kay.redact.HiddenValues;
@@ -57,7 +58,7 @@ final class MigrationReport {
     }
 
     private static String line(@Nullable Object value) {
-        return String.valueOf(value).replaceAll("\\R|\\p{Cc}", " ");
+        return DeepValues.call(() -> String.valueOf(value)).replaceAll("\\R|\\p{Cc}", " ");
     }
 
     /** Considers a migrated instance as an example. */
@@ -68,7 +69,7 @@ final class MigrationReport {
         compared++;
         SequencedMap<String, Object> before = state(from, row);
         SequencedMap<String, Object> after = state(to, row);
-        List<String> lines = before.equals(after) ? unchanged : changed;
+        List<String> lines = DeepValues.call(() -> before.equals(after)) ? unchanged : changed;
         if (lines.size() < 2 * EXAMPLES) {
             before.replaceAll((name, value) -> hiddenBefore.contains(name) ? HiddenFields.WHOLE.mask(value) : value);
             lines.add(name(to.id(row)) + " before: " + line(before));

@@ -14,6 +14,7 @@ import io.kay.form.Form;
 import io.kay.form.ValueType;
 import io.kay.message.Block;
 import io.kay.message.MalformedMessageException;
+import io.kay.message.schema.DeepValues;
 import io.kay.message.schema.Schema;
 import io.kay.message.schema.Schema.Component;
 import io.kay.message.schema.Schema.Composite;
@@ -25,7 +26,6 @@ import io.kay.message.schema.Schema.Option;
 import io.kay.message.schema.Schema.Recursion;
 import io.kay.message.schema.Schema.Sequence;
 import io.kay.message.schema.SchemaParser;
-import io.kay.plain.DeepValues;
 
 /**
  * Maps the stored schema of a message or an answer to its current one, by the rules of {@link LayoutMigration}: components

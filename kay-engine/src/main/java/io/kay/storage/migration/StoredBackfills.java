@@ -22,8 +22,8 @@ import io.kay.storage.snapshot.SnapshotWriter;
  * must not take their zeros for no loss: the newer one would backfill them a second time.
  *
  * <p>The section has a line of UTF-8 for each, such as {@code Wallet.overdraft}. It is left out if it has no line.
- * {@link StoredSets}, {@link StoredCalls} and {@link ValueDemands} add lines of their own, which begin with a word and a
- * blank. Older releases ignore those, whereas they would refuse another section.
+ * {@link StoredSets}, {@link StoredCalls}, {@link StoredZones} and {@link ValueDemands} add lines of their own, which
+ * begin with a word and a blank. Older releases ignore those, whereas they would refuse another section.
  */
 public final class StoredBackfills {
 
@@ -43,7 +43,8 @@ public final class StoredBackfills {
 
     /** Lists those of this build. */
     public static void write(Registry registry, boolean inCluster, SnapshotWriter writer) {
-        StringBuilder lines = new StringBuilder(StoredSets.lines(registry)).append(ValueDemands.lines(registry));
+        StringBuilder lines = new StringBuilder(StoredSets.lines(registry));
+        lines.append(StoredZones.lines(registry)).append(ValueDemands.lines(registry));
         StoredCalls.addFormer(registry, lines);
         if (inCluster) {
             StoredCalls.addSignatures(registry, lines);

@@ -1,6 +1,6 @@
 package io.kay.storage.migration;
 
-import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -15,8 +15,6 @@ import io.kay.storage.snapshot.SnapshotReader;
  * would refuse a section that it does not know.
  */
 public final class StoredSets {
-
-    private static final String SECTION = "backfills";
 
     private StoredSets() {}
 
@@ -33,11 +31,14 @@ public final class StoredSets {
         return "set " + type + "." + field;
     }
 
-    /** Tells by its stored name whether a field of an actor type was a set. */
+    /**
+     * Tells by its stored name whether a collection of an actor type has no element or key twice: it was a set, or a map
+     * whose keys have the present {@link StoredZones}.
+     */
     public static Predicate<String> read(SnapshotReader snapshot, String type) {
-        return field -> snapshot.section(SECTION)
-                .stream()
-                .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).lines())
-                .anyMatch(line(type, field)::equals);
+        return field -> {
+            Set<String> lines = StoredBackfills.read(snapshot);
+            return lines.contains(line(type, field)) || StoredZones.arePresent(lines, type, field);
+        };
     }
 }

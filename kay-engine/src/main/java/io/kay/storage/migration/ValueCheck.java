@@ -15,7 +15,7 @@ import io.kay.SnapshotException;
 import io.kay.form.ValueType;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
-import io.kay.plain.DeepValues;
+import io.kay.message.schema.DeepValues;
 import io.kay.route.RegisteredType;
 import io.kay.state.FieldKind;
 import io.kay.state.InstanceBytes;

@@ -17,6 +17,7 @@ import io.kay.message.Block;
 import io.kay.message.MalformedMessageException;
 import io.kay.message.MessageCodec;
 import io.kay.message.MessageType;
+import io.kay.message.schema.DeepValues;
 import io.kay.message.schema.Schema;
 import io.kay.message.schema.Schema.Component;
 import io.kay.message.schema.Schema.Composite;
@@ -153,10 +154,12 @@ public final class VersionRules extends Resolver {
     public byte[] convert(byte[] payload) {
         requirePossible();
         try {
-            PlanReader bytes =
-                    new PlanReader(this, MemorySegment.ofArray(payload), MessageType.MAX_BYTES, new FieldChanges());
-            int end = bytes.check(writer.root);
-            return bytes.convert(whole, ofAnswer ? payload.length : end).toArray(RowAccess.BYTE);
+            return DeepValues.call(() -> {
+                PlanReader bytes = new PlanReader(this, MemorySegment.ofArray(payload), MessageType.MAX_BYTES,
+                        new FieldChanges());
+                int end = bytes.check(writer.root);
+                return bytes.convert(whole, ofAnswer ? payload.length : end).toArray(RowAccess.BYTE);
+            });
         } catch (MalformedMessageException e) {
             throw new InconvertibleException(String.valueOf(e.getMessage()));
         } catch (SnapshotException _) {

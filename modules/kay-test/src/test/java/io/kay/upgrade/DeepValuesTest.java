@@ -31,6 +31,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.migration.Migration;
 
 /**
  * Values have at most 256 levels, and deeper ones of Fir are still converted. {@code values-fir.zip} has a {@link Forum}
@@ -171,6 +172,40 @@ class DeepValuesTest {
 
         assertThat(run(WiderForum.class, forum -> assertThat(forum.likes()).isEqualTo(2999 * 3000 / 2)))
                 .contains("Forum.posts.note: 1 value dropped", "Forum.posts.replies.note: 2998 values dropped");
+    }
+
+    @ActorType(name = "Forum")
+    static class FlatForum {
+        @Key private long key;
+        private List<Integer> likes;
+        private Money fee;
+        private Map<ZonedDateTime, String> visits;
+
+        @Migration(1)
+        void flatten(List<Post> posts) {
+            for (List<Post> level = posts; !level.isEmpty(); level = level.getFirst().replies()) {
+                likes.add(level.getFirst().likes());
+            }
+        }
+
+        public int posts() { return likes.size(); }
+
+        public @Nullable String visitor(ZonedDateTime time) { return visits.get(time); }
+    }
+
+    @Test
+    void aMigrationCanFlattenIt() throws IOException {
+        openStateOfFir();
+
+        run(FlatForum.class, forum -> assertThat(forum.posts()).isEqualTo(3000));
+    }
+
+    @Test
+    void aZonedKeyOfFirIsFoundUnderOtherRules() throws IOException {
+        openStateOfFir();
+        ZonedDateTime visit = ZonedDateTime.of(2027, 12, 1, 11, 0, 0, 0, ChangingZone.at(-7));
+
+        run(FlatForum.class, forum -> assertThat(forum.visitor(visit)).isEqualTo("ann"));
     }
 
     record Price(long cents) {

@@ -122,6 +122,34 @@ class StricterClassesTest {
         assertThat(refusal(CheckedBox.class)).contains("Box.field has", "Box.elements has", "Box.packed has");
     }
 
+    @ActorType(name = "Box")
+    static class RepairedBox {
+        @Key private long key;
+        private CheckedMail field;
+        private List<CheckedMail> elements;
+        private Map<String, List<CheckedMail>> packed;
+
+        private static CheckedMail repaired(Mail mail) { return new CheckedMail(mail.text + "@example.com"); }
+
+        @Migration(1)
+        void repair(Mail field, List<Mail> elements, Map<String, List<Mail>> packed) {
+            this.field = repaired(field);
+            this.elements = elements.stream().map(RepairedBox::repaired).toList();
+            this.packed.clear();
+            packed.forEach((name, mails) -> this.packed.put(name, List.of(repaired(mails.getFirst()))));
+        }
+
+        public List<CheckedMail> all() { return List.of(field, elements.getFirst(), packed.get("a").getFirst()); }
+    }
+
+    @Test
+    void aMigrationIsTheRemedy() {
+        run(MailBox.class, box -> List.of(0, 1, 2).forEach(place -> box.put(place, new Mail("x" + place))));
+
+        run(RepairedBox.class, box -> assertThat(box.all()).extracting(CheckedMail::text)
+                .containsExactly("x0@example.com", "x1@example.com", "x2@example.com"));
+    }
+
     @Test
     void onlyAStartWithOtherClassesReadsTheValues() {
         run(MailBox.class, box -> box.put(1, new Mail("ann@example.com")));
@@ -164,6 +192,7 @@ class StricterClassesTest {
         private Everything one;
         private List<Everything> many;
 
+        @SuppressWarnings("kay") // neither copy is changed
         public void put(Everything value) { one = value; many.add(value); }
     }
 
@@ -266,6 +295,7 @@ class StricterClassesTest {
 
         assertThat(refusal(IntegerKeys.class)).contains("Member.orders has a key that does not fit Integer",
                 "(Map<Long, String> orders)");
+        run(MigratedKeys.class, member -> assertThat(member.orders()).isEqualTo("{-7=tea, 1=tea}"));
     }
 
     static class Grant {

@@ -27,6 +27,9 @@ import java.lang.annotation.Target;
  * returns a record, later migrations receive its components as if they were stored fields. A method that changes a
  * parameter without storing the result gets the compiler's warning, and refuses the start unless that is suppressed.
  *
+ * <p>After a version without the method has had the state, it runs again if it only fills fields that that version has
+ * dropped. Where kay cannot tell which instances need it, the start asks for {@code kay.snapshot.rerun-migrations}.
+ *
  * <h2>During the start</h2>
  *
  * <ul>

@@ -85,6 +85,13 @@ class RenamedFieldTests {
     }
 
     @Test
+    @FromTier(Tier.CI)
+    void aChoiceForAMigrationReachesTheEngine() {
+        assertThatThrownBy(() -> start("first", "kay.snapshot.rerun-migrations=Wallet.open:all,Wallet.fill:some"))
+                .hasStackTraceContaining("rerunMigrations) contains 'Wallet.fill:some'");
+    }
+
+    @Test
     void aTimeWithoutAUnitIsRefused(CapturedOutput output) {
         assertThatThrownBy(() -> start("second", DISCARD, "kay.snapshot.keep-before-upgrade=30"))
                 .hasStackTraceContaining("kay.snapshot.keep-before-upgrade");

@@ -20,11 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
-import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
@@ -70,7 +67,6 @@ import io.kay.turn.transaction.Claim;
  */
 public final class ImageReader {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
     private static final int BATCH = 256;
 
     private final Registry registry;
@@ -568,11 +564,9 @@ public final class ImageReader {
 
     private void lostReplies(long lost) {
         if (lost > 0) {
-            LOG.warn(
-                    "{} replies that handlers waited for were lost when the process ended. A message given to"
-                            + " orElseSend would be sent now; the result of a function given to it is unknown",
-                    lost);
-            report.add(lost + " replies that handlers waited for were lost");
+            report.add(messages.losses()
+                    .warnOf(lost + " replies that handlers waited for were lost when the process ended. A message given"
+                            + " to orElseSend would be sent now; the result of a function given to it is unknown"));
         }
     }
 }

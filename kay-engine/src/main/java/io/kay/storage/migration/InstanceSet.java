@@ -25,7 +25,7 @@ import io.kay.store.InstanceStore;
  */
 final class InstanceSet {
 
-    /** Each snapshot repeats the text, perhaps for ever. Only deaths make it long, as most versions are 1 without them. */
+    /** Each snapshot repeats the text, perhaps for ever. Only deaths make it long, as they change the versions. */
     private static final int MAX_BYTES = 256 << 10;
 
     private final int[][] versions;

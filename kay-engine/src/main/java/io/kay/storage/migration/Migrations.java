@@ -16,6 +16,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.lifecycle.TimeSource;
 import io.kay.plain.MigrationMethod;
 import io.kay.route.RegisteredType;
+import io.kay.route.TypeNumbers;
 import io.kay.storage.migration.MigrationHistory.Applied;
 import io.kay.storage.migration.Obstacles.Discard;
 import io.kay.storage.snapshot.Manifest;
@@ -68,8 +69,10 @@ public final class Migrations {
 
     /** Notes a stored actor type that this version lacks. */
     public void lack(Manifest.Type type) {
-        shrinks = true;
-        losses.obstacles().lacks(Discard.TYPES, type.name());
+        if (type.number() != TypeNumbers.LOCAL) { // that of parked messages goes only if it is empty
+            shrinks = true;
+            losses.obstacles().lacks(Discard.TYPES, type.name());
+        }
     }
 
     /** Whether {@link #plan} must see the stored instances of a type, as one of its migrations has returned. */

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import io.kay.SnapshotException;
 
 /**
- * Collects the reasons to refuse a start, so that the user need not retry for each. After an obstacle, the start goes on
- * in memory as far as it can, as if the loss had been accepted. One thread.
+ * Collects the reasons to refuse a start, so that the user need not retry for each. After an obstacle, the start goes
+ * on in memory as far as it can, as if the loss had been accepted. One thread.
  */
 public final class Obstacles {
 

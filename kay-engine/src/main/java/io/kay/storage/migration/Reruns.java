@@ -27,8 +27,8 @@ import io.kay.upgrade.Backfill;
 
 /**
  * Decides on which instances of one actor type the migrations run again that have run before, and that the last version
- * has lacked. That version may have been an older one, or a newer one that had deleted the method, and nothing tells the
- * two apart. So kay decides only where both give the same answer, and asks the user otherwise. One thread.
+ * has lacked. That version may have been an older one, or a newer one that had deleted the method, and nothing tells
+ * the two apart. So kay decides only where both give the same answer, and asks the user otherwise. One thread.
  *
  * <ul>
  * <li>One that only fills dropped fields runs on all instances.

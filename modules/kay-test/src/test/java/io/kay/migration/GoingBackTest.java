@@ -302,6 +302,57 @@ class GoingBackTest {
     }
 
     @ActorType(name = "Cart")
+    static class Labelled extends Cart {
+        private String label;
+
+        public void label(String text) { label = text; }
+    }
+
+    @ActorType(name = "Cart")
+    static class Parsed extends WithTotal {
+        @Migration(1)
+        void parse(String label) { total = Long.parseLong(label); }
+    }
+
+    @ActorType(name = "Cart")
+    static class LabelledWithTotal extends WithTotal {
+        private String label;
+
+        public void label(String text) { label = text; }
+    }
+
+    private void parseAnn() {
+        run(Labelled.class, all -> all.of("ann").label("7"));
+        visit(Parsed.class);
+    }
+
+    @Test
+    void aVersionThatHasDeletedTheMethodAndWhatItTakesIsANewerOne() {
+        parseAnn();
+        run(Unmaintained.class, all -> all.of("bob").put(1));
+
+        assertComputed(Parsed.class, 7, 0);
+    }
+
+    @Test
+    void theRestGetsTheFieldsThatAMigrationTakes() {
+        parseAnn();
+        run(LabelledWithTotal.class, all -> all.of("bob").label("8"));
+
+        assertThat(refusal(release(Parsed.class))).contains("Cart.parse:rest");
+        assertComputed(Parsed.class, 7, 8, "Cart.parse:rest");
+    }
+
+    @Test
+    void aSecondRunThatFailsNamesTheWayAroundIt() {
+        parseAnn();
+        open(release(Labelled.class).discardFields(Set.of("Cart.total")), _ -> {});
+
+        assertThat(refusal(release(Parsed.class))).contains("NumberFormatException", "add Cart.parse:none to");
+        assertComputed(Parsed.class, 0, 0, "Cart.parse:none");
+    }
+
+    @ActorType(name = "Cart")
     static class Counted extends Cart {
         private World world;
 

@@ -42,6 +42,7 @@ import io.kay.link.DomainIdentity;
 import io.kay.plain.CallChecks;
 import io.kay.plain.Creation;
 import io.kay.plain.PlainType;
+import io.kay.plain.UncheckedConstraints;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
 import io.kay.route.ContextPropagator;
@@ -130,7 +131,7 @@ public final class ActorSystemBuilder {
     private final List<Consumer<? super DeadLetter>> deadLetters = new ArrayList<>();
     private final List<PanicListener> panicListeners = new ArrayList<>();
     private @Nullable Tracing tracing;
-    private CallChecks callChecks = new CallChecks(Map::of);
+    private @Nullable CallChecks callChecks;
     private PublishingSetup publishing = PublishingSetup.NONE;
 
     /** A builder with the default of each setting. */
@@ -900,6 +901,16 @@ public final class ActorSystemBuilder {
         }
     }
 
+    private CallChecks checksOfCalls() {
+        if (callChecks != null) {
+            return callChecks;
+        }
+        types.keySet()
+                .forEach(type -> UncheckedConstraints.warn(type.type(),
+                        "Let Spring Boot build the system, as @KayTest does, or check the values in the handlers"));
+        return new CallChecks(Map::of);
+    }
+
     private Settings settings(boolean dryRun) {
         int spread =
                 partitions > 0 ? partitions : Integer.highestOneBit(2 * (this.workers > 0 ? this.workers : cores) - 1);
@@ -911,7 +922,7 @@ public final class ActorSystemBuilder {
                 new Settings.Scheduling(workers, spread, turnMessages, slowHandler, threads),
                 new Settings.Memory(memoryLimit, chunk, blockBytes, allocations),
                 new Settings.Sending(inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
-                        maxMessageBytes, callChecks),
+                        maxMessageBytes, checksOfCalls()),
                 new Settings.Failures(policies, park, stuck),
                 new Settings.Observers(List.copyOf(deadLetters), List.copyOf(panicListeners), tracing),
                 commits && !dryRun, commit,

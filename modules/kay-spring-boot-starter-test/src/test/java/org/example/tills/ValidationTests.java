@@ -13,8 +13,11 @@ import jakarta.validation.constraints.Future;
 import jakarta.validation.constraints.Positive;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.Actors;
 import io.kay.KeyAddress;
@@ -134,6 +137,15 @@ class ValidationTests {
         assertInvalid("tip.tips[1]", () -> tills.of("ann").tip(List.of(2L, -1L)));
 
         assertThat(tills.of("ann").add(1)).isOne();
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aSystemWithoutSpringNamesTheConstraintsThatItDoesNotCheck(CapturedOutput log) {
+        assertThat(log).doesNotContain("have no effect");
+        ActorTestKit.of(Till.class).inOrder().close();
+
+        assertThat(log).contains("parameters of [add, book, bookAll, offer, tip] in Till have no effect");
     }
 
     @Test

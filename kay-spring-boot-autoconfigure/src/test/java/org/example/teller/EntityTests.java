@@ -2,13 +2,16 @@ package org.example.teller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
 import com.zaxxer.hikari.HikariDataSource;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.TransactionRequiredException;
 import org.example.teller.Bank.Way;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +25,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.context.request.ServletWebRequest;
@@ -137,6 +141,30 @@ class EntityTests {
 
         assertThat(stored()).isEqualTo(7);
         assertThat(log).doesNotContain(WARNING);
+    }
+
+    @Test
+    void anyUseOfAnotherProviderIsWarnedOf(CapturedOutput log) throws ClassNotFoundException {
+        assumeFalse(openInView);
+        EntityManager other = ReflectionTestUtils.invokeMethod(
+                Class.forName("org.springframework.orm.jpa.SharedEntityManagerCreator"), "createSharedEntityManager",
+                idle(EntityManagerFactory.class));
+
+        bank.run(way, this::find);
+        assertThat(log).doesNotContain("JPA is used");
+        bank.run(way, () -> other.persist(new Invoice()));
+        assertThat(log).contains("JPA is used in " + way.origin);
+    }
+
+    /** Stands for a provider that accepts everything. */
+    private static <T> T idle(Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+                (_, method, _) -> switch (method.getName()) {
+                    case "createEntityManager" -> idle(EntityManager.class);
+                    case "hashCode" -> 0;
+                    case "isOpen" -> true;
+                    default -> null;
+                }));
     }
 
     @Test

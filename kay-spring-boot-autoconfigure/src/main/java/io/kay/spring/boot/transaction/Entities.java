@@ -121,6 +121,11 @@ final class Entities {
         return sessions;
     }
 
+    /** Whether a shared {@code EntityManager} of this thread is Hibernate's. */
+    boolean hasSession() {
+        return !sessionsOfThread().isEmpty();
+    }
+
     /** Refuses what Spring would refuse without kay's transaction. */
     void requireTransaction(SessionImplementor session, String operation) {
         if (!session.isTransactionInProgress() && sessionsOfThread().containsKey(session)) {

@@ -40,6 +40,7 @@ final class Synchronizations implements OpenTransaction.Listener {
     private static final boolean HIBERNATE =
             ClassUtils.isPresent("org.hibernate.Session", Synchronizations.class.getClassLoader());
     private static final String OF_EVENTS = TransactionalEventListener.class.getPackageName();
+    private static final String OF_JPA = "org.springframework.orm.jpa.EntityManagerFactoryUtils";
     /** Unlike Spring's own marks, it stays while a transaction of another manager runs within kay's. */
     private static final ThreadLocal<@Nullable Synchronizations> CURRENT = new ThreadLocal<>();
 
@@ -165,9 +166,22 @@ final class Synchronizations implements OpenTransaction.Listener {
 
     @Override
     public void beforeCommit() {
-        trigger(() -> TransactionSynchronizationUtils.triggerBeforeCommit(readOnly));
+        trigger(() -> {
+            TransactionSynchronizationUtils.triggerBeforeCommit(readOnly);
+            warnOfUnwatchedJpa();
+        });
         if (entities != null) {
             entities.warnOfChanges(attempt.warnings());
+        }
+    }
+
+    /** Spring registers a callback for each {@code EntityManager} that it opens. Only Hibernate's can be watched. */
+    private void warnOfUnwatchedJpa() {
+        if (getSynchronizations().stream().anyMatch(callback -> callback.getClass().getName().startsWith(OF_JPA))
+                && (entities == null || !entities.hasSession())) {
+            attempt.warnings()
+                    .warn("JPA", () -> "JPA is used in " + origin + ", but kay's transaction writes no entity, and may"
+                            + " show stale ones. Use the EntityManager in a method with a plain @Transactional");
         }
     }
 

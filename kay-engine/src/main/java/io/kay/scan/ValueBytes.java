@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -158,7 +159,13 @@ final class ValueBytes {
             case 's' -> ValueCodec.TEXT.decode(bytes(in));
             case 'n' -> new BigDecimal(new BigInteger(bytes(in)), in.getInt());
             case 'v' -> ValueTexts.parse(new FieldForms.Converted(text(in)).ofJdk().orElseThrow().type(), text(in));
-            case '[' -> IntStream.range(0, size(in)).mapToObj(_ -> read(in)).toList();
+            case '[' -> { // a stream would take too much stack for a value with all its levels
+                List<@Nullable Object> list = new ArrayList<>();
+                for (int left = size(in); left > 0; left--) {
+                    list.add(read(in));
+                }
+                yield Collections.unmodifiableList(list);
+            }
             case '<', '{' -> {
                 Map<@Nullable Object, @Nullable Object> map = tag == '<' ? new TreeMap<>() : new LinkedHashMap<>();
                 for (int left = size(in); left > 0; left--) {

@@ -37,6 +37,7 @@ import io.kay.inspect.PartitionQueues;
 import io.kay.inspect.QueueView;
 import io.kay.inspect.SentMessage;
 import io.kay.inspect.WatchedMessage;
+import io.kay.message.schema.DeepValues;
 import io.kay.query.Summary;
 import io.kay.redact.HiddenFields;
 import io.kay.redact.ShownRecord;
@@ -50,6 +51,8 @@ final class StateSanitizer {
 
     /** Jackson reads and writes 500 levels. What lies deeper than this within a value is shown as one text. */
     private static final int MAX_LEVELS = 400;
+    /** An overflow within a sanitizing function would pass for its failure, so the large stack comes before one. */
+    private static final int LEVELS_ON_OWN_STACK = 100;
 
     private final Sanitizer sanitizer;
     /** Whether a function has thrown. Set by the thread of any request. */
@@ -250,8 +253,6 @@ final class StateSanitizer {
         return members(key, values, showValues, 0);
     }
 
-    // Streams would take more stack than a thread has for a value with all the levels that state may have.
-
     private Map<String, @Nullable Object> members(String key, Map<?, ?> values, boolean showValues, int level) {
         Map<String, @Nullable Object> sanitized = new LinkedHashMap<>();
         for (Map.Entry<?, ?> entry : values.entrySet()) {
@@ -281,7 +282,9 @@ final class StateSanitizer {
                 return SanitizableData.SANITIZED_VALUE;
             }
         }
-        Object shown = sanitize(key, value, showValues, level);
+        Object shown = level == LEVELS_ON_OWN_STACK
+                ? DeepValues.<@Nullable Object>unlimited(() -> sanitize(key, value, showValues, level))
+                : sanitize(key, value, showValues, level);
         return level == MAX_LEVELS && (shown instanceof Map || shown instanceof List) ? shown.toString() : shown;
     }
 

@@ -56,7 +56,8 @@ class PortableCoreTest {
             "io.kay.dispatch.DefinitionCheck", "io.kay.dispatch.LoadedType", "io.kay.dispatch.SchemaCheck",
             "io.kay.dispatch.StaleDefinitionException",
             "io.kay.dispatch.MissingDefinitionException", "io.kay.state.KeyFormat", "io.kay.state.RequestTable",
-            "io.kay.state.InstanceBytes", "io.kay.state.ValuePieces");
+            "io.kay.state.InstanceBytes", "io.kay.state.ValuePieces", "io.kay.state.ElementChanges",
+            "io.kay.state.StoredElements");
 
     /** A deprecated method for code that builds a system. Nothing in the core calls it, so no page compiles it. */
     private static final String BRIDGE_OUT = "Method <io.kay.dispatch.ActorTypeDefinition.of(java.lang.Class)>";

@@ -20,13 +20,15 @@ public interface CallRecorder {
 
     /**
      * The part of a value that contains all changes of a call: some entries of a map, a range of a list, or else all.
-     * A list reads its elements only when they are asked for, so it is valid as long as its {@link Call}.
      *
      * @param at the index at which the range of a list begins
      */
     record Part(Object before, Object after, int at) {}
 
-    /** Valid only until the recorder returns. Fields are numbered as in the type's layout. */
+    /**
+     * Valid only until the recorder returns, and so are its lists and maps. Large ones read an element each time that
+     * it is asked for, and a map searches for a key. Fields are numbered as in the type's layout.
+     */
     interface Call {
 
         Id<?> id();
@@ -51,7 +53,7 @@ public interface CallRecorder {
 
         Object after(int field);
 
-        /** Unlike {@link #before} and {@link #after}, this reads only the written pages of a large collection. */
+        /** Unlike {@link #before} and {@link #after}, this leaves out the unwritten pages of a large collection. */
         Part written(int field);
     }
 }

@@ -96,7 +96,11 @@ public final class CallScope {
         if (answer == null || !codec.isAnswerMutable()) {
             return answer;
         }
-        Block bytes = new Block(MemorySegment.ofArray(new byte[codec.answerBound(answer)]));
+        int bound = codec.answerBound(answer);
+        if (bound > LargeAnswers.SMALL_BYTES) {
+            return LargeAnswers.copy(codec, answer, bound);
+        }
+        Block bytes = new Block(MemorySegment.ofArray(new byte[bound]));
         var _ = codec.writeAnswer(answer, bytes, 0);
         return codec.readAnswer(bytes, 0);
     }

@@ -53,16 +53,31 @@ final class ElementHash {
         ALWAYS, ONE_PROCESS, NEVER
     }
 
-    private record Component(Field field, ElementHash hash) {}
+    private record Component(Field field, ElementHash hash) {
+
+        @Nullable
+        Object of(Object record) {
+            try {
+                return field.get(record);
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(field + " was made accessible, but cannot be read", e);
+            }
+        }
+    }
 
     private final Class<?> type;
     private final List<Component> components = new ArrayList<>();
     private final Lasts lasts;
+    /** Whether the class leaves {@code equals}, and {@code hashCode}, to {@code Object}. */
+    private final boolean lacksEquals;
+    private final boolean lacksHashCode;
     private long stamp;
 
     private ElementHash(Class<?> type, Set<Class<?>> around) {
         this.type = type;
         this.stamp = ofText(type.getName());
+        this.lacksEquals = inherits(type, "equals", Object.class);
+        this.lacksHashCode = inherits(type, "hashCode");
         if (type.isPrimitive() || type.isEnum() || WHOLE.contains(type) || SIMPLE.contains(type)
                 || type.getPackageName().equals("java.time")) {
             lasts = Lasts.ALWAYS;
@@ -76,6 +91,29 @@ final class ElementHash {
 
     static ElementHash of(Class<?> type) {
         return OF_CLASS.get(type);
+    }
+
+    /** A class of the JDK without {@code equals} has one object for each value, as {@code Currency} does. */
+    private static boolean inherits(Class<?> type, String method, Class<?>... parameters) {
+        try {
+            return type.isArray() || (type.getClassLoader() != null
+                    && type.getMethod(method, parameters).getDeclaringClass() == Object.class);
+        } catch (NoSuchMethodException | LinkageError _) { // an interface, or a method names a missing class
+            return false;
+        }
+    }
+
+    /** Whether a value of the class, or a component that it has, equals only itself and so none of its copies. */
+    boolean comparesIdentity(Object value) {
+        return lacksEquals || components.stream().anyMatch(component -> {
+            Object part = component.field().trySetAccessible() ? component.of(value) : null;
+            return part != null && component.hash().comparesIdentity(part);
+        });
+    }
+
+    /** Whether both equality and hash are those of an object's identity. */
+    boolean hashesIdentity() {
+        return lacksEquals && lacksHashCode;
     }
 
     private Lasts examineRecord(Set<Class<?>> around) {
@@ -161,11 +199,7 @@ final class ElementHash {
     private long ofComponents(Object value) {
         long bits = 0;
         for (Component component : components) {
-            try {
-                bits = mix(bits) + component.hash().bits(component.field().get(value));
-            } catch (IllegalAccessException e) {
-                throw new IllegalStateException(component.field() + " was made accessible, but cannot be read", e);
-            }
+            bits = mix(bits) + component.hash().bits(component.of(value));
         }
         return bits;
     }

@@ -1,14 +1,21 @@
 package io.kay.plain;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The fields that a handler can read and write, as bits. Fields from the 64th on share the last bit. Generated code keeps this in a
  * constant, so that the JIT removes the code for all other fields.
  *
  * @param open whether the handler's object may outlive its call
+ * @param changes null if the handler may change any object that it gets
  */
-public record FieldUse(long reads, long writes, boolean open) {
+public record FieldUse(long reads, long writes, boolean open, @Nullable ChangeScan changes) {
 
     static final FieldUse ALL = new FieldUse(-1, -1, true);
+
+    FieldUse(long reads, long writes, boolean open) {
+        this(reads, writes, open, null);
+    }
 
     public boolean reads(long fields) {
         return (reads & fields) != 0;
@@ -25,5 +32,11 @@ public record FieldUse(long reads, long writes, boolean open) {
     /** The same, if whoever reads one of some fields can change the objects in it. */
     public FieldUse changing(long mutable) {
         return new FieldUse(reads, writes | (reads & mutable), open);
+    }
+
+    /** The same for a handler whose code can be asked which objects it changes. */
+    public FieldUse changing(long mutable, Class<?> actor, String handler) {
+        return equals(ALL) || !reads(mutable) ? changing(mutable)
+                : new FieldUse(reads, writes | (reads & mutable), open, new ChangeScan(actor, handler));
     }
 }

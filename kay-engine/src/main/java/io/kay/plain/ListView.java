@@ -70,6 +70,15 @@ public abstract class ListView<E> extends AbstractList<E> implements RandomAcces
         return read(index);
     }
 
+    /** An element that is only compared, and that the handler does not get. */
+    E peek(int index) {
+        return get(index);
+    }
+
+    final boolean isDetached() {
+        return detached != null;
+    }
+
     /** Removes at least one element. */
     void deleteRange(int from, int to) {
         StoredCollection collection = collection();

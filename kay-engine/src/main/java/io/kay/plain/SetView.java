@@ -41,10 +41,11 @@ public final class SetView<E> extends AbstractSet<E> {
         this.type = type;
     }
 
-    /** Returns null for a small set. */
+    /** Returns null for a small set, or one that needs no table. */
     private @Nullable PageHashes table() {
         StoredCollection stored = elements.collection();
-        return stored != null && stored.isLarge() ? stored.hashes(ElementHash.of(type).stamp()) : null;
+        return stored != null && stored.isLarge() && !holdsIdentities() ? stored.hashes(ElementHash.of(type).stamp())
+                : null;
     }
 
     private @Nullable PageHashes validTable() {
@@ -82,7 +83,9 @@ public final class SetView<E> extends AbstractSet<E> {
         long hash = table == null ? ElementHash.NONE : ElementHash.of(type).hash(element);
         if (table != null && hash != ElementHash.NONE) {
             return element instanceof Number number && holdsBareNumbers() ? table.findNumber(hash, number.longValue())
-                    : table.find(hash, index -> Objects.equals(element, elements.get(index)));
+                    : table.find(hash, index -> Objects.equals(element, elements.peek(index)));
+        } else if (elements instanceof TrackingList) {
+            return elements.indexOf(element);
         }
         for (int index = 0, size = size(); index < size; index++) {
             if (Objects.equals(element, elements.get(index))) {
@@ -90,6 +93,11 @@ public final class SetView<E> extends AbstractSet<E> {
             }
         }
         return -1;
+    }
+
+    /** Whether the elements are objects that equal only themselves, so that a search needs to read none. */
+    private boolean holdsIdentities() {
+        return elements instanceof TrackingList && ElementHash.of(type).hashesIdentity();
     }
 
     private boolean holdsBareNumbers() {
@@ -162,7 +170,7 @@ public final class SetView<E> extends AbstractSet<E> {
             }
             ensureTable();
         }
-        if (added.size() <= ListView.FEW || validTable() != null) {
+        if (added.size() <= ListView.FEW || validTable() != null || holdsIdentities()) {
             return super.addAll(added);
         }
         ElementHash function = ElementHash.of(type);

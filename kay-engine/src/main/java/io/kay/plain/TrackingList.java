@@ -1,7 +1,11 @@
 package io.kay.plain;
 
 import java.util.AbstractList;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.ObjIntConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -16,12 +20,24 @@ public final class TrackingList<E> extends ListView<E> {
 
     private final ListView<E> stored;
     private final ValueCodec<E> codec;
-    private final KnownElements<E> known = new KnownElements<>();
+    private final @Nullable FieldUse use;
+    /** Each entry is for {@link HeldObjects#get}. */
+    private final KnownElements<Object> known = new KnownElements<>();
+    private int remembered;
+    private @Nullable HeldObjects<E> many;
+    /** Null until a search among many objects that equal only themselves. Then it has at least all known ones. */
+    private @Nullable Set<Object> identities;
 
+    /** For code that Fir or an earlier release has generated. */
     public TrackingList(ListView<E> stored, ValueCodec<E> codec) {
+        this(stored, codec, null);
+    }
+
+    public TrackingList(ListView<E> stored, ValueCodec<E> codec, @Nullable FieldUse use) {
         super(stored.scope());
         this.stored = stored;
         this.codec = codec;
+        this.use = use;
     }
 
     @Override
@@ -44,31 +60,124 @@ public final class TrackingList<E> extends ListView<E> {
 
     @Override
     protected E read(int index) {
-        E element = known.get(index);
+        E element = HeldObjects.get(known.get(index));
         if (element == null) {
             element = stored.read(index);
-            known.put(index, element);
+            remember(index, element);
         }
         return element;
+    }
+
+    private void remember(int index, @Nullable E element) {
+        known.put(index, element == null || ++remembered <= HeldObjects.FEW ? element : amongMany(element));
+        if (identities != null && element != null) {
+            identities.add(element);
+        }
+    }
+
+    private Object amongMany(E element) {
+        if (many == null) {
+            many = new HeldObjects<>(codec, field(), use == null ? null : use.changes());
+        } else if (many.isPurgeDue()) {
+            many.purged(known.purge());
+        }
+        return many.hold(element);
+    }
+
+    @Override
+    E peek(int index) {
+        E element = HeldObjects.get(known.get(index));
+        return isDetached() ? get(index) : element != null ? element : stored.get(index);
+    }
+
+    @Override
+    public int indexOf(@Nullable Object wanted) {
+        return search(wanted, false);
+    }
+
+    @Override
+    public int lastIndexOf(@Nullable Object wanted) {
+        return search(wanted, true);
+    }
+
+    @Override
+    public boolean contains(@Nullable Object wanted) {
+        return indexOf(wanted) >= 0;
+    }
+
+    @Override
+    public boolean remove(@Nullable Object wanted) {
+        int index = indexOf(wanted);
+        if (index >= 0) {
+            removeRange(index, index + 1);
+        }
+        return index >= 0;
+    }
+
+    private int search(@Nullable Object wanted, boolean fromEnd) {
+        int size = size();
+        if (size > FEW && wanted != null && equalsNoCopy(wanted)) {
+            return searchKnown(wanted, fromEnd);
+        }
+        for (int i = 0; i < size; i++) {
+            int index = fromEnd ? size - 1 - i : i;
+            if (Objects.equals(wanted, peek(index))) {
+                return index;
+            }
+        }
+        return -1;
+    }
+
+    /** A converter may give the same object for a part of two records, so those must show that their copies differ. */
+    private boolean equalsNoCopy(Object wanted) {
+        return !isDetached() && ElementHash.of(wanted.getClass()).comparesIdentity(wanted)
+                && !(wanted instanceof Record && Objects.equals(decode(0), decode(0)));
+    }
+
+    /** Finds an object that can only equal one which the handler has got or added. */
+    private int searchKnown(Object wanted, boolean fromEnd) {
+        if (identities == null && remembered > FEW && ElementHash.of(wanted.getClass()).hashesIdentity()) {
+            Set<Object> all = Collections.newSetFromMap(new WeakHashMap<>());
+            forEachKnown((element, _) -> all.add(element));
+            identities = all;
+        }
+        int[] found = {-1};
+        if (identities == null || identities.contains(wanted)) {
+            forEachKnown((element, index) -> {
+                if ((fromEnd || found[0] < 0) && wanted.equals(element)) {
+                    found[0] = index;
+                }
+            });
+        }
+        return found[0];
+    }
+
+    private void forEachKnown(ObjIntConsumer<E> action) {
+        known.forEach((held, index) -> {
+            E element = HeldObjects.get(held);
+            if (element != null) {
+                action.accept(element, index);
+            }
+        });
     }
 
     @Override
     protected void write(int index, E element) {
         stored.write(index, element);
-        known.put(index, element);
+        remember(index, element);
     }
 
     @Override
     protected void insert(int index, E element) {
         stored.insert(index, element);
         known.shift(index, 1);
-        known.put(index, element);
+        remember(index, element);
     }
 
     @Override
     protected void append(E element) {
         stored.append(element);
-        known.put(count() - 1, element);
+        remember(count() - 1, element);
     }
 
     @Override
@@ -112,8 +221,12 @@ public final class TrackingList<E> extends ListView<E> {
 
     /** Has each element written that the handler has changed. */
     void flush(ObjIntConsumer<E> writer) {
-        known.forEach((element, index) -> {
-            if (CallScope.differs(codec, element, stored.read(index))) {
+        if (many != null) {
+            many.requireWithinLimit();
+        }
+        known.forEach((held, index) -> {
+            E element = HeldObjects.get(held);
+            if (element != null && CallScope.differs(codec, element, stored.read(index))) {
                 writer.accept(element, index);
             }
         });

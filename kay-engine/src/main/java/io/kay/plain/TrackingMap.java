@@ -12,12 +12,22 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
 
     private final MapView<K, V> stored;
     private final ValueCodec<V> codec;
-    private final Map<K, V> known = new LinkedHashMap<>();
+    private final @Nullable FieldUse use;
+    /** Each value is for {@link HeldObjects#get}. */
+    private final Map<K, @Nullable Object> known = new LinkedHashMap<>();
+    private int remembered;
+    private @Nullable HeldObjects<V> many;
 
+    /** For code that Fir or an earlier release has generated. */
     public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec) {
+        this(stored, codec, null);
+    }
+
+    public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec, @Nullable FieldUse use) {
         super(stored.scope());
         this.stored = stored;
         this.codec = codec;
+        this.use = use;
     }
 
     @Override
@@ -44,13 +54,34 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
     @Override
     @SuppressWarnings("unchecked") // only a K has a value
     protected @Nullable V read(@Nullable Object key) {
-        return key == null ? null : known.computeIfAbsent((K) key, stored::read);
+        V value = HeldObjects.get(known.get(key));
+        if (value == null && key != null) {
+            value = stored.read(key);
+            if (value != null) {
+                remember((K) key, value);
+            }
+        }
+        return value;
+    }
+
+    private void remember(K key, @Nullable V value) {
+        known.put(key, value == null || ++remembered <= HeldObjects.FEW ? value : amongMany(value));
+    }
+
+    private Object amongMany(V value) {
+        if (many == null) {
+            many = new HeldObjects<>(codec, field(), use == null ? null : use.changes());
+        } else if (many.isPurgeDue()) {
+            known.values().removeIf(held -> HeldObjects.get(held) == null);
+            many.purged(known.size());
+        }
+        return many.hold(value);
     }
 
     @Override
     protected void write(K key, V value) {
         stored.write(key, value);
-        known.put(key, value);
+        remember(key, value);
     }
 
     @Override
@@ -67,8 +98,12 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
 
     /** Stores what the handler has changed inside the values. */
     public void flush() {
-        known.forEach((key, value) -> {
-            if (CallScope.differs(codec, value, stored.read(key))) {
+        if (many != null) {
+            many.requireWithinLimit();
+        }
+        known.forEach((key, held) -> {
+            V value = HeldObjects.get(held);
+            if (value != null && CallScope.differs(codec, value, stored.read(key))) {
                 stored.write(key, value);
             }
         });

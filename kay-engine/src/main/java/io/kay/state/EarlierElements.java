@@ -10,6 +10,8 @@ import java.util.Map;
 final class EarlierElements extends Elements {
 
     private static final int PART = 1024;
+    /** A loop over all elements must not make a second copy of them. */
+    private static final int KEPT_PARTS = 1024;
     /** Each entry of the log ends with its offset and its length. */
     static final int ENTRY_HEADER = 2 * Integer.BYTES;
 
@@ -69,7 +71,7 @@ final class EarlierElements extends Elements {
         }
         if (at / PART != lastPart) {
             lastPart = at / PART;
-            last = MemorySegment.ofArray(parts.computeIfAbsent(lastPart, this::restore));
+            last = MemorySegment.ofArray(part(lastPart));
         }
         return last.get(RowAccess.INT, at % PART);
     }
@@ -79,10 +81,16 @@ final class EarlierElements extends Elements {
         for (int done = 0; done < length;) {
             int within = (at + done) % PART;
             int some = Math.min(length - done, PART - within);
-            MemorySegment.copy(parts.computeIfAbsent((at + done) / PART, this::restore), within, target, RowAccess.BYTE,
-                    to + done, some);
+            MemorySegment.copy(part((at + done) / PART), within, target, RowAccess.BYTE, to + done, some);
             done += some;
         }
+    }
+
+    private byte[] part(int number) {
+        if (parts.size() > KEPT_PARTS) {
+            parts.clear();
+        }
+        return parts.computeIfAbsent(number, this::restore);
     }
 
     private byte[] restore(int part) {

@@ -10,6 +10,8 @@ import java.util.Objects;
 /** Tells what a call has removed from a list or map and added to it. Of {@link Pages}, it reads only written leaves. */
 public final class ElementChanges {
 
+    private static final int FEW = 8;
+
     private final StateField field;
     private final EarlierElements before;
     private final Elements after;
@@ -18,7 +20,7 @@ public final class ElementChanges {
     /**
      * Elements that have taken the place of others. An unchanged one between two changes may be among both.
      *
-     * @param removed a list or map, as {@link FieldAccess#value} gives it
+     * @param removed a list or map, as {@link FieldAccess#value} gives it, which is valid until the value changes
      * @param added the same
      */
     public record Splice(int indexBefore, int indexAfter, Object removed, Object added) {}
@@ -74,9 +76,15 @@ public final class ElementChanges {
             toAfter--;
         }
         if (fromBefore < toBefore || fromAfter < toAfter) {
-            splices.add(new Splice(fromBefore, fromAfter, StateReader.growing(field, before.flat(fromBefore, toBefore)),
-                    StateReader.growing(field, after.flat(fromAfter, toAfter))));
+            splices.add(new Splice(fromBefore, fromAfter, shown(before, fromBefore, toBefore),
+                    shown(after, fromAfter, toAfter)));
         }
+    }
+
+    /** Only the first few changes are read at once, as a call may have changed more than the heap holds. */
+    private Object shown(Elements elements, int from, int to) {
+        return to - from <= FEW && splices.size() < FEW ? StateReader.growing(field, elements.flat(from, to))
+                : StoredElements.of(field, elements, from, to);
     }
 
     private boolean areEqual(int indexBefore, int indexAfter) {

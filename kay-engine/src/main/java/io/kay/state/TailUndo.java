@@ -150,6 +150,11 @@ final class TailUndo {
         return changed && call == number && row == ofRow && ofChunk.equals(chunk);
     }
 
+    /** Whether it takes more memory than is kept for the next handler call. */
+    boolean isLarge() {
+        return saved.length > KEPT || log.length > KEPT;
+    }
+
     private void begin(int usedBefore) {
         if (!changed) {
             changed = true;
@@ -188,6 +193,7 @@ final class TailUndo {
             byte[] more = new byte[kept == 0 ? bytes : (int) Math.min(used, Math.max(bytes, 2L * saved.length))];
             System.arraycopy(saved, saved.length - kept, more, more.length - kept, kept);
             saved = more;
+            tails.hasLargeUndo |= isLarge();
         }
     }
 
@@ -205,6 +211,7 @@ final class TailUndo {
         }
         if (log.length < logEnd + entry) {
             log = Arrays.copyOf(log, Math.max(FEW, (int) Math.min(used, 2L * (logEnd + entry))));
+            tails.hasLargeUndo |= isLarge();
         }
         MemorySegment entries = MemorySegment.ofArray(log);
         MemorySegment.copy(tails.chunk(ref), RowAccess.BYTE, tails.offset(ref) + at, log, logEnd, length);

@@ -62,6 +62,8 @@ public abstract class Tails {
     private boolean layoutPinned;
     /** So many chances to pack a collection are passed over, as the last one has found no memory. */
     int packingPause;
+    /** Whether an undo may have grown large since {@link #dropLargeUndos}. */
+    boolean hasLargeUndo;
     private long changes;
     /** The pages that a view has read last, with their word, and the changes and calls up to then. */
     private @Nullable Elements lastRead;
@@ -317,6 +319,19 @@ public abstract class Tails {
     public final void leave() {
         call = 0;
         companions.leave();
+    }
+
+    /** No call can be undone any more. What one has saved of a large value must not stay on the heap. */
+    public final void dropLargeUndos() {
+        if (hasLargeUndo) {
+            hasLargeUndo = false;
+            for (int i = 0; i < undos.length; i++) {
+                TailUndo undo = undos[i];
+                if (undo != null && undo.isLarge()) {
+                    undos[i] = null;
+                }
+            }
+        }
     }
 
     /** Tells whether the handlers that follow are expected to write nothing, so that nobody has touched their rows. */

@@ -156,6 +156,9 @@ public final class InstanceStore implements Rows {
      * @return whether more remains to be done
      */
     public boolean tidy() {
+        if (grows) {
+            tails.dropLargeUndos();
+        }
         return grows && tails.tidy();
     }
 

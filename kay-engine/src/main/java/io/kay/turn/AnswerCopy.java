@@ -4,6 +4,7 @@ import io.kay.inbox.BlockPool;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
 import io.kay.message.QuestionCodec;
+import io.kay.plain.LargeAnswers;
 
 /**
  * Copies an answer that is delivered as an object, not as bytes, if the handler could have kept it and still change it.
@@ -23,7 +24,14 @@ public final class AnswerCopy {
         if (!codec.isAnswerMutable()) {
             return answer;
         }
-        Block block = blocks.acquire(codec.answerBound(answer));
+        int bound = codec.answerBound(answer);
+        if (bound > LargeAnswers.SMALL_BYTES) {
+            if (LargeAnswers.takeFresh(answer)) {
+                return answer;
+            }
+            LargeAnswers.requireRoom(codec, answer, bound);
+        }
+        Block block = blocks.acquire(bound);
         try {
             codec.writeAnswer(answer, block, 0);
             return codec.readAnswer(block, 0);

@@ -15,6 +15,7 @@ import io.kay.extension.CallRecorder;
 import io.kay.message.Block;
 import io.kay.state.StateField;
 import io.kay.state.StateReader;
+import io.kay.state.StoredElements;
 import io.kay.state.Tails;
 import io.kay.store.InstanceStore;
 
@@ -114,13 +115,17 @@ public final class RecordedCalls extends SingleCalls {
         }
 
         @Override
-        public Object before(int field) {
-            return StateReader.fieldsBefore(was, chunk, offset, tails).apply(type.layout().fields().get(field));
+        public Object before(int number) {
+            StateField field = type.layout().fields().get(number);
+            Object large = StoredElements.ifLargeBefore(tails, chunk, offset, field);
+            return large != null ? large : StateReader.fieldsBefore(was, chunk, offset, tails).apply(field);
         }
 
         @Override
-        public Object after(int field) {
-            return values.apply(type.layout().fields().get(field));
+        public Object after(int number) {
+            StateField field = type.layout().fields().get(number);
+            Object large = StoredElements.ifLarge(tails, chunk, offset, field);
+            return large != null ? large : values.apply(field);
         }
 
         @Override

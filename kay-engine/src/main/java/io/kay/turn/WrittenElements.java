@@ -3,21 +3,21 @@ package io.kay.turn;
 import java.lang.foreign.MemorySegment;
 import java.util.AbstractList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.RandomAccess;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 import io.kay.extension.CallRecorder;
 import io.kay.state.ElementChanges;
 import io.kay.state.ElementChanges.Splice;
-import io.kay.state.FieldKind;
 import io.kay.state.Leaves;
 import io.kay.state.StateField;
+import io.kay.state.StoredElements;
 import io.kay.state.Tails;
 
 /** Joins the changes of one call to a large list or map into the part that a recorder is shown. Owner only. */
@@ -49,10 +49,36 @@ final class WrittenElements {
                 new Range(Splice::indexAfter, Splice::added), first.indexAfter());
     }
 
-    private Map<Object, Object> entries(Function<Splice, Object> side) {
-        Map<Object, Object> all = field.kind() == FieldKind.TEXT_MAP ? new TreeMap<>() : new LinkedHashMap<>();
-        splices.forEach(splice -> all.putAll((Map<?, ?>) side.apply(splice)));
-        return all;
+    private Map<?, ?> entries(Function<Splice, Object> side) {
+        List<Map<?, ?>> maps = splices.stream().<Map<?, ?>>map(splice -> (Map<?, ?>) side.apply(splice)).toList();
+        return maps.size() == 1 ? maps.getFirst()
+                : StoredElements.asMap(new Joined(maps), maps.stream().mapToInt(Map::size).sum());
+    }
+
+    /** The entries of several maps. The iterator of a stream would read each map whole. */
+    private record Joined(List<Map<?, ?>> maps) implements Iterable<Object> {
+
+        @Override
+        public Iterator<Object> iterator() {
+            return new Iterator<>() {
+                private final Iterator<Map<?, ?>> later = maps.iterator();
+                private Iterator<?> entries = Collections.emptyIterator();
+
+                @Override
+                public boolean hasNext() {
+                    while (!entries.hasNext() && later.hasNext()) {
+                        entries = later.next().entrySet().iterator();
+                    }
+                    return entries.hasNext();
+                }
+
+                @Override
+                public Object next() {
+                    var _ = hasNext();
+                    return entries.next();
+                }
+            };
+        }
     }
 
     /** The earlier or later elements from the first change to the last. Those between changes are read on demand. */

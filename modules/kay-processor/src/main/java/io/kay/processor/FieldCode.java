@@ -91,7 +91,7 @@ record FieldCode(PlainField field, String actor) {
     }
 
     private String newView() {
-        return field.isMutable() ? "new " + tracking() + "(new View$#name(), codec$#name())" : "new View$#name()";
+        return field.isMutable() ? "new " + tracking() + "(new View$#name(), codec$#name(), use)" : "new View$#name()";
     }
 
     private static String asSet(String list) {
@@ -146,9 +146,23 @@ record FieldCode(PlainField field, String actor) {
                 : field.kind() == Kind.TEXT || field.kind() == Kind.LARGE ? filled("#type was$#name;\n") : "";
     }
 
-    /** Copies a collection whose field was assigned. That precedes all stores, or two fields that swap their lists would lose one. */
+    /**
+     * Copies a collection whose field was assigned, if another field may refer to it. That precedes all stores, or two
+     * fields that swap their lists would lose one. Fields that share the last bit cannot be told apart.
+     */
     String detachIfReplaced() {
-        return field.isView() ? filled("if (use.writes(#bit) && #get != it.was$#name) it.was$#name.detach();\n") : "";
+        return field.isView() ? filled("if (use.writes(#bit) && #get != it.was$#name && use.reads(#bit)"
+                + " && (holders$(it, use) & " + (field.bit() < 0 ? -1 : ~field.bit()) + "L) != 0)"
+                + " it.was$#name.detach();\n") : "";
+    }
+
+    /** Adds the field to the bits {@code holders} if what is yet to be stored in it may contain a collection's view. */
+    String noteIfHolder() {
+        String holds = field.isView()
+                ? field.isMutable() ? "use.writes(#bit) && #get != null && !#get.isEmpty()"
+                        : "use.writes(#bit) && #get != it.was$#name && #get != null && !#get.isEmpty()"
+                : field.kind() == Kind.LARGE || field.kind() == Kind.MUTABLE ? "use.writes(#bit)" : "";
+        return holds.isEmpty() ? "" : filled("if (" + holds + ") holders |= #bit;\n");
     }
 
     String detach() {

@@ -138,6 +138,11 @@ final class PlainWriter {
                 private void storeAll$(Instance$ it, io.kay.plain.FieldUse use) {
                 %s}
 
+                private long holders$(Instance$ it, io.kay.plain.FieldUse use) {
+                    long holders = 0;
+                %s    return holders;
+                }
+
                 /** A panic shows the instance as its handler left it. The handler's exception counts, even if that cannot be stored. */
                 private void threw$(Instance$ it, io.kay.plain.FieldUse use, java.lang.Throwable thrown) {
                     try {
@@ -149,7 +154,8 @@ final class PlainWriter {
                 }
                 """
                 .formatted(join(fields, "", FieldCode::initialize).indent(4), loads(_ -> true).indent(4),
-                        stores(_ -> true).indent(4), join(fields, "", FieldCode::detach).indent(12));
+                        stores(_ -> true).indent(4), join(fields, "", FieldCode::noteIfHolder).indent(4),
+                        join(fields, "", FieldCode::detach).indent(12));
     }
 
     private String loads(Predicate<PlainField> which) {
@@ -174,7 +180,8 @@ final class PlainWriter {
         boolean returns = !actor.result(method).equals(TypeName.VOID);
         return """
 
-                private static final io.kay.plain.FieldUse USE$%1$s = SCAN$.use("%2$s", Definition$.FIELDS$).changing(MUTABLE$);
+                private static final io.kay.plain.FieldUse USE$%1$s =
+                        SCAN$.use("%2$s", Definition$.FIELDS$).changing(MUTABLE$, %14$s.class, "%2$s");
                 private Instance$ own$%1$s;
 
                 %3$s on$%2$s(%4$sio.kay.World world) {%5$s
@@ -210,7 +217,7 @@ final class PlainWriter {
                         loads(used).indent(12),
                         returns ? "\n        " + actor.result(method) + " result;" : "",
                         returns ? "result = " + signature.call : signature.call, bits(written.negate()),
-                        stores(written).indent(12), signature.end, bits(PlainField::changesInPlace));
+                        stores(written).indent(12), signature.end, bits(PlainField::changesInPlace), actor.name());
     }
 
     /** What differs between the handlers of public methods, of records and of alarms. Each parameter is followed by a comma. */

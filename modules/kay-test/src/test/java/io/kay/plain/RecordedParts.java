@@ -34,8 +34,17 @@ final class RecordedParts implements EventSink {
         List<StateField> fields = ActorTypeDefinitions.of(type).layout().fields();
         return Optional.of((call, _) -> IntStream.range(0, fields.size())
                 .filter(call::isWritten)
-                .filter(field -> !leads(call.written(field), call.before(field), call.after(field)))
+                .filter(field -> !leads(copy(call.written(field)), copy(call.before(field)), copy(call.after(field))))
                 .forEach(field -> wrong.add(fields.get(field).name())));
+    }
+
+    /** A large map searches for each key, so comparing it would take quadratic time. */
+    private static Object copy(Object shown) {
+        return shown instanceof Map<?, ?> map ? new HashMap<>(map) : shown;
+    }
+
+    private static CallRecorder.Part copy(CallRecorder.Part part) {
+        return new CallRecorder.Part(copy(part.before()), copy(part.after()), part.at());
     }
 
     private static boolean leads(CallRecorder.Part part, Object before, Object after) {

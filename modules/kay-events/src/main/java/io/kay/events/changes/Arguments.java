@@ -4,6 +4,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.kay.form.ValueType;
@@ -52,7 +53,8 @@ final class Arguments {
         SqlValues values = new SqlValues();
         Map<String, String> members = new LinkedHashMap<>();
         Map<?, ?> components = record.components(message);
-        shown.forEach(part -> members.put(part.getName(), values.json(components.get(part.getName()))));
+        shown.forEach(part -> members.put(part.getName(), Objects.requireNonNullElse(
+                Differences.limited(values, components.get(part.getName())), Differences.TOO_LARGE)));
         return Differences.fitted(members, _ -> null, MAX_CHARS);
     }
 }

@@ -1,12 +1,15 @@
 package io.kay.events.changes;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,10 +30,12 @@ final class Differences {
     /** For fields and arguments together. Within the JSON of an event, each character may become two. */
     static final int MAX_CHARS = 30_000;
 
-    private static final String TOO_LARGE = "{}";
+    static final String TOO_LARGE = "{}";
 
-    /** So many elements are written without being measured first. */
-    private static final int FEW_ELEMENTS = 32;
+    /** So many entries of a map may be copied, and looked up by their keys. */
+    static final int FEW_ELEMENTS = 32;
+    /** A comparison of two maps gives up once the entries that only one has shown so far have so many characters. */
+    private static final int MOST_UNMATCHED_CHARS = 30 * MAX_CHARS;
     /** PostgreSQL writes all digits of a number, and no exponent. */
     private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
             .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
@@ -46,7 +51,8 @@ final class Differences {
     /** Leaves out an absent value, since a {@link Change.Difference} without any value means one that is too large. */
     void addWhole(String field, @Nullable Object value) {
         if (value != null) {
-            fields.put(field, "{\"after\":" + values.json(value) + "}");
+            String json = limited(values, value);
+            fields.put(field, json == null ? TOO_LARGE : "{\"after\":" + json + "}");
         }
     }
 
@@ -59,8 +65,10 @@ final class Differences {
         } else {
             add(field, before, after, 0);
         }
-        shorter.put(field, fields.get(field));
-        put(field, before, after, "");
+        String whole = both(before, after, "");
+        if (!whole.equals(TOO_LARGE)) {
+            shorter.put(field, fields.put(field, whole));
+        }
     }
 
     /** Adds what differs between two values. Lists may be ranges of longer ones, which begin at an index. */
@@ -74,38 +82,99 @@ final class Differences {
             int tail = equalElements(was.reversed(), is.reversed(), common - head);
             List<?> removed = was.subList(head, was.size() - tail);
             List<?> added = is.subList(head, is.size() - tail);
-            if (mayFit(removed, added)) {
-                put(field, removed, added, ",\"at\":" + (at + head));
-            } else {
-                fields.put(field, TOO_LARGE);
-            }
+            fields.put(field, both(removed, added, ",\"at\":" + (at + head)));
         } else if (before instanceof Map<?, ?> was && after instanceof Map<?, ?> is) {
-            put(field, without(was, is), without(is, was), "");
+            Unmatched entries = Unmatched.of(was, is);
+            fields.put(field, entries == null ? TOO_LARGE : both(entries.removed, entries.added, ""));
         } else {
-            put(field, before, after, "");
+            fields.put(field, both(before, after, ""));
         }
     }
 
-    /** Reads no more elements than a row could hold. A change at both ends of a list has replaced all of them. */
-    private boolean mayFit(List<?> removed, List<?> added) {
-        if (removed.size() + added.size() <= FEW_ELEMENTS) {
-            return true;
+    /** A value as JSON; null if no row could hold it. It reads no more elements than that takes to tell. */
+    static @Nullable String limited(SqlValues values, @Nullable Object value) {
+        if ((value instanceof String text && text.length() > MAX_CHARS)
+                || (value instanceof byte[] bytes && bytes.length > MAX_CHARS)) {
+            return null;
         }
-        long chars = 2L * (removed.size() + added.size()); // each has at least one, and a comma
-        for (List<?> elements : List.of(removed, added)) {
-            for (int i = 0; i < elements.size() && chars <= MAX_CHARS; i++) {
-                chars += values.json(elements.get(i)).length() - 1;
+        boolean isMap = value instanceof Map;
+        Collection<?> parts = value instanceof Map<?, ?> map ? map.entrySet()
+                : value instanceof Collection<?> elements ? elements : List.of();
+        if (parts.size() <= FEW_ELEMENTS) {
+            return values.json(value);
+        } else if (parts.size() > MAX_CHARS) {
+            return null;
+        }
+        StringJoiner json = new StringJoiner(",", isMap ? "{" : "[", isMap ? "}" : "]");
+        for (Object part : parts) {
+            json.add(isMap ? member(values, (Map.Entry<?, ?>) part) : values.json(part));
+            if (json.length() > MAX_CHARS) {
+                return null;
             }
         }
-        return chars <= MAX_CHARS;
+        return json.toString();
+    }
+
+    private static String member(SqlValues values, Map.Entry<?, ?> entry) {
+        String object = values.json(Collections.singletonMap(entry.getKey(), entry.getValue()));
+        return object.substring(1, object.length() - 1);
+    }
+
+    /** The entries of two maps that the other one lacks. */
+    private record Unmatched(Map<Object, @Nullable Object> removed, Map<Object, @Nullable Object> added) {
+
+        /**
+         * Goes through both maps side by side, as a large one cannot look up a key. Stored maps have the same order, so
+         * an entry waits for its match only as long as others were added or removed before it.
+         *
+         * @return null if far more entries differ than a row could hold
+         */
+        static @Nullable Unmatched of(Map<?, ?> was, Map<?, ?> is) {
+            Unmatched found = new Unmatched(new LinkedHashMap<>(), new LinkedHashMap<>());
+            SqlValues measure = Math.max(was.size(), is.size()) > FEW_ELEMENTS ? new SqlValues() : null;
+            Iterator<? extends Map.Entry<?, ?>> earlier = was.entrySet().iterator();
+            Iterator<? extends Map.Entry<?, ?>> later = is.entrySet().iterator();
+            long chars = 0;
+            while ((earlier.hasNext() || later.hasNext()) && chars <= MOST_UNMATCHED_CHARS) {
+                Map.Entry<?, ?> one = earlier.hasNext() ? earlier.next() : null;
+                Map.Entry<?, ?> other = later.hasNext() ? later.next() : null;
+                if (one == null || other == null || !one.getKey().equals(other.getKey())
+                        || !areEqual(one.getValue(), other.getValue())) {
+                    chars += note(one, found.removed, found.added, measure)
+                            + note(other, found.added, found.removed, measure);
+                }
+            }
+            return chars <= MOST_UNMATCHED_CHARS ? found : null;
+        }
+
+        /** Returns by how many characters the unmatched entries have grown, if they are measured. */
+        private static int note(Map.@Nullable Entry<?, ?> entry, Map<Object, @Nullable Object> own,
+                Map<Object, @Nullable Object> others, @Nullable SqlValues measure) {
+            if (entry == null) {
+                return 0;
+            }
+            int chars = measure == null ? 0 : member(measure, entry).length();
+            if (has(others, entry)) {
+                others.remove(entry.getKey());
+                return -chars;
+            }
+            own.put(entry.getKey(), entry.getValue());
+            return chars;
+        }
     }
 
     /** Compares arrays of bytes by their content, at any depth. */
     static boolean areEqual(@Nullable Object one, @Nullable Object other) {
-        if (one instanceof List<?> was && other instanceof List<?> is) {
+        if (one == other) {
+            return true;
+        } else if (one instanceof List<?> was && other instanceof List<?> is) {
             return was.size() == is.size() && equalElements(was, is, was.size()) == was.size();
         } else if (one instanceof Map<?, ?> was && other instanceof Map<?, ?> is) {
-            return was.size() == is.size() && was.entrySet().stream().allMatch(entry -> has(is, entry));
+            if (was.size() != is.size() || was.size() <= FEW_ELEMENTS) {
+                return was.size() == is.size() && was.entrySet().stream().allMatch(entry -> has(is, entry));
+            }
+            Unmatched entries = Unmatched.of(was, is);
+            return entries != null && entries.removed.isEmpty();
         }
         return Objects.deepEquals(one, other);
     }
@@ -123,14 +192,10 @@ final class Differences {
         return equal;
     }
 
-    private static Map<?, ?> without(Map<?, ?> all, Map<?, ?> others) {
-        Map<?, ?> rest = new LinkedHashMap<>(all);
-        rest.entrySet().removeIf(entry -> has(others, entry));
-        return rest;
-    }
-
-    private void put(String field, @Nullable Object before, @Nullable Object after, String more) {
-        fields.put(field, "{\"before\":" + values.json(before) + ",\"after\":" + values.json(after) + more + "}");
+    private String both(@Nullable Object before, @Nullable Object after, String more) {
+        String was = limited(values, before);
+        String is = was == null ? null : limited(values, after);
+        return is == null ? TOO_LARGE : "{\"before\":" + was + ",\"after\":" + is + more + "}";
     }
 
     String json(int mostChars) {

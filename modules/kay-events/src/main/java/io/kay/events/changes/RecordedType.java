@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +32,7 @@ import io.kay.redact.HiddenFields;
 import io.kay.redact.SqlValues;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
+import io.kay.state.StoredElements;
 
 /** Publishes the changes of one actor type with {@link KeepHistory}. Any thread. */
 public final class RecordedType implements CallRecorder {
@@ -59,10 +61,16 @@ public final class RecordedType implements CallRecorder {
             return !isFlag || hidden.isWhole() ? hidden.mask(value) : Boolean.TRUE.equals(value) ? Map.of() : null;
         }
 
-        /** Masks only those elements of a list that are read. */
+        /** Masks only those elements of a list or map that are read. */
         @Nullable
         Object shownLazily(Object value) {
-            if (!(value instanceof List<?> list) || hidden.isWhole() || hidden.isEmpty()) {
+            if (hidden.isWhole() || hidden.isEmpty()) {
+                return shown(value);
+            } else if (value instanceof Map<?, ?> map && map.size() > Differences.FEW_ELEMENTS) {
+                Iterable<Object> masked = () -> map.entrySet().stream().map(this::masked).iterator();
+                return StoredElements.asMap(masked, map.size());
+            }
+            if (!(value instanceof List<?> list)) {
                 return shown(value);
             }
             return new AbstractList<Object>() {
@@ -74,6 +82,11 @@ public final class RecordedType implements CallRecorder {
                     return ((List<?>) hidden.mask(list.subList(index, index + 1))).getFirst();
                 }
             };
+        }
+
+        private Object masked(Map.Entry<?, ?> entry) {
+            Object one = hidden.mask(Collections.singletonMap(entry.getKey(), entry.getValue()));
+            return ((Map<?, ?>) one).entrySet().iterator().next();
         }
     }
 
@@ -166,11 +179,11 @@ public final class RecordedType implements CallRecorder {
         boolean getsRow = begins || call.dies() || (handler.arguments != null && handler.arguments.haveRequestId());
         for (Recorded field : fields) {
             if (begins && !field.hidden.isWhole()) {
-                differences.addWhole(field.name, field.shown(call.after(field.number)));
+                differences.addWhole(field.name, field.shownLazily(call.after(field.number)));
             } else if (call.dies() && !field.hidden.isWhole()) {
-                Object last = field.shown(call.after(field.number));
+                Object last = field.shownLazily(call.after(field.number));
                 differences.addLast(field.name,
-                        field.isWritten(call) ? field.shown(call.before(field.number)) : last, last);
+                        field.isWritten(call) ? field.shownLazily(call.before(field.number)) : last, last);
             } else if (!begins && field.isWritten(call)) {
                 CallRecorder.Part part = call.written(field.number);
                 if (!Differences.areEqual(part.before(), part.after())) {

@@ -261,8 +261,8 @@ public final class KeptValues {
     }
 
     /**
-     * Reads what {@link #ofAnswer} has written. The text does not tell its type, so each value must be one that would be
-     * written in the same way again. Throws a runtime exception if the text does not fit the type.
+     * Reads what {@link #ofAnswer} has written. The text does not tell its type, so each value must be one that would
+     * be written in the same way again. Throws a runtime exception if the text does not fit the type.
      */
     public static @Nullable Object read(ValueType type, String text) {
         if (boxed(type) == Void.class || (text.equals(NULL) && !type.type().isPrimitive())) {
@@ -287,7 +287,7 @@ public final class KeptValues {
             }
             case ValueType.Composite composite -> {
                 Map<String, String> fields = pairs(text);
-                require(fields.keySet().stream().allMatch(name -> Character.isJavaIdentifierStart(name.codePointAt(0))));
+                require(fields.keySet().stream().noneMatch(name -> name.startsWith("="))); // those are keys of a map
                 yield composite
                         .create(composite.components().stream().map(each -> read(composite, each, fields)).toList());
             }

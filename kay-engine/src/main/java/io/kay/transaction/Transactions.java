@@ -48,7 +48,8 @@ import io.kay.api.Internal;
  * last such request id, set {@code kay.snapshot.discard-types=KayRequest}.
  *
  * <p>A later version may append parameters and add components. A repetition is recognised if each new value equals its
- * {@code @Backfill}, or is absent and has none. Kept answers follow {@code @Formerly} and {@code @Backfill}.
+ * {@code @Backfill}, or is absent and has none. A kept answer is converted as one between two running versions. If it
+ * cannot be, its repetition is refused, and does not run.
  *
  * <p>A request id uses two of the 256 calls that a transaction may make, and two more for each former name. Its answer
  * stays until {@code keep} is over, even if the data is erased, and downtime does not count towards that time. If a

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KeyAddress;
 import io.kay.annotation.Formerly;
 import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.form.Form;
 import io.kay.form.FormerConstants;
 import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
@@ -97,8 +99,14 @@ final class FormerValues {
             case ValueType.Simple simple -> simple(path, simple, shown);
             case ValueType.Converted converted when converted.form().isShownAsItself() -> simple(path,
                     new ValueType.Simple(type.type(), type.type()), shown);
-            case ValueType.Converted converted ->
-                converted.form().fromStored(Objects.requireNonNull(of(path, converted.stored(), shown)));
+            case ValueType.Converted converted -> {
+                Form form = converted.form();
+                Object value = form.fromStored(Objects.requireNonNull(of(path, converted.stored(), shown)));
+                if (shown instanceof Instant && form.isOfJdk() && !form.toStored(value).equals(shown)) {
+                    throw mismatch(path, type, shown); // a Date would lose the nanoseconds
+                }
+                yield value;
+            }
             case ValueType.Sequence all when shown instanceof List || shown instanceof byte[] -> all.create(
                     all.elements(shown).stream().map(each -> of(path + "[]", all.element(), each)).toList());
             case ValueType.Mapping map when shown instanceof Map<?, ?> entries -> {
@@ -146,9 +154,12 @@ final class FormerValues {
         for (ValueType.Component part : whole.components()) {
             String name = names(part.field()).filter(parts::containsKey).findFirst().orElse(part.name());
             Backfill backfill = part.field().getAnnotation(Backfill.class);
+            Object initial = backfill != null || parts.containsKey(name) || whole.type().isRecord() ? null
+                    : Backfills.ofValue(whole).initial(part.name());
             boolean lacking =
                     !unused.remove(name) || (parts.get(name) == null && !(part.type() instanceof ValueType.Option));
-            values.add(lacking && backfill != null ? parse(part.type(), backfill.value())
+            values.add(initial != null ? ValueTrees.create(part.type(), initial)
+                    : lacking && backfill != null ? parse(part.type(), backfill.value())
                     : of(path + "." + name, part.type(), parts.get(name)));
         }
         if (!unused.isEmpty()) {

@@ -61,7 +61,8 @@ final class KeptTextReader {
 
     private static Object entries(Plan.Entries plan, ValueType.Mapping type, Map<String, String> texts) {
         Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
-        texts.forEach((key, value) -> map.put(read(plan.key(), type.key(), key), read(plan.value(), type.value(), value)));
+        texts.forEach(
+                (key, value) -> map.put(read(plan.key(), type.key(), key), read(plan.value(), type.value(), value)));
         if (map.size() < texts.size()) {
             throw new IllegalArgumentException("Two keys of the kept map become the same one");
         }

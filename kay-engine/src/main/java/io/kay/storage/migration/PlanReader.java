@@ -22,7 +22,7 @@ import io.kay.message.schema.Schema;
  */
 final class PlanReader {
 
-    /** As the depth at which a value begins, it lifts the limit of nesting. Earlier releases have stored deeper values. */
+    /** A first depth that lifts the limit of nesting, as earlier releases have stored deeper values. */
     private static final int UNLIMITED = Integer.MIN_VALUE;
     private static final String WHAT = "a value";
 

@@ -61,7 +61,8 @@ final class Scalars {
     }
 
     /**
-     * Converts a value exactly, in either direction of {@link Conversions#scalarMayBecome}. The caller renames a constant first.
+     * Converts a value exactly, in either direction of {@link Conversions#scalarMayBecome}. The caller renames a
+     * constant first.
      *
      * @throws SnapshotException if the other type lacks the value; its text follows the name of the value, and quotes
      *     only a constant

@@ -233,7 +233,8 @@ public final class SchemaMigration extends Resolver {
         }
         int known = findings.changes().size();
         if (Conversions.wraps(from, to) || !Conversions.form(from).equals(Conversions.form(to))
-                || (from instanceof Fixed && !from.equals(to)) || resolved(from).getClass() != resolved(to).getClass()) {
+                || (from instanceof Fixed && !from.equals(to))
+                || resolved(from).getClass() != resolved(to).getClass()) {
             findings.changes().add(change);
         }
         Plan content = content(site, from, to);

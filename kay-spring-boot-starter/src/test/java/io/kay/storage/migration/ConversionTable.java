@@ -48,6 +48,18 @@ final class ConversionTable {
                     int cents;
                     PriceClass(int cents) { this.cents = cents; }
                 }
+                public static class Parcel {
+                    int cents;
+                    String unit = "kg";
+                    Parcel() {}
+                    Parcel(int cents) { this.cents = cents; }
+                }
+                public record Tree(int size, List<Tree> twigs) {}
+                public record WideTree(long size, List<WideTree> twigs) {}
+                @Formerly("Code") @ConvertedBy(Sku.class) public record Sku(String text) {
+                    public static String toStored(Sku sku) { return sku.text; }
+                    public static Sku fromStored(String text) { return new Sku(text); }
+                }
                 @ConvertedBy(Code.class) public record Code(String text) {
                     public static String toStored(Code code) { return code.text; }
                     public static Code fromStored(String text) { return new Code(text); }

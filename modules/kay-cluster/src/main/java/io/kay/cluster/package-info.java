@@ -186,7 +186,8 @@
  * <ul>
  * <li>one that names any other missing field, such as a new {@code int}, or a field with another structure, such as a
  *     value that became a list;
- * <li>one whose result has a constant that the asker lacks, or that orders by reordered constants;
+ * <li>one whose result has what the asker lacks: a constant, an absent value, or two keys that it has merged;
+ * <li>one that orders by reordered constants;
  * <li>one that compares a new component of a list's elements, or names one entry of a renamed map;
  * <li>if the new version adds a migration, one that names a missing field or a widened number. A new pod may still
  *     select a new field that is {@code @Nullable} or has a {@code @Backfill}.

@@ -188,6 +188,16 @@ class LambdaRequestsTest {
     }
 
     @Test
+    void anAnswerWithAHugeSchemaIsKeptWithoutIt() {
+        record Four<T>(T a, T b, T c, T d) {}
+        record Huge(long cents, Four<Four<Four<Four<Four<Four<Long>>>>>> rest) {}
+        Huge first = order.get(Huge.class, () -> new Huge(5, null));
+        assertThat(order.get(Huge.class, this::never)).isEqualTo(first);
+        assertThat(kay.ask(new KeyAddress<>(Receipt.class, RequestHash.digest("5:ordera")), new Receipt.Read()))
+                .hasSizeLessThan(10);
+    }
+
+    @Test
     void anAnswerKeepsItsUndeclaredNullsWhenItsRecordChanges() {
         record Node(int size, String name, List<Node> children) {}
         record Wider(long size, String name, List<Wider> children, @Backfill("kg") String unit) {}

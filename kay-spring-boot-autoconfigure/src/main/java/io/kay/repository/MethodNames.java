@@ -100,7 +100,8 @@ final class MethodNames {
             if (outer != null && schema.isReference(field(outer))) {
                 throw new IllegalArgumentException("A condition or order cannot follow " + schema.type() + "."
                         + field(outer) + " to '" + missing + "' of another instance. Find those instances first and"
-                        + " compare " + field(outer) + " with them, or keep a copy of the value in " + schema.type(), e);
+                        + " compare " + field(outer) + " with them, or keep a copy of the value in " + schema.type(),
+                        e);
             } else if (outer != null && known.contains(missing)) {
                 missing = outer + StringUtils.capitalize(missing);
             }

@@ -228,7 +228,8 @@ class IncidentTests {
 
     @Test
     void anErasureRefusesATransactionThatWouldMissTheNewestRows() {
-        TransactionTemplate own = new TransactionTemplate(context.getBean(TransactionTemplate.class).getTransactionManager());
+        TransactionTemplate own =
+                new TransactionTemplate(context.getBean(TransactionTemplate.class).getTransactionManager());
         deliver(death("ike", Instant.now()));
 
         for (String isolation : List.of("repeatable read", "serializable")) {

@@ -109,7 +109,8 @@ class OwnedTablesTest extends StoreFixture {
 
     @Test
     void noTimeoutOfTheRoleEndsARun() {
-        sql("create function #.slow() returns trigger language plpgsql as 'begin perform pg_sleep(1.5); return null; end'");
+        sql("create function #.slow() returns trigger language plpgsql"
+                + " as 'begin perform pg_sleep(1.5); return null; end'");
         sql("create trigger slow after update on #.purse for each row execute function #.slow()");
         sql("alter role # set transaction_timeout = '1s'; alter role # set statement_timeout = '1s'");
 

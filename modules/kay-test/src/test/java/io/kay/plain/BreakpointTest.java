@@ -125,6 +125,10 @@ class BreakpointTest {
     }
 
     private static String after(String start, BufferedReader output) {
-        return output.lines().filter(line -> line.startsWith(start)).findFirst().orElseThrow().substring(start.length());
+        return output.lines()
+                .filter(line -> line.startsWith(start))
+                .findFirst()
+                .orElseThrow()
+                .substring(start.length());
     }
 }

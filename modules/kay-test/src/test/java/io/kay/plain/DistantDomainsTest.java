@@ -53,7 +53,8 @@ class DistantDomainsTest {
         public int rings() { return rings; }
     }
 
-    private final ActorTestKitBuilder cluster = ActorTestKit.of(Bell.class).failurePolicy(FailurePolicy.UNDO).machines(3);
+    private final ActorTestKitBuilder cluster =
+            ActorTestKit.of(Bell.class).failurePolicy(FailurePolicy.UNDO).machines(3);
 
     @Test
     void aCalleeThatOnlyCancelsATimerHasCancelledItExactlyIfItsTransactionCommits() {

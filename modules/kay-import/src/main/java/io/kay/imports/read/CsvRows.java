@@ -236,8 +236,8 @@ final class CsvRows<B> implements RowReader<B> {
     private void requireNoAbsentText() {
         if (firstAbsentText > 0) {
             throw new UnreadableFileException(cells.line(),
-                    "cell " + (cells.firstWithoutQuotes(names.size()) + 1) + " is the first without quotes, so \"\" in line "
-                            + firstAbsentText + " may be an empty text or a missing value",
+                    "cell " + (cells.firstWithoutQuotes(names.size()) + 1) + " is the first without quotes, so \"\" in"
+                            + " line " + firstAbsentText + " may be an empty text or a missing value",
                     "put all cells in quotes if it is missing, or write the header without quotes if it is a text");
         }
     }

@@ -15,8 +15,8 @@ import io.kay.engine.ActorSystemBuilder;
  * How a start treats stored values that a new version of the application has no place for.
  *
  * @param discardFields Removed fields whose values may be dropped although others are added, such as Wallet.balance.
- * @param rerunMigrations Where a migration that returns after going back runs again, if kay cannot tell, such as
- *     Order.sumUp:all. The other choices are rest and none.
+ * @param rerunMigrations Where a migration that returns after going back runs again, if kay cannot tell. An entry is
+ *     a name such as Order.sumUp, a colon, and all, rest or none.
  * @param keepBeforeUpgrade How long the state from before a start that drops values is kept, 1s to 3650d. With 0, none
  *     is kept.
  * @param discardOnMismatch Whether to start empty if the stored state does not fit the classes or cannot be read. For development in a directory; the files are moved to its folder discarded.

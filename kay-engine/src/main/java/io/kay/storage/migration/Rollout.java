@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.kay.message.schema.Schema;
+import io.kay.plain.MigrationEffects;
 import io.kay.plain.MigrationMethod;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -31,6 +31,9 @@ public final class Rollout {
     private static final String CANNOT = "The rollout cannot be undone: ";
 
     private final Set<String> lines = new LinkedHashSet<>();
+    /** The new fields and migrations of all types, as one setting must name them all. */
+    private final List<String> additions = new ArrayList<>();
+    private boolean migrates;
 
     private Rollout() {}
 
@@ -53,7 +56,12 @@ public final class Rollout {
                             () -> rollout.lines.add(ONLY + "until a "
                                     + type.name() + " exists, or with kay.snapshot.discard-types=" + type.name()));
         }
-        if (!messages.losses().isEmpty()) {
+        if (!rollout.additions.isEmpty()) {
+            rollout.lines.add(ONLY + (rollout.migrates ? "" : "while the new fields are empty, or ")
+                    + "with kay.snapshot.discard-fields=" + String.join(",", rollout.additions));
+        }
+        // Each migration counts as a loss, so that its start keeps a copy.
+        if (rollout.migrates ? !messages.losses().lines().isEmpty() : !messages.losses().isEmpty()) {
             rollout.lines.add(ONLY + "without the values that this version drops");
         }
         return ofAllDomains(rollout.lines);
@@ -91,18 +99,24 @@ public final class Rollout {
 
     private void state(Manifest.Type old, RegisteredType<?> type, List<MigrationMethod> migrations) {
         String name = type.name();
-        if (!migrations.isEmpty()) {
-            migrations
-                    .forEach(each -> lines.add(CANNOT + "nothing reverses the migration " + name + "." + each.name()));
-            query(name, "may fail if it uses a field that only one version has, or whose type has changed", LATER);
-            return;
-        }
         LayoutMigration forth = new LayoutMigration(name, old.layout(), type.definition().layout(),
                 Backfills.of(type.definition().type()));
+        if (!migrations.isEmpty()) {
+            migrates = true;
+            query(name, "may fail if it uses a field that only one version has, or whose type has changed", LATER);
+            if (forth.drops() || !forth.refusal().isEmpty()
+                    || !migrations.stream().allMatch(each -> onlyFillsNewFields(each, forth))) {
+                migrations.forEach(
+                        each -> lines.add(CANNOT + "nothing reverses the migration " + name + "." + each.name()));
+                return;
+            }
+        }
         if (forth.isIdentity()) {
             return;
         }
-        queries(type, forth);
+        if (migrations.isEmpty()) {
+            queries(type, forth);
+        }
         // The old version knows none of the annotations of this one.
         LayoutMigration back =
                 new LayoutMigration(name, type.definition().layout(), old.layout(), Backfills.of(Object.class));
@@ -111,10 +125,8 @@ public final class Rollout {
         if (remembersRequests(type.definition().layout().fields()) && !remembersRequests(old.layout().fields())) {
             added.add("requests");
         }
-        if (!added.isEmpty()) {
-            lines.add(ONLY + "while the new fields are empty, or with kay.snapshot.discard-fields="
-                    + added.stream().map(field -> name + "." + field).collect(Collectors.joining(",")));
-        }
+        added.addAll(migrations.stream().map(MigrationMethod::name).toList());
+        added.forEach(field -> additions.add(name + "." + field));
         if (!back.refusal().isEmpty()) {
             lines.add(CANNOT + "the old version cannot read the changed types in " + name);
         }
@@ -127,6 +139,14 @@ public final class Rollout {
                         "store such values only after the rollout");
             }
         }
+    }
+
+    /** Whether dropping the new fields takes back all that a migration assigns. */
+    private static boolean onlyFillsNewFields(MigrationMethod migration, LayoutMigration forth) {
+        MigrationEffects effects = MigrationEffects.of(migration);
+        List<String> kept = forth.sources().keySet().stream().map(Backfills::outermost).toList();
+        return !migration.online() && !kept.containsAll(effects.changes())
+                && effects.overwrites().stream().noneMatch(kept::contains);
     }
 
     /** A query takes no zero for the value of a field that an old pod lacks. */

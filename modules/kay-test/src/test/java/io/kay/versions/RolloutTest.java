@@ -94,6 +94,18 @@ class RolloutTest {
         public int points() { return points; }
     }
 
+    @ActorType(name = "Member")
+    static class Computed {
+        @Key private int number;
+        private int points;
+        private int stars;
+
+        @Migration(1)
+        void countStars() { stars = points / 100; }
+
+        public int stars() { return stars; }
+    }
+
     record Town(String city) {}
 
     record Place(String city, @Backfill("DE") String country) {}
@@ -159,6 +171,13 @@ class RolloutTest {
                 ".*Move fails from a new pod to an old one if to.country differs from its @Backfill.*",
                 ".*Move fails from an old pod to a new one if it passes a record without to.country.*Remedy: .*",
                 ">> undoing >>"), dryRun(InTown.class, InPlace.class));
+    }
+
+    @Test
+    void aMigrationThatOnlyFillsNewFieldsCanBeUndoneWithASetting() {
+        assertThat(dryRun(First.class, Computed.class)).noneMatch(line -> line.contains("cannot be undone"))
+                .contains("The rollout can be undone only with kay.snapshot.discard-fields=Member.stars,"
+                        + "Member.countStars");
     }
 
     @Test

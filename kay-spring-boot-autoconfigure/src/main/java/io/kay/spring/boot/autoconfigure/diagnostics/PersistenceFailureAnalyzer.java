@@ -30,12 +30,19 @@ final class PersistenceFailureAnalyzer extends AbstractFailureAnalyzer<KayExcept
         if (upgrade != null) {
             return new FailureAnalysis(String.valueOf(upgrade.getMessage()), upgrade.remedy(), cause);
         }
+        boolean inCluster =
+                environment != null && "true".equalsIgnoreCase(environment.getProperty("kay.cluster.enabled"));
         if (environment != null && "jdbc".equalsIgnoreCase(environment.getProperty("kay.store.type"))) {
+            if (inCluster) {
+                // On a new schema, this pod would serve an empty state beside the pods that still run.
+                return new FailureAnalysis(String.valueOf(cause.getMessage()),
+                        "Follow the description above, and give each new pod the same settings.", cause);
+            }
             return new FailureAnalysis(String.valueOf(cause.getMessage()), "Follow the description above. To start"
                     + " without the saved state and leave it unchanged, set kay.store.jdbc.schema to a new schema.",
                     cause);
         }
-        if (environment != null && "true".equalsIgnoreCase(environment.getProperty("kay.cluster.enabled"))) {
+        if (inCluster) {
             return new FailureAnalysis(String.valueOf(cause.getMessage()), "Follow the description above. The cluster"
                     + " knows that this machine has state, so it refuses an empty " + DIRECTORY + " or an older copy,"
                     + " unless kay.cluster.accept-loss has the token of that refusal.", cause);

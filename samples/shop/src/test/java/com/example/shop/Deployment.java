@@ -35,9 +35,11 @@ final class Deployment implements Shop, AutoCloseable {
 
     record Pod(String name, Process process, String url, Path log, AtomicInteger openRequests) {}
 
-    /** An image, and the settings that its pods get. */
+    /** An image, and the settings that its pods get: options, or else variables of the environment. */
     private record Template(String classPath, List<String> settings) {}
 
+    /** The requests of customers, with their repetitions. */
+    final AtomicInteger attempts = new AtomicInteger();
     /** The attempts that had to be repeated. */
     final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
@@ -140,7 +142,13 @@ final class Deployment implements Shop, AutoCloseable {
                 bundle + "keystore.private-key=" + folder.resolve("tls.key"),
                 bundle + "truststore.certificate=" + folder.resolve("ca.crt"),
                 "--kay.snapshot.interval=" + (number % 3 == 0 ? "5s" : "1h"));
-        java.command().addAll(own.settings);
+        for (String setting : own.settings) {
+            if (setting.startsWith("--")) {
+                java.command().add(setting);
+            } else {
+                java.environment().put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+            }
+        }
         return new Pod(name,
                 java.directory(disk.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start(),
                 "http://" + address + ":" + http, log, new AtomicInteger());
@@ -210,6 +218,7 @@ final class Deployment implements Shop, AutoCloseable {
             }
             pod = serving.get(turn++ % serving.size());
             pod.openRequests.incrementAndGet();
+            attempts.incrementAndGet();
         }
         try {
             Outcome outcome = send(pod, path, request);

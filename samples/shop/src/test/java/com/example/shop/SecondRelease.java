@@ -75,7 +75,7 @@ final class SecondRelease {
         return source.replace(text, replacement);
     }
 
-    private static String withMembers(String source, String members) {
+    static String withMembers(String source, String members) {
         return source.substring(0, source.lastIndexOf('}')) + members + "}";
     }
 

@@ -25,9 +25,11 @@ import tools.jackson.databind.JsonNode;
 /** Customers who race for scarce products on all pods, and the books that follow from what they were told. */
 final class Trade implements AutoCloseable {
 
+    /** The price of each piece. */
+    static final int CENTS = 100;
+
     private static final int CLIENTS = 6;
     private static final int REPEATS_AT_ONCE = 32;
-    private static final int CENTS = 100;
     private static final int PIECES = 25;
     /** Between two visits of a client; limits the load on a small machine. */
     private static final long PAUSE_NANOS = Long.getLong("shop.pause-millis", 0) * 1_000_000;
@@ -101,6 +103,11 @@ final class Trade implements AutoCloseable {
 
     void assertBalances(Map<String, Long> told) {
         told.forEach((name, cents) -> assertThat(shop.get("/wallets/" + name)).as(name).hasToString(cents.toString()));
+    }
+
+    /** The sum of all receipts, in cents. */
+    long paid() {
+        return paid.get();
     }
 
     void awaitVisits() {

@@ -88,6 +88,8 @@ public final class KeptValues {
     private final boolean byValue;
     private int depth;
     private boolean metRename;
+    private boolean metRenamedClass;
+    private boolean writesFormerClasses;
 
     private KeptValues(Purpose purpose) {
         this.purpose = purpose;
@@ -139,9 +141,18 @@ public final class KeptValues {
         }
         List<?> needed = content.subList(0, size);
         KeptValues first = new KeptValues(Purpose.BEFORE_ADDITIONS);
-        String text = first.write(ANY, needed);
-        return first.metRename ? List.of(text, new KeptValues(Purpose.BEFORE_RENAMES).write(ANY, needed))
-                : List.of(text);
+        List<String> texts = new ArrayList<>(List.of(first.write(ANY, needed)));
+        if (first.metRename) {
+            texts.add(new KeptValues(Purpose.BEFORE_RENAMES).write(ANY, needed));
+        }
+        if (first.metRenamedClass) { // it may have been renamed with its components, or after them
+            for (Purpose purpose : List.of(Purpose.BEFORE_ADDITIONS, Purpose.BEFORE_RENAMES)) {
+                KeptValues writer = new KeptValues(purpose);
+                writer.writesFormerClasses = true;
+                texts.add(writer.write(ANY, needed));
+            }
+        }
+        return texts.stream().distinct().toList();
     }
 
     /** Whether a value is what a version without its parameter or component means. */
@@ -181,6 +192,13 @@ public final class KeptValues {
         return purpose == Purpose.BEFORE_RENAMES && !former.isEmpty() ? former.getFirst() : present;
     }
 
+    private String nameOf(Class<?> record) {
+        List<String> former = formerNames(record);
+        metRenamedClass |= !former.isEmpty();
+        return writesFormerClasses && !former.isEmpty() ? former.getFirst().replaceFirst(".*[.$]", "")
+                : record.getSimpleName();
+    }
+
     private String component(ValueType.Composite whole, ValueType.Component component, @Nullable Object value) {
         String text = write(component.type(), value);
         return switch (purpose) {
@@ -206,7 +224,7 @@ public final class KeptValues {
         }
         String text = switch (type) {
             // Two records of one interface may differ only in their classes.
-            case ValueType.Unsupported _ -> (value instanceof Record ? value.getClass().getSimpleName() : "")
+            case ValueType.Unsupported _ -> (value instanceof Record ? nameOf(value.getClass()) : "")
                     + write(actualType(value), value);
             case ValueType.Simple _ -> "=" + simple(value);
             case ValueType.Option option -> write(option.element(), option.unwrap(value));

@@ -55,6 +55,9 @@ class RenamedServiceTests {
 
     record Amount(long cents) {}
 
+    @Formerly("Amount")
+    record Sum(@Formerly("cents") long value) {}
+
     static class Version {
 
         @Autowired Account ann;
@@ -85,7 +88,7 @@ class RenamedServiceTests {
 
         @Formerly("Payments.pay")
         @Transactional("kay")
-        long settle(@RequestId String request, Amount amount) { return ann.book(amount.cents); }
+        long settle(@RequestId String request, Sum sum) { return ann.book(sum.value); }
     }
 
     @Formerly("org.example.teller.RenamedServiceTests")
@@ -112,7 +115,8 @@ class RenamedServiceTests {
                 .findFirst()
                 .orElseThrow();
         ReflectionUtils.makeAccessible(method);
-        return (long) ReflectionUtils.invokeMethod(method, proxy, request, new Amount(cents));
+        return (long) ReflectionUtils.invokeMethod(method, proxy, request,
+                method.getParameterTypes()[1] == Sum.class ? new Sum(cents) : new Amount(cents));
     }
 
     private void with(Class<?> version, Consumer<Object> use) {

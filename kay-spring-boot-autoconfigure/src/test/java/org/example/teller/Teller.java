@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -77,6 +78,9 @@ class Teller {
 
     @TransactionalEventListener(phase = TransactionPhase.AFTER_ROLLBACK)
     void undone(Booked event) { heard.add("undone " + event.text()); }
+
+    @TransactionalEventListener(phase = TransactionPhase.AFTER_COMPLETION)
+    void ended(AtomicInteger count) { count.incrementAndGet(); }
 
     @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
     void beforeCommit(Work work) throws IOException { work.run(); }

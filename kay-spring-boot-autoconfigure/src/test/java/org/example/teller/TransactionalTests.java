@@ -226,9 +226,11 @@ class TransactionalTests {
     void aListenerHearsOnlyHowTheLastRunEnds(Way way) {
         transactions.repeatEach(true);
         List<Integer> ends = new ArrayList<>();
+        AtomicInteger completions = new AtomicInteger();
 
         bank.run(way, () -> {
             book("stored");
+            context.publishEvent(completions);
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int status) { ends.add(status); }
@@ -241,6 +243,7 @@ class TransactionalTests {
         assertThatThrownBy(() -> teller.late(() -> book("late"))).hasMessageContaining("its timeout");
 
         assertThat(teller.heard()).containsExactly("committed stored", "undone refused", "undone late");
+        assertThat(completions).hasValue(1);
         assertThat(ends).containsExactly(TransactionSynchronization.STATUS_UNKNOWN,
                 TransactionSynchronization.STATUS_COMMITTED);
     }

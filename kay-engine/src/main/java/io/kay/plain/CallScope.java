@@ -14,6 +14,7 @@ import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.message.Block;
 import io.kay.message.QuestionCodec;
+import io.kay.message.schema.DeepValues;
 import io.kay.state.ValueCodec;
 
 /** Counts the calls of one partition's plain handlers, so that what a call was given stops working when it ends. Owner only. */

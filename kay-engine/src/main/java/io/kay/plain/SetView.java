@@ -30,6 +30,8 @@ public final class SetView<E> extends AbstractSet<E> {
 
     private final ListView<E> elements;
     private final Class<?> type;
+    /** How many elements this call has appended, of which it may have removed some. */
+    private int appended;
 
     /** For code that Elm has generated. */
     public SetView(ListView<E> elements) {
@@ -155,6 +157,7 @@ public final class SetView<E> extends AbstractSet<E> {
         }
         PageHashes table = large == null ? null : tableForChange();
         elements.add(element);
+        appended++;
         if (table != null) {
             table.added(size() - 1, hashAt(size() - 1));
         }
@@ -190,6 +193,7 @@ public final class SetView<E> extends AbstractSet<E> {
                 alike.add(element);
             }
         }
+        appended += size() - before;
         if (size() > before) {
             ensureTable();
         }
@@ -283,18 +287,54 @@ public final class SetView<E> extends AbstractSet<E> {
 
     public void assign(@Nullable Collection<? extends E> assigned) {
         elements.assign(assigned);
+        if (mayRepeat(assigned)) {
+            BitSet all = new BitSet();
+            all.set(0, elements.count());
+            var _ = new RepeatedElements(elements, this::hashAt, all).remove(null);
+        }
         if (elements.row() instanceof StoredCollection stored && stored.isLarge()) { // the view may be detached
             stored.hashes(ElementHash.of(type).stamp()).ensure(this::hashAt);
         }
     }
 
+    /** A set may compare by identity or by a comparator, and its mutable elements may have changed. */
+    private boolean mayRepeat(@Nullable Collection<?> assigned) {
+        return elements.count() > 1 && !holdsIdentities()
+                && (elements instanceof TrackingList || !(assigned instanceof HashSet || assigned instanceof SetView));
+    }
+
     public void flush() {
-        if (elements instanceof TrackingList<E> tracking && validTable() != null) {
-            tracking.flush(this::rewrite);
-            ensureTable();
-        } else {
-            elements.flush();
+        if (!(elements instanceof TrackingList<E> tracking)) {
+            return;
         }
+        boolean hasTable = validTable() != null;
+        BitSet suspects = new BitSet();
+        tracking.flush((element, index) -> {
+            suspects.set(index, isOtherThanStored(element, index));
+            if (hasTable) {
+                rewrite(element, index);
+            } else {
+                elements.write(index, element);
+            }
+        });
+        for (int index = Math.max(0, size() - appended); index < size(); index++) {
+            suspects.set(index, suspects.get(index) || isOtherThanStored(elements.peek(index), index));
+        }
+        if (hasTable || !suspects.isEmpty()) {
+            ensureTable();
+        }
+        if (new RepeatedElements(elements, this::hashAt, suspects).remove(validTable())) {
+            ensureTable();
+        }
+    }
+
+    /** An element whose copies do not even equal each other can equal no other element. */
+    private boolean isOtherThanStored(@Nullable E element, int index) {
+        if (holdsIdentities()) {
+            return false;
+        }
+        E stored = elements.decode(index);
+        return !Objects.equals(element, stored) && Objects.equals(stored, elements.decode(index));
     }
 
     private void rewrite(E element, int index) {

@@ -189,6 +189,7 @@ class ManyObjectsTest {
             Stream.generate(Pin::new).limit(size).forEach(pin -> notes.add(new Note("a", pin)));
         }
 
+        @SuppressWarnings("kay") // one pin in two sets is the subject
         public String edit() {
             Pin pin = new Pin();
             Pin first = pins.iterator().next();

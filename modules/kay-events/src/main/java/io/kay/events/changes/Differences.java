@@ -22,6 +22,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.events.history.Change;
+import io.kay.message.schema.DeepValues;
 import io.kay.redact.SqlValues;
 
 /** Collects the changed fields of one call, as a JSON object with a {@link Change.Difference} for each. */
@@ -36,9 +37,12 @@ final class Differences {
     static final int FEW_ELEMENTS = 32;
     /** A comparison of two maps gives up once the entries that only one has shown so far have so many characters. */
     private static final int MOST_UNMATCHED_CHARS = 30 * MAX_CHARS;
-    /** PostgreSQL writes all digits of a number, and no exponent. */
+    /** PostgreSQL writes all digits of a number, and no exponent. A value may have more levels than Jackson reads. */
     private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxNumberLength(Integer.MAX_VALUE).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .maxNestingDepth(Integer.MAX_VALUE)
+                    .build())
             .build())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
@@ -171,12 +175,22 @@ final class Differences {
             return was.size() == is.size() && equalElements(was, is, was.size()) == was.size();
         } else if (one instanceof Map<?, ?> was && other instanceof Map<?, ?> is) {
             if (was.size() != is.size() || was.size() <= FEW_ELEMENTS) {
-                return was.size() == is.size() && was.entrySet().stream().allMatch(entry -> has(is, entry));
+                return was.size() == is.size() && hasAll(is, was);
             }
             Unmatched entries = Unmatched.of(was, is);
             return entries != null && entries.removed.isEmpty();
         }
         return Objects.deepEquals(one, other);
+    }
+
+    /** A stream would take too much stack for a value with all its levels. */
+    private static boolean hasAll(Map<?, ?> map, Map<?, ?> entries) {
+        for (Map.Entry<?, ?> entry : entries.entrySet()) {
+            if (!has(map, entry)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean has(Map<?, ?> map, Map.Entry<?, ?> entry) {
@@ -219,7 +233,7 @@ final class Differences {
 
     static Map<String, @Nullable Object> parseArguments(String json) {
         Map<String, @Nullable Object> arguments = new TreeMap<>();
-        JSON.readTree(json).forEachEntry((name, value) -> arguments.put(name, value(value)));
+        JSON.readTree(json).forEachEntry((name, value) -> arguments.put(name, ofAnyDepth(value)));
         return Collections.unmodifiableMap(arguments);
     }
 
@@ -227,10 +241,14 @@ final class Differences {
         Map<String, Change.Difference> fields = new TreeMap<>();
         JSON.readTree(json)
                 .forEachEntry((name, field) -> fields.put(name,
-                        new Change.Difference(field.has("before") ? value(field.get("before")) : null,
-                                field.has("after") ? value(field.get("after")) : null,
+                        new Change.Difference(field.has("before") ? ofAnyDepth(field.get("before")) : null,
+                                field.has("after") ? ofAnyDepth(field.get("after")) : null,
                                 field.has("at") ? field.get("at").intValue() : null)));
         return Collections.unmodifiableMap(fields);
+    }
+
+    private static @Nullable Object ofAnyDepth(JsonNode node) {
+        return DeepValues.<@Nullable Object>call(() -> value(node));
     }
 
     private static @Nullable Object value(JsonNode node) {

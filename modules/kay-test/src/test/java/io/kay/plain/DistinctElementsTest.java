@@ -50,6 +50,7 @@ class DistinctElementsTest {
     static class Hall {
         @Key private long key;
         private Set<Seat> seats;
+        @SuppressWarnings("kay") // it gets a set that compares by identity
         private Set<String> names;
 
         public void fill(int count) { IntStream.range(0, count).forEach(i -> seats.add(new Seat(i, "guest " + i))); }
@@ -64,7 +65,6 @@ class DistinctElementsTest {
             seats.add(seat);
         }
 
-        @SuppressWarnings("kay") // the set that compares by identity is the subject
         public void assignEqualOnes() {
             Set<Seat> changed = new LinkedHashSet<>(List.of(new Seat(1, "ann"), new Seat(2, "bob")));
             changed.forEach(seat -> seat.number = 7);

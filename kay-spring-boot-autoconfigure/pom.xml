@@ -196,6 +196,13 @@
             <optional>true</optional>
         </dependency>
         <dependency>
+            <!-- Hibernate's annotations. NullAway reads them, and javac warns if their classes are missing. -->
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+            <version>${checker-qual.version}</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
             <groupId>org.springframework</groupId>
             <artifactId>spring-tx</artifactId>
             <optional>true</optional>

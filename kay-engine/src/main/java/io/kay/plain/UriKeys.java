@@ -15,8 +15,11 @@ record UriKeys(MapView<?, ?> map, StoredCollection stored, URI wanted) {
     /** The key as the map has spelled it; any other object itself. */
     @SuppressWarnings("unchecked") // what equals a URI is one
     static <T extends @Nullable Object> T spelled(T key, MapView<?, ?> map) {
-        if (key instanceof URI uri && map.collection() instanceof StoredCollection stored && !map.isEmpty()
-                && stored.keyAt(0) instanceof String) {
+        if (!(key instanceof URI uri)) {
+            return key;
+        }
+        StoredCollection stored = map.collection();
+        if (stored != null && !map.isEmpty() && stored.keyAt(0) instanceof String) {
             Object found = new UriKeys(map, stored, uri).within(0, map.size(), 0);
             return found == null ? key : (T) found;
         }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -176,7 +175,7 @@ abstract class Resolver {
 
     /** The records with which one has been compared so far. */
     final Set<Composite> successors(Composite from) {
-        Map<Composite, Plan> compared = records.get(from);
+        IdentityHashMap<Composite, Plan> compared = records.get(from);
         return compared == null ? Set.of() : compared.keySet();
     }
 }

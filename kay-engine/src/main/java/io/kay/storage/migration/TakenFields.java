@@ -43,7 +43,6 @@ final class TakenFields {
     private final StateLayout old;
     private final StateLayout now;
     private final Comparison comparison;
-    private final Set<String> taken;
     /** The fields whose stored values are in no converted row. */
     private final Set<String> unconverted = new HashSet<>();
     /** The taken fields whose type has a conversion. */
@@ -136,7 +135,6 @@ final class TakenFields {
         this.old = old;
         this.now = type.definition().layout();
         this.comparison = comparison;
-        this.taken = taken;
         for (String name : taken) {
             successor(type.type(), name).ifPresent(field -> {
                 Part to = Part.of(now, Set.of(field.getName()));
@@ -285,7 +283,7 @@ final class TakenFields {
         Collection<?> after = elements(made);
         InstanceBytes converted = converted(name, instance.id(), instance.stored);
         Object kept = converted == null ? null : converted.read().sequencedValues().getFirst();
-        return kept == null || probe.rejects(kept) ? after.size() < before.size()
+        return (kept == null || probe.rejects(kept)) ? after.size() < before.size()
                 : !new HashSet<Object>(after).containsAll(elements(kept));
     }
 

@@ -144,7 +144,7 @@ record ConstraintCheck(Mirrors mirrors, Warnings warnings) {
             @Override
             public @Nullable Void visitNewClass(NewClassTree call, @Nullable Void nothing) {
                 constructed.add(call.getIdentifier().toString());
-                return super.visitNewClass(call, nothing);
+                return super.visitNewClass(call, null);
             }
 
             @Override
@@ -152,7 +152,7 @@ record ConstraintCheck(Mirrors mirrors, Warnings warnings) {
                 if (reference.getMode() == MemberReferenceTree.ReferenceMode.NEW) {
                     constructed.add(reference.getQualifierExpression().toString());
                 }
-                return super.visitMemberReference(reference, nothing);
+                return super.visitMemberReference(reference, null);
             }
         };
         Stream.concat(mirrors.hierarchy(actor).stream(), Stream.of(record))

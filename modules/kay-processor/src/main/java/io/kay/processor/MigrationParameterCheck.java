@@ -1,5 +1,7 @@
 package io.kay.processor;
 
+import com.sun.source.tree.ReturnTree;
+import com.sun.source.tree.ExpressionStatementTree;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -193,7 +195,7 @@ final class MigrationParameterCheck {
     }
 
     private static boolean isDiscarded(TreePath expression) {
-        return expression.getParentPath().getLeaf().getKind() == Tree.Kind.EXPRESSION_STATEMENT;
+        return expression.getParentPath().getLeaf() instanceof ExpressionStatementTree;
     }
 
     /** Whether no variable of some is read after a change in the method, not even in the next round of a loop. */
@@ -229,7 +231,7 @@ final class MigrationParameterCheck {
             TreePath statement = outwards(open.removeLast()).filter(path -> path.getLeaf() instanceof StatementTree)
                     .findFirst()
                     .orElse(method);
-            if (statement.getLeaf().getKind() == Tree.Kind.RETURN && SourceIndex
+            if (statement.getLeaf() instanceof ReturnTree && SourceIndex
                     .around(statement, Tree.Kind.METHOD, Tree.Kind.LAMBDA_EXPRESSION)
                     .filter(function -> function.getLeaf().equals(method.getLeaf()))
                     .isPresent()) {

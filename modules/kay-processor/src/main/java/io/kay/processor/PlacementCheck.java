@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import java.util.Objects;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -135,7 +136,8 @@ final class PlacementCheck {
     private boolean isCopy(Element element, TypeElement owner, ClassName annotation) {
         boolean mayBeCopy = element instanceof ExecutableElement method ? HiddenMarks.isAccessor(method)
                 : element.getKind() == ElementKind.PARAMETER
-                        && element.getEnclosingElement().getKind() == ElementKind.CONSTRUCTOR;
+                        && element.getEnclosingElement() instanceof ExecutableElement around
+                        && around.getKind() == ElementKind.CONSTRUCTOR;
         return mayBeCopy && ElementFilter.fieldsIn(owner.getEnclosedElements())
                 .stream()
                 .filter(field -> mirrors.isRecord(owner) && field.getSimpleName().equals(element.getSimpleName()))
@@ -332,11 +334,11 @@ final class PlacementCheck {
     }
 
     private boolean isArgument(Element at, TypeElement owner) {
-        return at.getKind() == ElementKind.PARAMETER && isCall(at.getEnclosingElement(), owner);
+        return at.getKind() == ElementKind.PARAMETER && isCall(Objects.requireNonNull(at.getEnclosingElement()), owner);
     }
 
     private boolean isMigrated(Element at) {
-        return at.getKind() == ElementKind.PARAMETER && mirrors.has(at.getEnclosingElement(), MigrationCode.MIGRATION);
+        return at.getKind() == ElementKind.PARAMETER && mirrors.has(Objects.requireNonNull(at.getEnclosingElement()), MigrationCode.MIGRATION);
     }
 
     /** Whether an element is a bean's transactional method, or its parameter. */

@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import com.sun.source.tree.TryTree;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -163,7 +164,7 @@ final class SharedObjectCheck {
             if (inner.getLeaf() instanceof BlockTree block && JUMPS.contains(block.getStatements().getLast().getKind())) {
                 return false;
             } else if (aroundSecond.contains(parent)) {
-                return !(inner.getLeaf() instanceof CaseTree) && parent.getKind() != Tree.Kind.TRY
+                return !(inner.getLeaf() instanceof CaseTree) && !(parent instanceof TryTree)
                         && !(parent instanceof IfTree choice && choice.getThenStatement().equals(inner.getLeaf()));
             }
         }

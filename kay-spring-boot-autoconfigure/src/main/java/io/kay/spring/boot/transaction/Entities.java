@@ -40,7 +40,7 @@ final class Entities {
             + " two together, use events or TransactionalSender";
 
     private final String origin;
-    private final Map<Object, State> states = new IdentityHashMap<>(2);
+    private final IdentityHashMap<Object, State> states = new IdentityHashMap<>(2);
     /** The sessions that have loaded an entity without a transaction of JPA. */
     private final Set<SessionImplementor> readers = new LinkedHashSet<>(2);
 

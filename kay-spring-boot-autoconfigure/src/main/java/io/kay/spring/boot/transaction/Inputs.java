@@ -141,7 +141,7 @@ interface Inputs {
 
         private final String application;
         private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>(2));
-        private final Map<Object, Long> known = new IdentityHashMap<>(2);
+        private final IdentityHashMap<Object, Long> known = new IdentityHashMap<>(2);
         private @Nullable Class<?> usedUp;
 
         private Walk(Class<?> bean) {

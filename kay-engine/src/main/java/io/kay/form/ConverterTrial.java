@@ -71,7 +71,8 @@ public final class ConverterTrial {
             case List<?> list -> list.size() != ((List<?>) other).size() || IntStream.range(0, list.size())
                     .anyMatch(i -> differ(list.get(i), ((List<?>) other).get(i)));
             // Any other class may lack equals, or contain one that does.
-            default -> one.getClass().isArray() || (one instanceof Comparable && one.getClass().getClassLoader() == null);
+            default ->
+                one.getClass().isArray() || (one instanceof Comparable && one.getClass().getClassLoader() == null);
         };
     }
 

@@ -74,7 +74,8 @@ class AnnotationPlacesTests {
                 files.forEach(file -> tests.put(String.valueOf(file.getFileName()), file));
             }
         }
-        String tables = Files.readString(FOLDER.resolve("table.txt")) + Files.readString(FOLDER.resolve("entrances.txt"));
+        String tables =
+                Files.readString(FOLDER.resolve("table.txt")) + Files.readString(FOLDER.resolve("entrances.txt"));
         for (var named : Pattern.compile("(\\w+)#(\\w+)").matcher(tables).results().toList()) {
             assertThat(tests).containsKey(named.group(1) + ".java");
             assertThat(Files.readString(requireNonNull(tests.get(named.group(1) + ".java")))).as(named.group())
@@ -146,7 +147,8 @@ class AnnotationPlacesTests {
                 Mark mark = cell.marks().getFirst();
                 String without = new AnnotationProbe(loader, cell.withoutMarks()).observe(mark);
                 try {
-                    found.put(cell, new AnnotationProbe(loader, cell).observe(mark).equals(without) ? SILENT : "effect");
+                    found.put(cell,
+                            new AnnotationProbe(loader, cell).observe(mark).equals(without) ? SILENT : "effect");
                 } catch (RuntimeException e) {
                     found.put(cell, e.toString().contains("@" + mark.name()) ? "start" : e.toString());
                 }

@@ -63,7 +63,8 @@ record AnnotationProbe(ClassLoader loader, AnnotationCell cell) {
         return Stream
                 .concat(Stream.concat(Stream.<Class<?>>of(actor()), messages()).map(Backfills::of),
                         messages().filter(Question.class::isAssignableFrom).map(Backfills::ofAnswer))
-                .flatMap(backfills -> Stream.of("own", "value.own", "value.[].own").map(path -> initial(backfills, path)))
+                .flatMap(backfills -> Stream.of("own", "value.own", "value.[].own")
+                        .map(path -> initial(backfills, path)))
                 .toList();
     }
 
@@ -79,7 +80,8 @@ record AnnotationProbe(ClassLoader loader, AnnotationCell cell) {
                 Stream.of(ActorClasses.withAccessors(actor()).getDeclaredClasses())
                         .filter(type -> type.getSimpleName().startsWith("Former$"))
                         .flatMap(parameters -> Stream.of(parameters.getDeclaredFields()))
-                        .map(field -> requireNonNull(ReflectionTestUtils.<Stream<?>>invokeMethod(values, "names", field))
+                        .map(field -> requireNonNull(
+                                ReflectionTestUtils.<Stream<?>>invokeMethod(values, "names", field))
                                 .toList())
                         .toList());
     }

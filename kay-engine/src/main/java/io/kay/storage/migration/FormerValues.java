@@ -160,7 +160,7 @@ final class FormerValues {
                     !unused.remove(name) || (parts.get(name) == null && !(part.type() instanceof ValueType.Option));
             values.add(initial != null ? ValueTrees.create(part.type(), initial)
                     : lacking && backfill != null ? parse(part.type(), backfill.value())
-                    : of(path + "." + name, part.type(), parts.get(name)));
+                            : of(path + "." + name, part.type(), parts.get(name)));
         }
         if (!unused.isEmpty()) {
             throw new Misfit("The stored " + path + " has " + unused + ", which "

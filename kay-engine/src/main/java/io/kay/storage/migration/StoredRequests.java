@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
 import io.kay.message.AnswerHandles;

@@ -91,8 +91,10 @@ final class ValueDemands {
     /** Spares the fields with simple values all reflection. */
     private static boolean mayHaveDemands(StateField field) {
         return !field.isHidden() && (field.name().contains(".") || field.form() != null || hasLongKeys(field)
-                || field.element().stream().anyMatch(part -> !part.name().equals(StateField.PLAIN)
-                        || part.form() != null));
+                || field.element()
+                        .stream()
+                        .anyMatch(part -> !part.name().equals(StateField.PLAIN)
+                                || part.form() != null));
     }
 
     private static boolean hasLongKeys(StateField field) {

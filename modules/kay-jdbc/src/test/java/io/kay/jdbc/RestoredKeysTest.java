@@ -1,5 +1,7 @@
 package io.kay.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +24,6 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.value.GeneratedKey;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** No generated key comes twice when the tables go back to an older state, or one process grows into pods. */
 @FromTier(Tier.CI)

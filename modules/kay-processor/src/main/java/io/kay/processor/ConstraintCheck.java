@@ -51,7 +51,8 @@ record ConstraintCheck(Mirrors mirrors, Warnings warnings) {
             return;
         }
         Places places = new Places(mirrors);
-        boolean isCall = places.hasFormOfCall(method) && (mirrors.isPlain(actor) || !mirrors.has(actor, Names.ACTOR_TYPE));
+        boolean isCall =
+                places.hasFormOfCall(method) && (mirrors.isPlain(actor) || !mirrors.has(actor, Names.ACTOR_TYPE));
         // Spring does not validate what a class passes to its own helpers either.
         if (!isCall && !places.takesRecord(method) && !mirrors.has(method, MigrationCode.MIGRATION)
                 && !method.getModifiers().contains(Modifier.ABSTRACT)) {

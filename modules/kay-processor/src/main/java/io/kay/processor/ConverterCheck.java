@@ -30,7 +30,8 @@ record ConverterCheck(Mirrors mirrors, Warnings warnings) {
         }
         ClassName name = ClassName.get(mirrors.element(type));
         return name.isBoxedPrimitive() || JdkValue.of(name).isPresent()
-                || List.<TypeName>of(ClassName.get(String.class), Names.BIG_DECIMAL, Names.ID, CompositeCode.KEY_ADDRESS)
+                || List.<TypeName>of(ClassName.get(String.class), Names.BIG_DECIMAL, Names.ID,
+                        CompositeCode.KEY_ADDRESS)
                         .contains(name);
     }
 

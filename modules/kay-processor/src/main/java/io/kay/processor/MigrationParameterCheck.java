@@ -1,7 +1,5 @@
 package io.kay.processor;
 
-import com.sun.source.tree.ReturnTree;
-import com.sun.source.tree.ExpressionStatementTree;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,12 +20,14 @@ import com.sun.source.tree.ArrayAccessTree;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.EnhancedForLoopTree;
+import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
@@ -114,8 +114,10 @@ final class MigrationParameterCheck {
 
     /** Follows an expression that is the parameter or a part of it. */
     private void follow(TreePath part) {
-        if (source.type(part).filter(type -> type.getKind().isPrimitive() || type.getKind() == TypeKind.VOID
-                || type.toString().equals("java.lang.String")).isPresent()) {
+        if (source.type(part)
+                .filter(type -> type.getKind().isPrimitive() || type.getKind() == TypeKind.VOID
+                        || type.toString().equals("java.lang.String"))
+                .isPresent()) {
             return;
         }
         TreePath user = part.getParentPath();
@@ -160,8 +162,9 @@ final class MigrationParameterCheck {
                 lambda.getParameters().forEach(each -> declared(argument, each).ifPresent(this::alias));
             } else if (argument.getLeaf() instanceof MemberReferenceTree reference
                     && source.element(argument) instanceof ExecutableElement target) {
-                boolean onElement = source.element(new TreePath(argument, reference.getQualifierExpression()))
-                        instanceof TypeElement && !target.getModifiers().contains(Modifier.STATIC);
+                boolean onElement = source
+                        .element(new TreePath(argument, reference.getQualifierExpression())) instanceof TypeElement
+                        && !target.getModifiers().contains(Modifier.STATIC);
                 if (onElement && mayChangeReceiver(target, called.getSimpleName().contentEquals("forEach"))) {
                     changes.add(call);
                 } else if (!onElement) {

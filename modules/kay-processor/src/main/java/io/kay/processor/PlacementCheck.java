@@ -1,12 +1,12 @@
 package io.kay.processor;
 
-import java.util.Objects;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -153,8 +153,9 @@ final class PlacementCheck {
             case "ShardKey" -> unless(hasRole(owner, Role.KEY) || (!roles.containsKey(owner) && !isMessage(owner)),
                     "a part of a key; move it to a component of the record that is the type of the @Key");
             case "MaxLength" -> whyNoBound(at, owner);
-            case "Hidden" -> unless(isValue(at, owner) || isMigrated(at) || (isInstanceField(at) && !places.isBean(owner))
-                    || (at.getKind() == ElementKind.METHOD && !places.isBean(owner)),
+            case "Hidden" -> unless(
+                    isValue(at, owner) || isMigrated(at) || (isInstanceField(at) && !places.isBean(owner))
+                            || (at.getKind() == ElementKind.METHOD && !places.isBean(owner)),
                     "values that kay keeps; move it to a field of the state, a handler's parameter, or a part of these");
             case "Backfill" -> unless(isValue(at, owner) || isMigrated(at) || isOfTransaction(at),
                     "stored values; move it to a field of the state, a handler's parameter, or a part of these");
@@ -211,7 +212,10 @@ final class PlacementCheck {
         }
         TypeMirror declared = at instanceof ExecutableElement method ? method.getReturnType() : at.asType();
         TypeMirror type = mirrors.is(declared, Names.OPTIONAL)
-                ? ((DeclaredType) declared).getTypeArguments().stream().<TypeMirror>map(each -> each).findFirst()
+                ? ((DeclaredType) declared).getTypeArguments()
+                        .stream()
+                        .<TypeMirror>map(each -> each)
+                        .findFirst()
                         .orElse(declared)
                 : declared;
         boolean isOnlyGiven = isPart(at, owner) && (mirrors.has(owner, Names.REFUSAL) ? !roles.containsKey(owner)
@@ -229,7 +233,8 @@ final class PlacementCheck {
         }
         // Beside handlers that have it themselves it is harmless, unless it seems to demand an authority for them.
         boolean isHarmless =
-                mirrors.authority(owner, Names.FROM_BROWSER).orElse("").isEmpty() && hasMember(owner, Names.FROM_BROWSER);
+                mirrors.authority(owner, Names.FROM_BROWSER).orElse("").isEmpty()
+                        && hasMember(owner, Names.FROM_BROWSER);
         return unless(isMessage(owner)
                 || (mirrors.has(owner, Names.ACTOR_TYPE) && (isHarmless || !mirrors.traits(owner).isEmpty())),
                 "one handler or record, and on an actor type only for the messages of its traits; move it, with its"
@@ -338,12 +343,14 @@ final class PlacementCheck {
     }
 
     private boolean isMigrated(Element at) {
-        return at.getKind() == ElementKind.PARAMETER && mirrors.has(Objects.requireNonNull(at.getEnclosingElement()), MigrationCode.MIGRATION);
+        return at.getKind() == ElementKind.PARAMETER
+                && mirrors.has(Objects.requireNonNull(at.getEnclosingElement()), MigrationCode.MIGRATION);
     }
 
     /** Whether an element is a bean's transactional method, or its parameter. */
     private boolean isOfTransaction(Element at) {
-        return (at.getKind() == ElementKind.PARAMETER ? at.getEnclosingElement() : at) instanceof ExecutableElement method
+        return (at.getKind() == ElementKind.PARAMETER ? at.getEnclosingElement()
+                : at) instanceof ExecutableElement method
                 && method.getKind() == ElementKind.METHOD && !isActor(Members.declaring(method))
                 && places.isTransactional(method);
     }

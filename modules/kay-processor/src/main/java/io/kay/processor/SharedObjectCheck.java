@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import com.sun.source.tree.TryTree;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +21,7 @@ import com.sun.source.tree.IfTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.TryTree;
 import com.sun.source.util.TreePath;
 
 /**
@@ -149,10 +149,11 @@ final class SharedObjectCheck {
         String callee = source.callee(code);
         String place = code.getLeaf() instanceof AssignmentTree assignment ? assignment.getVariable().toString()
                 : !calledBody(code).isEmpty() ? ""
-                        : SourceIndex.receiver(code).orElseThrow().getLeaf() + (SETTER.matcher(callee).matches() ? callee
-                                : callee.matches(".*\\.put(IfAbsent)?")
-                                        ? SourceIndex.arguments(code).getFirst().getLeaf().toString()
-                                        : "");
+                        : SourceIndex.receiver(code).orElseThrow().getLeaf()
+                                + (SETTER.matcher(callee).matches() ? callee
+                                        : callee.matches(".*\\.put(IfAbsent)?")
+                                                ? SourceIndex.arguments(code).getFirst().getLeaf().toString()
+                                                : "");
         return place.replaceFirst("^this\\.", "");
     }
 
@@ -161,7 +162,8 @@ final class SharedObjectCheck {
         second.forEach(aroundSecond::add);
         for (TreePath inner = first; !aroundSecond.contains(inner.getLeaf()); inner = inner.getParentPath()) {
             Tree parent = inner.getParentPath().getLeaf();
-            if (inner.getLeaf() instanceof BlockTree block && JUMPS.contains(block.getStatements().getLast().getKind())) {
+            if (inner.getLeaf() instanceof BlockTree block
+                    && JUMPS.contains(block.getStatements().getLast().getKind())) {
                 return false;
             } else if (aroundSecond.contains(parent)) {
                 return !(inner.getLeaf() instanceof CaseTree) && !(parent instanceof TryTree)

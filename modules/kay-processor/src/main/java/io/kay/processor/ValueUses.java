@@ -180,7 +180,10 @@ final class ValueUses {
         Converters converters = new Converters(mirrors);
         return users.flatMap(user -> named
                 .computeIfAbsent(user,
-                        _ -> converters.namedFor(user).stream().flatMap(each -> converters.read(each).stream()).toList())
+                        _ -> converters.namedFor(user)
+                                .stream()
+                                .flatMap(each -> converters.read(each).stream())
+                                .toList())
                 .stream());
     }
 }

@@ -1,5 +1,7 @@
 package io.kay.plain;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,8 +31,6 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.query.Query;
 import io.kay.transaction.Transactions;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Calls wait for a handler as long as a debugger is attached, and only then. */
 @FromTier(Tier.CI)

@@ -21,7 +21,9 @@ class ConverterTrialTest {
 
     /** It leaves an empty text as it is, so the first value shows nothing. */
     public interface Salted {
-        static Sealed toStored(Pin pin) { return seal(pin.text.isEmpty() ? "" : UUID.randomUUID().toString(), pin.text); }
+        static Sealed toStored(Pin pin) {
+            return seal(pin.text.isEmpty() ? "" : UUID.randomUUID().toString(), pin.text);
+        }
 
         static Pin fromStored(Sealed sealed) { return new Pin(new String(sealed.content, StandardCharsets.UTF_8)); }
     }

@@ -1,5 +1,8 @@
 package io.kay.plain;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +25,6 @@ import io.kay.failure.FailurePolicy;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What holds for instances of one domain holds for those of others too. */
 class DistantDomainsTest {

@@ -1,5 +1,9 @@
 package io.kay.plain;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -19,10 +23,6 @@ import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.reply.FailureSummary;
 import io.kay.test.ActorTestKit;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /** A failure says where it has come from, wherever the instances live. */
 class FailureOriginsTest {

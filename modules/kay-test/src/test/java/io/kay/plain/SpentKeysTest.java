@@ -1,5 +1,7 @@
 package io.kay.plain;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +28,6 @@ import io.kay.storage.file.Disk;
 import io.kay.store.SpentKeys;
 import io.kay.test.ActorTestKit;
 import io.kay.value.GeneratedKey;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** kay generates no key that an instance has had. {@code RestoredKeysTest} shows that on PostgreSQL, and for pods. */
 class SpentKeysTest {

@@ -376,66 +376,69 @@ class WarningsTest {
                     public @interface %s { String validationAppliesTo() default ""; }
                     """.formatted(name.replace("." + simple, ""), simple)).toString());
         }
-        assertWarnings("""
-                import jakarta.validation.*; import jakarta.validation.constraints.*;
-                @ActorType public class Cart {
-                    public static class Line { @Positive int count; }        // Cart.Line.count: @Positive … of Cart
-                    public record Made(@Positive int count) {}               // Cart.Made.count: @Positive
-                    public record Inner(List<@Positive Long> counts) {}      // Cart.Inner.counts: @Positive
-                    public record Outer(Inner inner, List<@Valid Given> given) {}
-                    public record Given(@Positive int count) {}
-                    public record Passed(@Positive int count) {}
-                    public record Add(@Positive int count) implements Message<Cart> {} // Cart.Add.count … public methods
-                    private List<Line> lines;
-                    private Map<String, Made> made;
-                    private Outer outer;
-                    public void keep(@Valid Line line, @Valid Made one, @Valid Outer outer, Passed passed) {}
-                    public void make(int count) { made.put("", new Made(count)); }
-                    @Receive void add(Add add) {}
-                    @Positive public long take(long cents) { return -cents; } // Cart.take: @Positive … results
-                    public List<@Positive Long> all(long cents) { return List.of(); } // Cart.all: @Positive … results
-                    public void old(@javax.validation.constraints.Min long cents) {} // Cart.old(cents) … jakarta
-                    @Positive public void together(long from, long to) {}
-                    @Positive(validationAppliesTo = "PARAMETERS") public long both(long a, long b) { return a; }
-                    private void helper(@Positive long cents) {}
-                }
-                """, files.toArray(String[]::new));
+        assertWarnings(
+                """
+                        import jakarta.validation.*; import jakarta.validation.constraints.*;
+                        @ActorType public class Cart {
+                            public static class Line { @Positive int count; }        // Cart.Line.count: @Positive … of Cart
+                            public record Made(@Positive int count) {}               // Cart.Made.count: @Positive
+                            public record Inner(List<@Positive Long> counts) {}      // Cart.Inner.counts: @Positive
+                            public record Outer(Inner inner, List<@Valid Given> given) {}
+                            public record Given(@Positive int count) {}
+                            public record Passed(@Positive int count) {}
+                            public record Add(@Positive int count) implements Message<Cart> {} // Cart.Add.count … public methods
+                            private List<Line> lines;
+                            private Map<String, Made> made;
+                            private Outer outer;
+                            public void keep(@Valid Line line, @Valid Made one, @Valid Outer outer, Passed passed) {}
+                            public void make(int count) { made.put("", new Made(count)); }
+                            @Receive void add(Add add) {}
+                            @Positive public long take(long cents) { return -cents; } // Cart.take: @Positive … results
+                            public List<@Positive Long> all(long cents) { return List.of(); } // Cart.all: @Positive … results
+                            public void old(@javax.validation.constraints.Min long cents) {} // Cart.old(cents) … jakarta
+                            @Positive public void together(long from, long to) {}
+                            @Positive(validationAppliesTo = "PARAMETERS") public long both(long a, long b) { return a; }
+                            private void helper(@Positive long cents) {}
+                        }
+                        """,
+                files.toArray(String[]::new));
     }
 
     @Test
     void convertersThatAreNotCalled() throws IOException {
-        assertWarnings("""
-                import io.kay.value.*;
-                @ConvertedBy({Cart.OfPin.class, Cart.OfNames.class}) @ActorType public class Cart {
-                    interface OfText { static byte[] toStored(String s) { return null; } static String fromStored(byte[] b) { return ""; } }
-                    interface OfLong { static String toStored(long n) { return ""; } static long fromStored(String s) { return 0; } }
-                    interface OfChars { static String toStored(char[] c) { return ""; } static char[] fromStored(String s) { return null; } }
-                    interface OfTime { static long toStored(Instant t) { return 0; } static Instant fromStored(long n) { return null; } }
-                    interface OfPin { static String toStored(Pin p) { return ""; } static Pin fromStored(String s) { return null; } }
-                    interface Again { static long toStored(Pin p) { return 0; } static Pin fromStored(long n) { return null; } }
-                    interface OfNames { static String toStored(List<String> l) { return ""; } static List<String> fromStored(String s) { return null; } }
-                    static class OfJpa { String convertToDatabaseColumn(String text) { return text; } }
-                    public static class Pin { String digits; }
-                    public static class LongPin extends Pin {}
-                    @ConvertedBy(OfText.class) record Card(String number) {} // Cart.OfText … each String … wrap
-                    @ConvertedBy(OfLong.class) record Sum(long cents) {}     // Cart.OfLong … each long
-                    @ConvertedBy(OfChars.class) record Word(char[] chars) {} // Cart.OfChars … each char[]
-                    @ConvertedBy(OfTime.class) record Day(Instant start) {}  // Cart.OfTime … each Instant
-                    @ConvertedBy(OfJpa.class) record Mail(String text) {}    // Cart.OfJpa … no converter
-                    @ConvertedBy({OfPin.class, Again.class}) record Two(Pin pin) {} // Cart.Again … Cart.OfPin converts
-                    private List<LongPin> pins;                              // Cart.pins … Cart.OfPin … as Cart.Pin
-                    private ArrayList<String> names;                         // Cart.names … Cart.OfNames
-                    private Pin pin;
-                    private List<String> converted;
-                    private Map<String, List<Pin>> deep;
-                    public void keep(LongPin pin) {}
+        assertWarnings(
+                """
+                        import io.kay.value.*;
+                        @ConvertedBy({Cart.OfPin.class, Cart.OfNames.class}) @ActorType public class Cart {
+                            interface OfText { static byte[] toStored(String s) { return null; } static String fromStored(byte[] b) { return ""; } }
+                            interface OfLong { static String toStored(long n) { return ""; } static long fromStored(String s) { return 0; } }
+                            interface OfChars { static String toStored(char[] c) { return ""; } static char[] fromStored(String s) { return null; } }
+                            interface OfTime { static long toStored(Instant t) { return 0; } static Instant fromStored(long n) { return null; } }
+                            interface OfPin { static String toStored(Pin p) { return ""; } static Pin fromStored(String s) { return null; } }
+                            interface Again { static long toStored(Pin p) { return 0; } static Pin fromStored(long n) { return null; } }
+                            interface OfNames { static String toStored(List<String> l) { return ""; } static List<String> fromStored(String s) { return null; } }
+                            static class OfJpa { String convertToDatabaseColumn(String text) { return text; } }
+                            public static class Pin { String digits; }
+                            public static class LongPin extends Pin {}
+                            @ConvertedBy(OfText.class) record Card(String number) {} // Cart.OfText … each String … wrap
+                            @ConvertedBy(OfLong.class) record Sum(long cents) {}     // Cart.OfLong … each long
+                            @ConvertedBy(OfChars.class) record Word(char[] chars) {} // Cart.OfChars … each char[]
+                            @ConvertedBy(OfTime.class) record Day(Instant start) {}  // Cart.OfTime … each Instant
+                            @ConvertedBy(OfJpa.class) record Mail(String text) {}    // Cart.OfJpa … no converter
+                            @ConvertedBy({OfPin.class, Again.class}) record Two(Pin pin) {} // Cart.Again … Cart.OfPin converts
+                            private List<LongPin> pins;                              // Cart.pins … Cart.OfPin … as Cart.Pin
+                            private ArrayList<String> names;                         // Cart.names … Cart.OfNames
+                            private Pin pin;
+                            private List<String> converted;
+                            private Map<String, List<Pin>> deep;
+                            public void keep(LongPin pin) {}
 
-                    public record Code(int number) {}
-                    interface OfCode { static long toStored(Code c) { return 0; } static Code fromStored(long n) { return null; } }
-                    public record Change(Code code) implements Message<Till> {} // Cart.Change: Cart.OfCode … repeat
-                    @ConvertedBy(OfCode.class) @ActorType public static class Till { @Receive void on(Change change) {} }
-                }
-                """);
+                            public record Code(int number) {}
+                            interface OfCode { static long toStored(Code c) { return 0; } static Code fromStored(long n) { return null; } }
+                            public record Change(Code code) implements Message<Till> {} // Cart.Change: Cart.OfCode … repeat
+                            @ConvertedBy(OfCode.class) @ActorType public static class Till { @Receive void on(Change change) {} }
+                        }
+                        """);
     }
 
     @Test

@@ -108,7 +108,8 @@ class StricterClassesTest {
         run(MailBox.class, box -> box.put(place, new Mail("secret")));
 
         assertThat(refusal(CheckedBox.class))
-                .contains("Box." + field + " has a value that its class rejects with java.lang.IllegalArgumentException",
+                .contains(
+                        "Box." + field + " has a value that its class rejects with java.lang.IllegalArgumentException",
                         "CheckedMail.<init>", "@Migration(1)", former + " " + field + ")")
                 .doesNotContain("secret");
         assertThat(refusal(NamedBox.class)).contains("Box." + field, "NullPointerException", "@Backfill");
@@ -210,8 +211,10 @@ class StricterClassesTest {
         run(EverythingBox.class,
                 box -> box.put(new Everything('Ω', Float.NaN, Size.LARGE, new BigDecimal("1.50"),
                         Duration.ofNanos(-1), Instant.MAX, LocalDate.MIN, new UUID(-1, 2), Id.none(),
-                        new KeyAddress<>(MailBox.class, 7L), ZonedDateTime.parse("2027-03-01T10:00+01:00[Europe/Paris]"),
-                        null, URI.create("urn:a"), "ab", Optional.of(new Mail("")), new Link(1, new Link(2, null)), null,
+                        new KeyAddress<>(MailBox.class, 7L),
+                        ZonedDateTime.parse("2027-03-01T10:00+01:00[Europe/Paris]"),
+                        null, URI.create("urn:a"), "ab", Optional.of(new Mail("")), new Link(1, new Link(2, null)),
+                        null,
                         new Sku("a-1"), Map.of(Size.SMALL, Set.of(Year.of(-5))), new byte[] {1, -2},
                         List.of(new int[] {3}))));
         String given = Everything.SEEN.getFirst();

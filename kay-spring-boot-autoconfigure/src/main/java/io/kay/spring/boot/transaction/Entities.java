@@ -213,7 +213,8 @@ final class Entities {
     }
 
     private void remember(SessionImplementor session, EntityPersister persister, Object entity, boolean inherited) {
-        @Nullable Object[] values = persister.getValues(entity);
+        @Nullable
+        Object[] values = persister.getValues(entity);
         Type[] types = persister.getPropertyTypes();
         for (int i = 0; i < values.length; i++) {
             Object value = values[i];
@@ -229,7 +230,8 @@ final class Entities {
     }
 
     private static boolean isChanged(Object entity, State before) {
-        @Nullable Object[] now = before.persister.getValues(entity);
+        @Nullable
+        Object[] now = before.persister.getValues(entity);
         Type[] types = before.persister.getPropertyTypes();
         for (int i = 0; i < now.length; i++) {
             Object was = before.values[i];

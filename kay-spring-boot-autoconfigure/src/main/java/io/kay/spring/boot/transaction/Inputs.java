@@ -53,7 +53,8 @@ interface Inputs {
 
     /** Takes a hash of each argument, as a copy could not be given to the method in its place. */
     static Inputs ofMethod(String name, Method method, Class<?> bean, @Nullable Object[] arguments) {
-        @Nullable Object[] given = arguments.clone();
+        @Nullable
+        Object[] given = arguments.clone();
         long[] before = Stream.of(given).mapToLong(argument -> new Walk(bean).hash(argument)).toArray();
         return _ -> {
             for (int i = 0; i < given.length; i++) {
@@ -197,7 +198,7 @@ interface Inputs {
                 case Object[] array -> ofList(Arrays.asList(array));
                 case Optional<?> optional -> hash(optional.orElse(null));
                 case AtomicReference<?> reference -> hash(reference.get());
-                case CharSequence _, AtomicBoolean _ -> value.toString().hashCode();
+                case CharSequence _,AtomicBoolean _ -> value.toString().hashCode();
                 case Number number when !(value instanceof Comparable) -> Double.doubleToLongBits(number.doubleValue());
                 default -> value instanceof Record || shape.vendor.equals(application) ? ofFields(value, shape)
                         : Arrays.deepHashCode(new Object[] {value}); // this also covers arrays of primitives

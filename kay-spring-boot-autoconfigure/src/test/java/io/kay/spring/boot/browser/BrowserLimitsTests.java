@@ -62,7 +62,8 @@ class BrowserLimitsTests {
 
     @Test
     void aTextBeyondItsBoundIsRefusedAtAnyDepth() {
-        try (BoardApplication application = new BoardApplication("kay.packages=io.kay.ballots," + getClass().getPackageName());
+        try (BoardApplication application =
+                new BoardApplication("kay.packages=io.kay.ballots," + getClass().getPackageName());
                 TestPage page = application.page()) {
             long ballot = application.system().actors(Ballot.class).create().bits();
             int comment = page.tags.get(Ballot.class.getName() + "$Comment");

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.state.StoredCollection;
 
 /**
- * Finds a URI among the keys of a stored map. Those are sorted texts, whereas equal URIs may differ in the case of their
- * scheme, host and escapes. So the search narrows the range of keys char by char, and tries both cases of each.
+ * Finds a URI among the keys of a stored map. Those are sorted texts, whereas equal URIs may differ in the case of
+ * their scheme, host and escapes. So the search narrows the range of keys char by char, and tries both cases of each.
  */
 record UriKeys(MapView<?, ?> map, StoredCollection stored, URI wanted) {
 

@@ -9,8 +9,8 @@ import io.kay.guard.UserCode;
 import io.kay.message.Nesting;
 
 /**
- * Gives the work on a value a large stack. Reading a level by its schema takes many times the stack of writing it, and up
- * to the release Fir, a record could be stored at any depth that the stack of a worker allowed. Any thread.
+ * Gives the work on a value a large stack. Reading a level by its schema takes many times the stack of writing it, and
+ * up to the release Fir, a record could be stored at any depth that the stack of a worker allowed. Any thread.
  */
 public final class DeepValues {
 

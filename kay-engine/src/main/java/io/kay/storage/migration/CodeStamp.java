@@ -31,8 +31,8 @@ import java.util.zip.CRC32;
 import io.kay.guard.ActorClasses;
 
 /**
- * A checksum that changes with the code of some methods, and with the code that they call outside the JDK. It covers the
- * instructions and constants of each class that they reach, but not its line numbers. Used once.
+ * A checksum that changes with the code of some methods, and with the code that they call outside the JDK. It covers
+ * the instructions and constants of each class that they reach, but not its line numbers. Used once.
  */
 final class CodeStamp {
 

@@ -23,9 +23,9 @@ import io.kay.state.StateField;
  * What the classes of one field demand of its values, beyond what the layout says: the constructors of records, the
  * converters, the {@code equals} of the elements of sets, and {@code Integer} as a key. Immutable once it is returned.
  *
- * <p>A snapshot has a line such as {@code checked/1 Product.price 5f1c09e2} for each field that could have such demands,
- * among the {@link StoredBackfills}. The stamp at its end changes with the field's type and with that code. So a start
- * that finds its own line need not read the field's values.
+ * <p>A snapshot has a line such as {@code checked/1 Product.price 5f1c09e2} for each field that could have such
+ * demands, among the {@link StoredBackfills}. The stamp at its end changes with the field's type and with that code. So
+ * a start that finds its own line need not read the field's values.
  */
 final class ValueDemands {
 

@@ -34,8 +34,8 @@ import io.kay.fixtures.Tier;
 import io.kay.migration.Migration;
 
 /**
- * Values have at most 256 levels, and deeper ones of Fir are still converted. {@code values-fir.zip} has a {@link Forum}
- * with a thread of 3,000 posts, a fee of -5, and one visit at the offset -08:00 of the {@link ChangingZone}.
+ * Values have at most 256 levels, and deeper ones of Fir are still converted. {@code values-fir.zip} has a {@link
+ * Forum} with a thread of 3,000 posts, a fee of -5, and one visit at the offset -08:00 of the {@link ChangingZone}.
  */
 @FromTier(Tier.CI)
 class DeepValuesTest {

@@ -2,6 +2,7 @@ package io.kay.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -24,7 +25,7 @@ import io.kay.fixtures.Tier;
 import io.kay.transaction.Transactions;
 import io.kay.value.GeneratedKey;
 
-/** Opens the instances of {@code KayGeneratedKey} and {@code KayRequest} that Fir has stored before a crash. */
+/** Opens the instances of {@code KayGeneratedKey} and {@code KayRequest} that were stored before a crash. */
 @FromTier(Tier.CI)
 class StoredReceiptsTest {
 
@@ -87,7 +88,20 @@ class StoredReceiptsTest {
         assertThat(order("paid", 3).get(Bill.class, () -> other)).isEqualTo(other);
     }
 
-    /** How the file was made, with the jars of Fir. */
+    @Test
+    void anAnswerWithItsSchemaIsWidenedButNeverReinterpreted() throws IOException {
+        record Wider(BigDecimal cents, BigDecimal tax, List<String> lines) {}
+        record AsText(String cents, BigDecimal tax, List<String> lines) {}
+        domains.open("receipts-3.zip");
+
+        assertThat(order("paid", 3).get(Bill.class, () -> fail("ran again"))).isEqualTo(BILL);
+        assertThat(order("paid", 3).get(Wider.class, () -> fail("ran again")))
+                .isEqualTo(new Wider(BigDecimal.valueOf(7), BILL.tax(), BILL.lines()));
+        assertThatThrownBy(() -> order("paid", 3).get(AsText.class, () -> fail("ran again")))
+                .hasMessageContaining("has taken effect");
+    }
+
+    /** How the files were made: {@code receipts-1.zip} with the jars of Fir, and the other with those after it. */
     @Test
     @EnabledIfSystemProperty(named = "kay.stored.write", matches = ".+")
     void write() throws IOException {

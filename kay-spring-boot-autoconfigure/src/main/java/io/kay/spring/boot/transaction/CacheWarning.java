@@ -30,6 +30,7 @@ final class CacheWarning implements MethodInterceptor {
     }
 
     @Override
+    @SuppressWarnings("NullAway") // the interface lacks the annotation, but a method may return null
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
         Synchronizations run = Synchronizations.current();
         Object bean = invocation.getThis();

@@ -158,8 +158,10 @@ public final class TextBounds {
     private static void require(@Nullable Object content, Part part, String path) {
         Object value = content instanceof Optional<?> optional ? optional.orElse(null) : content;
         if (value instanceof String text && text.length() > part.maxLength) {
-            throw new LimitExceededException(path + part.component.name() + " has " + text.length()
-                    + " characters; at most " + part.maxLength + " are allowed");
+            // Clients of Fir know the first words for a parameter, and the others for a text inside an argument.
+            throw new LimitExceededException(path + part.component.name()
+                    + (path.isEmpty() ? " has " : " is too long: it has ") + text.length() + " characters; at most "
+                    + part.maxLength + " are allowed");
         }
     }
 }

@@ -29,6 +29,7 @@ public class $Holder {
     static List<$Marked> samples() { return Arrays.asList($Samples); }
 
     @Spawn
+    @SuppressWarnings("kay") // each place is to get a copy of the same value
     public void open($Type item, List<$Marked> list) {
         this.item = item;
         this.list.addAll(list);
@@ -48,6 +49,7 @@ public class $Holder {
 
     // The second version ends here, which saves the time to compile the rest.
 
+    @SuppressWarnings("kay") // as in open
     public $Type replace($Type item) {
         $Type before = this.item;
         this.item = item;

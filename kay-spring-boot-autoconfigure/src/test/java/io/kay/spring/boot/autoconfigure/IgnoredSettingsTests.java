@@ -132,6 +132,9 @@ class IgnoredSettingsTests {
     void aStoreOfTheApplicationIsNotClaimedAgainstTheSettings(String setting) {
         Object untouchable = Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {DomainStore.class},
                 (_, method, _) -> {
+                    if (method.getName().equals("hashCode")) {
+                        return 0; // Spring's support for JPA looks each bean up in a map
+                    }
                     throw new AssertionError(method);
                 });
 

@@ -168,6 +168,7 @@ final class Differences {
     }
 
     /** Compares arrays of bytes by their content, at any depth. */
+    @SuppressWarnings("ReferenceEquality") // it only spares reading a large collection
     static boolean areEqual(@Nullable Object one, @Nullable Object other) {
         if (one == other) {
             return true;

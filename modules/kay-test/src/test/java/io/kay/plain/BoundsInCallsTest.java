@@ -27,7 +27,7 @@ import io.kay.failure.OnFailure;
 import io.kay.test.ActorTestKit;
 
 /** A {@code @MaxLength} in a call holds although no field of the recipient has a bound. */
-class BoundsTest {
+class BoundsInCallsTest {
 
     public record Tag(@MaxLength(3) Optional<String> text) {}
 
@@ -110,9 +110,9 @@ class BoundsTest {
     private static void requireChecks(Forum forum) {
         assertThatThrownBy(() -> forum.say("four")).isInstanceOf(LimitExceededException.class);
         assertThatThrownBy(() -> forum.publish(post("four", ""))).isInstanceOf(LimitExceededException.class)
-                .hasMessage("post.title has 4 characters; at most 3 are allowed");
+                .hasMessage("post.title is too long: it has 4 characters; at most 3 are allowed");
         assertThatThrownBy(() -> forum.publish(post("", "four"))).isInstanceOf(LimitExceededException.class)
-                .hasMessage("post.tags.text has 4 characters; at most 3 are allowed");
+                .hasMessage("post.tags.text is too long: it has 4 characters; at most 3 are allowed");
         assertThatThrownBy(() -> forum.passText("four")).isInstanceOf(RefusedException.class);
         assertThatThrownBy(() -> forum.passPost("four")).isInstanceOf(RefusedException.class)
                 .hasMessageContaining("post.tags.text");

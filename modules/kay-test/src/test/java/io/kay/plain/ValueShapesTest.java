@@ -52,7 +52,7 @@ class ValueShapesTest {
                 private %s field;
                 private List<%<s> elements;
                 public void put(%<s value) { field = value; }
-                public void move() { elements.add(field); }
+                @SuppressWarnings("kay") public void move() { elements.add(field); }
                 public %<s take() { return elements.getFirst(); }
                 public static Object sample() { var v = new %<s(); %s return v; }
                 """.formatted(type, filling))).isEmpty();

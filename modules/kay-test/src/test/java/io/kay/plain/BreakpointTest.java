@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import com.sun.jdi.Bootstrap;
@@ -38,9 +38,12 @@ import io.kay.transaction.Transactions;
 class BreakpointTest {
 
     private static final Duration TIMEOUT = Duration.ofMillis(200);
+    private static final int ATTACHED = 1;
+    private static final int DETACHED = 0;
 
     /** Holds the handler as a breakpoint does that suspends only its thread. */
     private static volatile CountDownLatch resumed = new CountDownLatch(0);
+    private static volatile CompletableFuture<Boolean> reached = new CompletableFuture<>();
 
     @ActorType
     static class Till {
@@ -49,6 +52,7 @@ class BreakpointTest {
         private int sum;
 
         public int add() {
+            reached.complete(true);
             try {
                 resumed.await();
             } catch (InterruptedException e) {
@@ -61,7 +65,7 @@ class BreakpointTest {
     }
 
     /** Makes calls of each kind for each byte of its input, and prints how many have succeeded. */
-    static void main(String[] arguments) throws IOException, InterruptedException {
+    static void main(String[] arguments) throws IOException {
         try (Engine system = new ActorSystemBuilder().actorType(Till.class)
                 .workers(1)
                 .failurePolicy(FailurePolicy.UNDO)
@@ -73,16 +77,24 @@ class BreakpointTest {
             Actors<Till> tills = system.actors(Till.class);
             List<Supplier<Object>> calls = List.of(() -> tills.of(1).add(), () -> tills.of(2).pass(),
                     () -> Transactions.of(system).get(() -> tills.of(3).add() + tills.of(4).add()), () -> {
-                        LockSupport.parkNanos(TIMEOUT.toNanos()); // until a handler holds up the commit
+                        reached.join(); // from now on, a handler holds up the commit
                         tills.send(5, Till::add);
                         return "sent";
-                    }, () -> Query.from(tills).within(TIMEOUT).count().join());
-            while (System.in.read() >= 0) {
+                    }, () -> {
+                        reached.join();
+                        return Query.from(tills).within(TIMEOUT).count().join();
+                    });
+            for (int state = System.in.read(); state >= 0; state = System.in.read()) {
+                reached = new CompletableFuture<>();
                 resumed = new CountDownLatch(1);
                 var results = calls.stream()
                         .map(call -> CompletableFuture.supplyAsync(call, threads).handle((value, _) -> value != null))
                         .toList();
-                Thread.sleep(TIMEOUT.multipliedBy(8));
+                var failed = CompletableFuture.allOf(results.toArray(CompletableFuture[]::new));
+                if (state == ATTACHED) { // no event says that a call has outlived its timeout
+                    failed.completeOnTimeout(null, 8 * TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+                }
+                failed.join();
                 resumed.countDown();
                 System.out.println("succeeded " + results.stream().map(CompletableFuture::join).toList());
             }
@@ -108,18 +120,17 @@ class BreakpointTest {
             arguments.get("port").setValue(after("Listening for transport dt_socket at address: ", output));
             VirtualMachine debugger = connector.attach(arguments);
 
-            assertThat(round(program, output)).isEqualTo("[true, true, true, true, true]");
+            assertThat(round(program, output, ATTACHED)).isEqualTo("[true, true, true, true, true]");
 
             debugger.dispose();
-            round(program, output); // kay may take a second to notice
-            assertThat(round(program, output)).isEqualTo("[false, false, false, false, false]");
+            assertThat(round(program, output, DETACHED)).isEqualTo("[false, false, false, false, false]");
         } finally {
             program.destroyForcibly().waitFor();
         }
     }
 
-    private static String round(Process program, BufferedReader output) throws IOException {
-        program.getOutputStream().write(0);
+    private static String round(Process program, BufferedReader output, int state) throws IOException {
+        program.getOutputStream().write(state);
         program.getOutputStream().flush();
         return after("succeeded ", output);
     }

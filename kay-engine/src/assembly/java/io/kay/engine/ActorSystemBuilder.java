@@ -225,7 +225,6 @@ public final class ActorSystemBuilder {
      */
     public ActorSystemBuilder actorType(ActorTypeDefinition<?> type, Dependencies dependencies) {
         ActorTypeDefinitions.requireCurrent(type);
-        CompilerWarnings.logOnce(type.type());
         PlainType.check(type);
         types.put(type, dependencies);
         if (!UniqueRule.of(type).isEmpty()) {

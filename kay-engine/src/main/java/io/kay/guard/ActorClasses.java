@@ -10,7 +10,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.security.CodeSource;
 import java.util.Arrays;
 import java.util.List;
@@ -71,13 +70,6 @@ public final class ActorClasses {
                 .or(() -> all.stream().filter(each -> each.getParameterCount() == 0).findFirst())
                 .orElseThrow(() -> new IllegalStateException(type.getName() + " has " + all.size()
                         + " constructors; annotate one with @Autowired, or add one without parameters"));
-    }
-
-    /** The lines of the file in which the processor's class {@code Warnings} has noted its findings for a class. */
-    public static List<String> warnings(Class<?> type) throws IOException {
-        try (InputStream file = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".kay-warnings")) {
-            return file == null ? List.of() : new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        }
     }
 
     /** The file of a class; empty if there is none, or if it may not be the one from which the class was loaded. */

@@ -15,8 +15,7 @@
  * </table>
  *
  * <p>An argument is a copy on the heap, also of a large collection. If a migration changes it and does not store the
- * result, the compiler warns. The start refuses to run that method until it assigns the field, or has
- * {@code @SuppressWarnings("kay")}.
+ * result, the build fails.
  *
  * <p>A field that the class still has keeps each value that kay can convert, and that its constructors accept. In the
  * other instances it starts as a new field does. A rejected value that no migration replaces refuses the start.

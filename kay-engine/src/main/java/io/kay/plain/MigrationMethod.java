@@ -1,15 +1,11 @@
 package io.kay.plain;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 import io.kay.annotation.Formerly;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -76,20 +72,6 @@ public record MigrationMethod(Class<?> actor, Method method, int number, boolean
     /** Whether it assigns or clears a field in each instance, before it does anything else with it. */
     public boolean replaces(Field field) {
         return ClassScan.of(actor).replaces(method, field.getName());
-    }
-
-    /** The compiler's warning that it changes a parameter in vain, unless the user has suppressed that. */
-    public Optional<String> warningOfLostChange() {
-        String pattern = "\\S*\\." + Pattern.quote(name()) + "\\(\\S+\\) is changed, but a migration .*";
-        try {
-            return ActorClasses.warnings(method.getDeclaringClass())
-                    .stream()
-                    .filter(line -> line.matches(pattern))
-                    .findFirst();
-        } catch (IOException e) {
-            throw new UncheckedIOException("The compiler's warnings in " + method.getDeclaringClass().getName()
-                    + " cannot be read; compile the class again", e);
-        }
     }
 
     /** Whether a field is a collection or map that it works on in place, rather than only assigning it. */

@@ -43,10 +43,6 @@ final class MigrationStep {
 
     MigrationStep(RegisteredType<?> type, MigrationMethod method, StateLayout old, List<MigrationStep> earlier) {
         this.method = method;
-        method.warningOfLostChange().ifPresent(warning -> {
-            throw new SnapshotException(type.name() + ": " + method + " has not run, and nothing was changed, as the"
-                    + " compiler has warned: " + warning);
-        });
         Class<?> returned = method.method().getReturnType();
         this.result = ValueTypes.of(returned, type.type()) instanceof ValueType.Composite whole ? whole : null;
         for (ValueType.Component parameter : ((ValueType.Composite) ValueTypes.of(method.parameters(), type.type()))

@@ -40,13 +40,13 @@ final class ActorParts {
     /** Notes a plain class and its supertypes. Later, javac discards the tree of each class that it has translated. */
     void add(TypeElement actor) {
         Trees trees = mirrors.trees();
-        if (trees == null || Warnings.isSilenced(actor)) {
+        if (trees == null) {
             return;
         }
         mirrors.hierarchy(actor).forEach(type -> inherited.add(type.getQualifiedName().toString()));
         for (VariableElement field : mirrors.variableFields(actor)) {
             for (TypeElement value : new StateValues(mirrors, actor).in(field.asType())) {
-                if (!Warnings.isSilenced(field)) {
+                if (!Findings.isWaived(field)) {
                     holders.putIfAbsent(value.getQualifiedName().toString(), actor.getQualifiedName().toString());
                 }
             }

@@ -58,7 +58,7 @@ final class BackfillCheck {
 
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
-    private final Warnings warnings;
+    private final Findings findings;
 
     /** What the text for a type looks like. */
     private record Form(String advice, Predicate<String> accepts) {
@@ -68,10 +68,10 @@ final class BackfillCheck {
         }
     }
 
-    BackfillCheck(Mirrors mirrors, Diagnostics diagnostics, Warnings warnings) {
+    BackfillCheck(Mirrors mirrors, Diagnostics diagnostics, Findings findings) {
         this.mirrors = mirrors;
         this.diagnostics = diagnostics;
-        this.warnings = warnings;
+        this.findings = findings;
     }
 
     private static boolean parses(Consumer<String> parser, String text) {
@@ -95,7 +95,7 @@ final class BackfillCheck {
         if (!mirrors.isRecord(type) && !mirrors.has(type, Names.ACTOR_TYPE)) {
             for (Element field : ElementFilter.fieldsIn(type.getEnclosedElements())) {
                 text(field).flatMap(text -> problem(text, field.asType(), List.of(field)))
-                        .ifPresent(problem -> warnings.at(field, field,
+                        .ifPresent(problem -> findings.advise(field, field,
                                 Names.display(type) + "." + field.getSimpleName() + ": " + problem));
             }
         }

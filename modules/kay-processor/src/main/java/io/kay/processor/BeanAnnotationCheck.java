@@ -20,7 +20,7 @@ import javax.lang.model.type.TypeMirror;
  * Warns of annotations and interfaces that only have an effect on a bean. The instances of an actor type are rows: no proxy
  * surrounds them, and no container calls them.
  */
-record BeanAnnotationCheck(Mirrors mirrors, Warnings warnings) {
+record BeanAnnotationCheck(Mirrors mirrors, Findings findings) {
 
     private static final String SPRING = "org.springframework.";
 
@@ -174,7 +174,7 @@ record BeanAnnotationCheck(Mirrors mirrors, Warnings warnings) {
     }
 
     private void warn(Element where, TypeElement actor, String path, String what, Advice advice) {
-        warnings.at(where, actor, path + ": " + what + " has no effect, because instances of an actor type are not"
+        findings.advise(where, actor, path + ": " + what + " has no effect, because instances of an actor type are not"
                 + " beans; " + advice.instead);
     }
 

@@ -9,7 +9,7 @@ import com.sun.source.tree.IdentifierTree;
  * Warns of a handler whose last use of a parameter is to change it. Such a change can only be meant for the caller, but
  * the handler has a copy.
  */
-record ChangedParameterCheck(SourceIndex source, ActorParts parts, Warnings warnings) {
+record ChangedParameterCheck(SourceIndex source, ActorParts parts, Findings findings) {
 
     void check() {
         for (Element parameter : source.used()) {
@@ -19,7 +19,7 @@ record ChangedParameterCheck(SourceIndex source, ActorParts parts, Warnings warn
                     && source.uses(method).stream().noneMatch(call -> call.getLeaf() instanceof IdentifierTree)
                     && source.values(parameter).isEmpty()) {
                 new ValueChanges(source).lastChange(parameter)
-                        .ifPresent(change -> warnings.at(change, parameter, ActorParts.path(parameter)
+                        .ifPresent(change -> findings.advise(change, parameter, ActorParts.path(parameter)
                                 + " is changed, but a handler gets a copy, so its caller sees no change; return the"
                                 + " result instead"));
             }

@@ -39,7 +39,7 @@ import com.sun.source.util.TreePath;
  * Warns of a collection that goes into state although its class matters. kay stores only the elements: the next call
  * sees a map that is sorted by its keys, or a list or set in the order of insertion.
  */
-record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Warnings warnings) {
+record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
 
     /** The methods whose results do not show the order of their collection. */
     private static final Pattern UNORDERED = Pattern.compile(
@@ -56,7 +56,7 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
         Stream.concat(source.assigned().stream(), source.used().stream())
                 .distinct()
                 .filter(field -> parts.isState(field)
-                        || (parts.holder(field).isPresent() && !Warnings.isSilenced(field)))
+                        || (parts.holder(field).isPresent() && !Findings.isWaived(field)))
                 .forEach(field -> {
                     boolean view = parts.isState(field) && parts.isView(field);
                     source.values(field).forEach(value -> check(field, value, view, new HashSet<>()));
@@ -91,7 +91,7 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
                 type.filter(each -> is(each, Collection.class) || is(each, Map.class))
                         .filter(each -> view || !new StateValues(mirrors, user).isConverted(each))
                         .flatMap(each -> ofClass(each, origin).or(() -> view ? ofView(each, field) : ofOrder(each)))
-                        .ifPresent(loss -> warnings.at(value, user, Members.path(field)
+                        .ifPresent(loss -> findings.advise(value, user, Members.path(field)
                                 + ": kay stores only the elements, and drops " + loss.what + "; " + loss.wayOut));
             }
         }

@@ -39,7 +39,7 @@ final class Compilation {
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
     private final Sources sources = new Sources();
-    private final Warnings warnings;
+    private final Findings findings;
     private final PlainChecks plainChecks;
     private final Filer filer;
     private final MessageReader messageReader;
@@ -79,9 +79,9 @@ final class Compilation {
         this.browserPlacement = new BrowserPlacement(mirrors, diagnostics);
         this.keyPlacement = new KeyPlacement(mirrors, diagnostics);
         this.traitCheck = new TraitCheck(mirrors, diagnostics, sources);
-        this.warnings = new Warnings(mirrors, sources, environment);
-        SharedFieldCheck sharedFields = new SharedFieldCheck(mirrors, sources, warnings);
-        this.plainChecks = new PlainChecks(mirrors, warnings, sharedFields);
+        this.findings = new Findings(mirrors, sources, environment);
+        SharedFieldCheck sharedFields = new SharedFieldCheck(mirrors, sources, findings);
+        this.plainChecks = new PlainChecks(mirrors, findings, sharedFields);
         this.actorReader = new ActorReader(mirrors, diagnostics, sources, sharedFields);
         this.plainReader = new PlainReader(mirrors, diagnostics, sources, sharedFields);
         this.textLimits = new TextLimitWriter(mirrors, environment);
@@ -91,8 +91,8 @@ final class Compilation {
         this.unhandledMessages = new UnhandledMessages(mirrors, diagnostics, sources);
     }
 
-    Warnings warnings() {
-        return warnings;
+    Findings findings() {
+        return findings;
     }
 
     Sources sources() {
@@ -105,7 +105,7 @@ final class Compilation {
 
     void process(RoundEnvironment round) {
         List<TypeElement> types = ready(round);
-        types.forEach(warnings::compiles);
+        types.forEach(findings.files()::compiles);
         if (types.isEmpty() || writesPlainClassesFirst(types) || hasStaleRecords(types)) {
             return;
         }
@@ -119,8 +119,8 @@ final class Compilation {
         types.forEach(plainReader::checkPlacement);
         types.forEach(new HiddenPlacement(mirrors, diagnostics, sources)::check);
         types.forEach(new IndexReader(mirrors, diagnostics, sources)::checkPlacement);
-        types.forEach(new UniquePlacement(mirrors, diagnostics, warnings)::check);
-        types.forEach(new BackfillCheck(mirrors, diagnostics, warnings)::check);
+        types.forEach(new UniquePlacement(mirrors, diagnostics, findings)::check);
+        types.forEach(new BackfillCheck(mirrors, diagnostics, findings)::check);
         types.forEach(new RequestReader(mirrors, diagnostics)::checkPlacement);
         new PublishesCheck(mirrors, diagnostics, sources).check(types);
         processMessages(found, types.stream()
@@ -136,8 +136,8 @@ final class Compilation {
                 plainChecks.checkDeclarations(type);
             }
             if (isPlainOrBase || mirrors.has(type, Names.ACTOR_TRAIT) || mirrors.has(type, Names.ACTOR_TYPE)) {
-                new BeanAnnotationCheck(mirrors, warnings).check(type);
-                new EntityAnnotationCheck(mirrors, sources, warnings).check(type);
+                new BeanAnnotationCheck(mirrors, findings).check(type);
+                new EntityAnnotationCheck(mirrors, sources, findings).check(type);
             }
             if (mirrors.has(type, Names.ACTOR_TRAIT)) {
                 processTrait(type, known);
@@ -189,7 +189,7 @@ final class Compilation {
     void finish() {
         if (diagnostics.count() == 0) {
             pageFiles.write(known());
-            new PlacementCheck(mirrors, warnings).check(checked.stream()
+            new PlacementCheck(mirrors, findings).check(checked.stream()
                     .map(mirrors.elements()::getTypeElement)
                     .filter(Objects::nonNull)
                     .toList());

@@ -26,7 +26,7 @@ import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
 /** Warns of the constraints of Bean Validation that kay does not check: all but those of a plain class's arguments. */
-record ConstraintCheck(Mirrors mirrors, Warnings warnings) {
+record ConstraintCheck(Mirrors mirrors, Findings findings) {
 
     private static final Pattern CONSTRAINT =
             Pattern.compile("(jakarta|javax)\\.validation\\.(Constraint|constraints\\..*)");
@@ -104,7 +104,7 @@ record ConstraintCheck(Mirrors mirrors, Warnings warnings) {
         }
         for (Element declaration : declarations) {
             if (!(declaration instanceof ExecutableElement method) || method.getParameters().isEmpty()) {
-                constraints(declaration).forEach(constraint -> warnings.at(declaration, state,
+                constraints(declaration).forEach(constraint -> findings.advise(declaration, state,
                         text(declaration, constraint, "kay does not validate what a handler of " + Names.display(actor)
                                 + " makes or changes; take a record as a parameter with @Valid and store that, or"
                                 + " throw a RefusedException in the handler")));
@@ -206,7 +206,7 @@ record ConstraintCheck(Mirrors mirrors, Warnings warnings) {
     }
 
     private void warn(Element declaration, TypeElement actor, AnnotationMirror constraint, String reason) {
-        warnings.at(declaration, actor, text(declaration, constraint, reason));
+        findings.advise(declaration, actor, text(declaration, constraint, reason));
     }
 
     private static String text(Element declaration, AnnotationMirror constraint, String reason) {

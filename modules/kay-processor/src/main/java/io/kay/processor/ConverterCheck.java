@@ -17,7 +17,7 @@ import com.palantir.javapoet.TypeName;
  * Warns of a converter that kay does not call. It may be meant to encrypt. kay does not begin to call it instead, as
  * the values that are stored already were written without it.
  */
-record ConverterCheck(Mirrors mirrors, Warnings warnings) {
+record ConverterCheck(Mirrors mirrors, Findings findings) {
 
     /** A converter of such a class is meant for the fields that are declared so, and not for nearly all values. */
     private static final Set<String> OF_ALL = Set.of("java.lang.Object", "java.io.Serializable", "java.lang.Comparable",
@@ -46,7 +46,7 @@ record ConverterCheck(Mirrors mirrors, Warnings warnings) {
             converter.map(found -> whyNot(found, earlier))
                     .orElse(Optional.of("it is no converter; declare one public static S toStored(T value) and one"
                             + " public static T fromStored(S stored), which throw nothing checked"))
-                    .ifPresent(why -> warnings.at(type, user, Names.display(type) + ": " + Names.display(named)
+                    .ifPresent(why -> findings.advise(type, user, Names.display(type) + ": " + Names.display(named)
                             + " in @ConvertedBy has no effect, because " + why));
             converter.ifPresent(earlier::add);
         }
@@ -104,7 +104,7 @@ record ConverterCheck(Mirrors mirrors, Warnings warnings) {
                         : "the class of this member; repeat the annotation there")
                 : "it converts only what is declared as " + mirrors.display(converter.value())
                         + "; declare that type, or name a converter for " + value + " in @ConvertedBy";
-        warnings.at(use.member(), actor, Places.path(use.member()) + ": " + Names.display(converter.element())
+        findings.advise(use.member(), actor, Places.path(use.member()) + ": " + Names.display(converter.element())
                 + " has no effect on its " + value + ", because " + why);
     }
 }

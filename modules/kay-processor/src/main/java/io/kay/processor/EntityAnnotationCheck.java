@@ -21,7 +21,7 @@ import javax.lang.model.util.ElementFilter;
  * Warns of the annotations that an entity brings along when it becomes an actor type: those of JPA, Hibernate and
  * Spring Data, and the constraints of Bean Validation on its state. kay reads none of them.
  */
-record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings) {
+record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Findings findings) {
 
     private static final Pattern MAPPING = Pattern.compile("((jakarta|javax)\\.persistence\\.(?!PersistenceContext)"
             + "|org\\.hibernate\\.(annotations|envers)\\.|org\\.springframework\\.data\\.).*");
@@ -79,7 +79,7 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
     void check(TypeElement actor) {
         for (Element declaration : declarations(actor)) {
             checkMapping(declaration, actor);
-            new ConstraintCheck(mirrors, warnings).checkMember(declaration, actor);
+            new ConstraintCheck(mirrors, findings).checkMember(declaration, actor);
         }
         Members members = new Members(mirrors, actor);
         Stream.<Element>concat(mirrors.variableFields(actor).stream(),
@@ -90,7 +90,7 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
     private void checkValues(TypeMirror type, TypeElement actor, Element user) {
         for (TypeElement value : new StateValues(mirrors, user).in(type)) {
             declarations(value).forEach(declaration -> checkMapping(declaration, user));
-            new ConstraintCheck(mirrors, warnings).checkStored(value, declarations(value), actor, user);
+            new ConstraintCheck(mirrors, findings).checkStored(value, declarations(value), actor, user);
         }
     }
 
@@ -144,7 +144,7 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Warnings warnings
     }
 
     private void warn(Element declaration, Element user, AnnotationMirror annotation, String reason) {
-        warnings.at(declaration, user,
+        findings.advise(declaration, user,
                 (declaration instanceof TypeElement type ? Names.display(type) : Members.path(declaration)) + ": @"
                         + annotation.getAnnotationType().asElement().getSimpleName() + " has no effect, because "
                         + reason);

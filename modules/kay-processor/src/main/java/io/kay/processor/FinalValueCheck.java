@@ -27,7 +27,7 @@ import com.sun.source.util.TreePath;
  * drawn anew for each object. The constructor runs once for many instances, and nothing stores a final field.
  */
 record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, SharedFieldCheck sharedFields,
-        Warnings warnings) {
+        Findings findings) {
 
     /** The usual names of methods that give another value at each call. */
     private static final Pattern VARYING = Pattern.compile(".*\\.(now|(random|next|generate|getAnd)([A-Z]\\w*)?"
@@ -60,7 +60,7 @@ record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Sh
                         + " each start; remove final and set the field in a @Spawn method, or add static")
                 .or(() -> mutable(value, given, types, new HashSet<>())
                         .map(type -> SharedFieldCheck.sharedObject(field, type, mirrors)))
-                .ifPresent(text -> warnings.at(value, field, text));
+                .ifPresent(text -> findings.advise(value, field, text));
     }
 
     /** Collects all that is evaluated for a value. Lambdas run later, and static fields are the same for all. */

@@ -70,7 +70,7 @@ public final class KayProcessor extends AbstractProcessor {
         if (compilation != null && round.processingOver()) {
             compilation.finish();
             if (!checksBodies) {
-                compilation.warnings().write();
+                compilation.findings().files().write();
             }
         } else if (compilation != null) {
             compilation.process(round);

@@ -23,7 +23,7 @@ final class MethodBodyCheck implements TaskListener {
     private final Mirrors mirrors;
     private final boolean warnsOfUnrepeatable;
     private final PlainChecks plainChecks;
-    private final Warnings warnings;
+    private final Findings findings;
     private final Sources sources;
 
     private MethodBodyCheck(ProcessingEnvironment environment, Compilation compilation) {
@@ -34,7 +34,7 @@ final class MethodBodyCheck implements TaskListener {
         this.scopedTypes = new HandlerScopedTypes(mirrors);
         this.asynchronousCalls = new AsynchronousCalls(environment.getElementUtils(), environment.getTypeUtils());
         this.plainChecks = compilation.plainChecks();
-        this.warnings = compilation.warnings();
+        this.findings = compilation.findings();
         this.sources = compilation.sources();
     }
 
@@ -51,7 +51,7 @@ final class MethodBodyCheck implements TaskListener {
     @Override
     public void finished(TaskEvent event) {
         if (event.getKind() == TaskEvent.Kind.COMPILATION) {
-            warnings.write();
+            findings.files().write();
         }
         TypeElement type = event.getTypeElement();
         if (event.getKind() != TaskEvent.Kind.ANALYZE || type == null || Names.isGenerated(type)) {

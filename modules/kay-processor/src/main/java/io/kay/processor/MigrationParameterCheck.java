@@ -67,7 +67,7 @@ final class MigrationParameterCheck {
     }
 
     /** Checks all migrations in a top-level class. */
-    static void check(Mirrors mirrors, SourceIndex source, TreePath type, Warnings warnings) {
+    static void check(Mirrors mirrors, SourceIndex source, TreePath type, Findings findings) {
         SourceIndex.walk(type, path -> {
             if (path.getLeaf() instanceof MethodTree && source.element(path) instanceof ExecutableElement migration
                     && mirrors.has(migration, MigrationCode.MIGRATION)) {
@@ -79,9 +79,8 @@ final class MigrationParameterCheck {
                                     || mirrors.formerNames(each).contains(name))
                             .findFirst();
                     new MigrationParameterCheck(source, path, parameter).lostChange(field)
-                            .ifPresent(change -> warnings.at(change, parameter, ActorParts.path(parameter)
-                                    + " is changed, but a migration gets a copy, so the change is lost, and the start"
-                                    + " refuses to run the method; "
+                            .ifPresent(change -> findings.refuse(change, parameter, ActorParts.path(parameter)
+                                    + " is changed, but a migration gets a copy, so the change is lost; "
                                     + field.map(found -> "assign the result to this." + found.getSimpleName())
                                             .orElse("assign the result to a field, or return it in a record")));
                 }
@@ -89,7 +88,7 @@ final class MigrationParameterCheck {
         });
     }
 
-    /** The place of a change that nothing stores. It lies in the method, so that the warning is filed for its class. */
+    /** The place of a change that nothing stores. It lies in the method, so that a waiver there covers it. */
     private Optional<TreePath> lostChange(Optional<VariableElement> field) {
         List<TreePath> assignments = SourceIndex.inside(method)
                 .filter(path -> path.getLeaf() instanceof IdentifierTree && parameter.equals(source.element(path))

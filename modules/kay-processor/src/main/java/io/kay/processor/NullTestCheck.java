@@ -35,7 +35,7 @@ import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePath;
 
 /** Warns of a test for null of state or of a handler's parameter that can be null in an object, but never is in kay. */
-record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Warnings warnings) {
+record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) {
 
     /** The methods that test their first argument. */
     private static final Pattern TESTS = Pattern.compile("java\\.util\\.Objects\\.(isNull|nonNull|requireNonNull\\w*)"
@@ -163,7 +163,7 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
         } else {
             reason = "kay stores no null there";
         }
-        warnings.at(test, place.root,
+        findings.advise(test, place.root,
                 place.path + " is tested for null, but " + reason + "; " + neverNull.wayOut(place.part));
     }
 

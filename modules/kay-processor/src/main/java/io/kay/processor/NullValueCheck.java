@@ -29,7 +29,7 @@ import com.sun.source.util.TreePath;
  * Warns where null plainly goes into state or into an answer that takes none. This is no analysis of the flow: a value
  * that its method may have checked counts as present.
  */
-record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Warnings warnings) {
+record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) {
 
     /** The methods that return null if their collection lacks something. */
     private static final Pattern LOOK_UPS = Pattern.compile("java\\.util\\.[\\w.]*(Map\\.(get|remove|put|putIfAbsent)"
@@ -54,7 +54,7 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
     /** Checks a value for a part of a field or answer: the member itself, or a component of its record. */
     private void check(TreePath value, Element member, Element part, Set<Element> seen) {
         cause(value, new HashSet<>()).filter(_ -> neverNull.holds(part))
-                .ifPresent(cause -> warnings.at(value, member, Members.path(member) + effect(value, member, part)
+                .ifPresent(cause -> findings.advise(value, member, Members.path(member) + effect(value, member, part)
                         + " (" + cause + "); " + neverNull.wayOut(part)));
         for (TreePath origin : source.origins(value, seen)) {
             // A constructor that the user has written may replace null.
@@ -91,7 +91,7 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
         }
         Element named = source.element(value);
         String callee = source.callee(value);
-        if (named == null || SharedFieldCheck.isSilenced(named)) {
+        if (named == null || Findings.isWaived(named)) {
             return Optional.empty();
         } else if (DEFAULTS.matcher(callee).matches() && !SourceIndex.arguments(value).isEmpty()) {
             return cause(SourceIndex.arguments(value).getLast(), seen);

@@ -6,7 +6,7 @@ import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.PrimitiveType;
 
 /** Warns of {@code @Nullable} on a field or parameter of a plain class that is never null all the same. */
-record NullableMarkCheck(Mirrors mirrors, ActorParts parts, Warnings warnings) {
+record NullableMarkCheck(Mirrors mirrors, ActorParts parts, Findings findings) {
 
     void check(TypeElement actor) {
         for (VariableElement field : mirrors.variableFields(actor)) {
@@ -38,7 +38,7 @@ record NullableMarkCheck(Mirrors mirrors, ActorParts parts, Warnings warnings) {
 
     private void warn(VariableElement variable, TypeElement actor, String reason) {
         if (Nullness.isOn(variable) || Nullness.isOn(variable.asType())) {
-            warnings.at(variable, actor, ActorParts.path(variable) + ": @Nullable has no effect, because " + reason);
+            findings.advise(variable, actor, ActorParts.path(variable) + ": @Nullable has no effect, because " + reason);
         }
     }
 }

@@ -12,7 +12,7 @@ import javax.lang.model.util.ElementFilter;
 import com.palantir.javapoet.ClassName;
 
 /** Warns where a method of an actor type loses an annotation of kay by overriding the method that has it. */
-record OverrideCheck(Mirrors mirrors, Warnings warnings) {
+record OverrideCheck(Mirrors mirrors, Findings findings) {
 
     /** kay reads these only from the method that an actor type ends up with, and all others from supertypes too. */
     private static final Set<String> OF_METHODS =
@@ -61,7 +61,7 @@ record OverrideCheck(Mirrors mirrors, Warnings warnings) {
     }
 
     private void warn(Element below, TypeElement actor, ClassName annotation, ExecutableElement above, String where) {
-        warnings.at(below, actor, Places.path(below) + ": @" + annotation.simpleName() + " of " + Members.path(above)
+        findings.advise(below, actor, Places.path(below) + ": @" + annotation.simpleName() + " of " + Members.path(above)
                 + " has no effect, because a method that overrides does not inherit it; repeat it " + where);
     }
 }

@@ -39,7 +39,7 @@ final class PlacementCheck {
     private static final String CALL = "a handler; move it to a public method of a plain actor class";
 
     private final Mirrors mirrors;
-    private final Warnings warnings;
+    private final Findings findings;
     private final Places places;
     /**
      * For the supertypes and the values of this compilation's actor types, one such type. Its start logs the warning.
@@ -48,9 +48,9 @@ final class PlacementCheck {
     private final Set<TypeElement> inherited = new HashSet<>();
     private final Map<TypeElement, Set<Role>> roles = new HashMap<>();
 
-    PlacementCheck(Mirrors mirrors, Warnings warnings) {
+    PlacementCheck(Mirrors mirrors, Findings findings) {
         this.mirrors = mirrors;
-        this.warnings = warnings;
+        this.findings = findings;
         this.places = new Places(mirrors);
     }
 
@@ -59,7 +59,7 @@ final class PlacementCheck {
         types.stream().filter(type -> mirrors.has(type, Names.ACTOR_TYPE)).forEach(this::checkActor);
         for (TypeElement type : types) {
             TypeElement user = users.getOrDefault(type, type);
-            new ConverterCheck(mirrors, warnings).checkNamed(type, user);
+            new ConverterCheck(mirrors, findings).checkNamed(type, user);
             Stream.concat(Stream.of(type), members(type)).forEach(element -> checkAnnotations(element, type, user));
         }
     }
@@ -79,17 +79,17 @@ final class PlacementCheck {
                 checkPacked(actor, use);
             }
         }
-        new ConverterCheck(mirrors, warnings).checkUses(actor, uses);
-        new OverrideCheck(mirrors, warnings).check(actor);
-        new ConstraintCheck(mirrors, warnings).checkMessages(actor);
+        new ConverterCheck(mirrors, findings).checkUses(actor, uses);
+        new OverrideCheck(mirrors, findings).check(actor);
+        new ConstraintCheck(mirrors, findings).checkMessages(actor);
     }
 
     private void checkPacked(TypeElement actor, ValueUses.Use use) {
         if (use.role() == Role.PACKED) {
             new ValueClasses(mirrors).fields(mirrors.element(use.type()))
                     .stream()
-                    .filter(field -> mirrors.has(field, Names.MAX_LENGTH) && !Warnings.isSilenced(field))
-                    .forEach(field -> warnings.at(use.member(), actor, Members.path(use.member()) + ": @MaxLength of "
+                    .filter(field -> mirrors.has(field, Names.MAX_LENGTH) && !Findings.isWaived(field))
+                    .forEach(field -> findings.advise(use.member(), actor, Members.path(use.member()) + ": @MaxLength of "
                             + Members.path(field) + " has no effect here, because an array, a nested collection or a"
                             + " recursive value is stored whole; keep the values directly in a List, Set or Map"
                             + " field, or check the length in the handler"));
@@ -117,7 +117,7 @@ final class PlacementCheck {
                 .distinct()
                 .filter(annotation -> !isCopy(element, owner, ClassName.get(annotation)))
                 .forEach(annotation -> whyNot(annotation.getSimpleName().toString(), element, owner)
-                        .ifPresent(why -> warnings.at(element, user, Places.path(element) + ": @"
+                        .ifPresent(why -> findings.advise(element, user, Places.path(element) + ": @"
                                 + annotation.getSimpleName() + " has no effect, because " + why)));
     }
 

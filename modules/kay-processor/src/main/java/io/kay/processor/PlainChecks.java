@@ -9,14 +9,14 @@ import com.sun.source.util.Trees;
 final class PlainChecks {
 
     private final Mirrors mirrors;
-    private final Warnings warnings;
+    private final Findings findings;
     private final SharedFieldCheck sharedFields;
     private final ActorParts parts;
     private final NeverNull neverNull;
 
-    PlainChecks(Mirrors mirrors, Warnings warnings, SharedFieldCheck sharedFields) {
+    PlainChecks(Mirrors mirrors, Findings findings, SharedFieldCheck sharedFields) {
         this.mirrors = mirrors;
-        this.warnings = warnings;
+        this.findings = findings;
         this.sharedFields = sharedFields;
         this.parts = new ActorParts(mirrors);
         this.neverNull = new NeverNull(mirrors, parts);
@@ -30,21 +30,21 @@ final class PlainChecks {
     /** Checks what every compiler shows of a plain class. */
     void checkDeclarations(TypeElement actor) {
         parts.add(actor);
-        new NullableMarkCheck(mirrors, parts, warnings).check(actor);
+        new NullableMarkCheck(mirrors, parts, findings).check(actor);
         sharedFields.checkWithoutCode(actor);
     }
 
     /** Checks the code of any top-level class, since a controller too can test the result of a getter for null. */
     void checkCode(Trees trees, TreePath type, AsynchronousCalls asynchronous, boolean warnsOfUnrepeatable) {
         SourceIndex source = new SourceIndex(trees, type);
-        new NullTestCheck(mirrors, source, parts, neverNull, warnings).check(type);
-        new NullValueCheck(mirrors, source, parts, neverNull, warnings).check();
-        new FinalValueCheck(mirrors, source, parts, sharedFields, warnings).check();
-        new CollectionClassCheck(mirrors, source, parts, warnings).check();
-        new ChangedParameterCheck(source, parts, warnings).check();
-        MigrationParameterCheck.check(mirrors, source, type, warnings);
-        new SharedObjectCheck(mirrors, source, parts, warnings).check(type);
-        new ReferenceCheck(mirrors, source, parts, warnings).check(type);
-        new RepeatedHandlerCheck(mirrors, source, parts, asynchronous, warnings, warnsOfUnrepeatable).check(type);
+        new NullTestCheck(mirrors, source, parts, neverNull, findings).check(type);
+        new NullValueCheck(mirrors, source, parts, neverNull, findings).check();
+        new FinalValueCheck(mirrors, source, parts, sharedFields, findings).check();
+        new CollectionClassCheck(mirrors, source, parts, findings).check();
+        new ChangedParameterCheck(source, parts, findings).check();
+        MigrationParameterCheck.check(mirrors, source, type, findings);
+        new SharedObjectCheck(mirrors, source, parts, findings).check(type);
+        new ReferenceCheck(mirrors, source, parts, findings).check(type);
+        new RepeatedHandlerCheck(mirrors, source, parts, asynchronous, findings, warnsOfUnrepeatable).check(type);
     }
 }

@@ -207,7 +207,7 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
                 .stream()
                 .flatMap(constructor -> constructor.getParameters().stream())
                 .anyMatch(parameter -> mirrors.types().isSameType(parameter.asType(), type));
-        return (collection && !given && !SharedFieldCheck.isSilenced(field)) || mirrors.is(type, Names.WORLD)
+        return (collection && !given && !Findings.isWaived(field)) || mirrors.is(type, Names.WORLD)
                 || mirrors.is(type, Names.ALARM) || !PlainModel.annotations(field, FieldCode.ANNOTATIONS).isEmpty();
     }
 

@@ -20,7 +20,7 @@ import com.sun.source.util.TreePath;
  * Warns of code that uses the reference from {@code of} or {@code existing} as JPA's users do a loaded entity. A reference
  * is only an address: making it reads nothing, and each answer is a copy.
  */
-record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Warnings warnings) {
+record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
 
     private static final Pattern MAKES_REFERENCE = Pattern.compile("io\\.kay\\.(Actors|World)\\.(of|existing)");
     private static final Pattern MAPS_REQUESTS =
@@ -105,6 +105,6 @@ record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, War
                 .map(source::element)
                 .map(Members::path)
                 .orElse("An initializer");
-        warnings.at(code, member, subject + " " + predicate);
+        findings.advise(code, member, subject + " " + predicate);
     }
 }

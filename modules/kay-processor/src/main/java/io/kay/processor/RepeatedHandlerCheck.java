@@ -22,7 +22,7 @@ import com.sun.source.util.TreePath;
  * @param warnsOfValues false if the build has switched off the warnings of clocks and random numbers
  */
 record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, AsynchronousCalls asynchronous,
-        Warnings warnings, boolean warnsOfValues) {
+        Findings findings, boolean warnsOfValues) {
 
     private static final Pattern CLOCK = Pattern.compile("java\\.time\\.InstantSource");
     private static final Pattern RANDOM = Pattern.compile("java\\.util\\.random\\.RandomGenerator");
@@ -59,16 +59,16 @@ record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts part
         String repeats = Members.path(handler) + " calls another instance, so it runs several times";
         String name = UnrepeatableCallScanner.name(method);
         if (warnsOfValues && flow.reachesCall(use)) {
-            alternative(use).ifPresent(remedy -> warnings.at(use, handler, repeats + ", and must make the same calls"
+            alternative(use).ifPresent(remedy -> findings.advise(use, handler, repeats + ", and must make the same calls"
                     + " each time. But one depends on " + name + "; " + remedy));
         }
         Optional<Element> bean = HandlerFlow.receiver(use).flatMap(this::shared);
         bean.flatMap(field -> outside(field, method))
-                .ifPresent(what -> warnings.at(use, handler, repeats + ", and each run uses " + what + ", which kay"
+                .ifPresent(what -> findings.advise(use, handler, repeats + ", and each run uses " + what + ", which kay"
                         + " cannot undo; publish an event with World.publish, and use the bean in its @KayListener"));
         if (flow.enclosesCall(use)) {
             bean.flatMap(field -> retry(field, method))
-                    .ifPresent(retry -> warnings.at(use, handler, repeats + ". " + retry + " takes the end of a run"
+                    .ifPresent(retry -> findings.advise(use, handler, repeats + ". " + retry + " takes the end of a run"
                             + " for a failure, and may hold up the worker; make the call outside " + name));
         }
     }

@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.element.Element;
@@ -32,13 +31,13 @@ final class SharedFieldCheck {
 
     private final Mirrors mirrors;
     private final Sources sources;
-    private final Warnings warnings;
+    private final Findings findings;
     private final @Nullable Trees trees;
 
-    SharedFieldCheck(Mirrors mirrors, Sources sources, Warnings warnings) {
+    SharedFieldCheck(Mirrors mirrors, Sources sources, Findings findings) {
         this.mirrors = mirrors;
         this.sources = sources;
-        this.warnings = warnings;
+        this.findings = findings;
         this.trees = mirrors.trees(); // null for other compilers: then the declared type must do
     }
 
@@ -48,7 +47,7 @@ final class SharedFieldCheck {
         if (!modifiers.contains(Modifier.FINAL) || modifiers.contains(Modifier.STATIC)) {
             return;
         }
-        mutable(field).ifPresent(what -> warnings.at(field, actorType, Names.display(actorType) + "."
+        mutable(field).ifPresent(what -> findings.advise(field, actorType, Names.display(actorType) + "."
                 + field.getSimpleName() + ": all instances and all workers share this " + what
                 + "; declare the data of one instance as state, or add @SuppressWarnings(\"" + SILENCE
                 + "\") if the value is thread-safe"));
@@ -69,9 +68,9 @@ final class SharedFieldCheck {
                     continue;
                 }
                 if (hasSource && (trees != null || mutable(field).isPresent())) {
-                    warnings.judged(declaring);
-                } else {
-                    warnings.at(field, actor, sharedObject(field, field.asType(), mirrors));
+                    findings.files().judged(declaring);
+                } else if (hasSource || !findings.files().wasJudged(declaring)) {
+                    findings.advise(field, actor, sharedObject(field, field.asType(), mirrors));
                 }
             }
         }
@@ -91,11 +90,6 @@ final class SharedFieldCheck {
         return Members.path(field) + ": instances share this " + (name.isEmpty() ? "object" : name)
                 + ", and nothing stores it; keep the data of one instance in a field that is not final, or add static"
                 + " if the object is thread-safe and meant for all";
-    }
-
-    static boolean isSilenced(Element element) {
-        SuppressWarnings silence = element.getAnnotation(SuppressWarnings.class);
-        return silence != null && Arrays.asList(silence.value()).contains(SILENCE);
     }
 
     /** Names the array, collection or builder of which {@link #check} warns. */

@@ -40,7 +40,7 @@ final class SharedObjectCheck {
 
     private final SourceIndex source;
     private final ActorParts parts;
-    private final Warnings warnings;
+    private final Findings findings;
     private final ObjectOrigins origins;
     /** All that is inside each method of a plain class, in the order of the source. */
     private final Map<Element, List<TreePath>> methods = new LinkedHashMap<>();
@@ -48,10 +48,10 @@ final class SharedObjectCheck {
     /** Some code that puts a value into a field of the state, or into something that the field holds. */
     private record Store(TreePath code, Element field, TreePath value) {}
 
-    SharedObjectCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Warnings warnings) {
+    SharedObjectCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
         this.source = source;
         this.parts = parts;
-        this.warnings = warnings;
+        this.findings = findings;
         this.origins = new ObjectOrigins(mirrors, source, parts);
     }
 
@@ -75,8 +75,8 @@ final class SharedObjectCheck {
     }
 
     private void warn(Element method, Store store, Element other) {
-        if (!Warnings.isSilenced(other)) {
-            warnings.at(store.code, store.field, Members.path(method) + " puts an object into "
+        if (!Findings.isWaived(other)) {
+            findings.advise(store.code, store.field, Members.path(method) + " puts an object into "
                     + store.field.getSimpleName() + " that " + other.getSimpleName()
                     + (other.equals(store.field) ? " already holds" : " holds too")
                     + ", but kay stores a copy in each place, so a later change reaches only one; keep the object in"

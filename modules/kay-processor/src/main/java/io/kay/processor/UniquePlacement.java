@@ -32,12 +32,12 @@ final class UniquePlacement {
 
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
-    private final Warnings warnings;
+    private final Findings findings;
 
-    UniquePlacement(Mirrors mirrors, Diagnostics diagnostics, Warnings warnings) {
+    UniquePlacement(Mirrors mirrors, Diagnostics diagnostics, Findings findings) {
         this.mirrors = mirrors;
         this.diagnostics = diagnostics;
-        this.warnings = warnings;
+        this.findings = findings;
     }
 
     void check(TypeElement type) {
@@ -112,7 +112,7 @@ final class UniquePlacement {
     private void warnOfFirstValue(Element member, String path) {
         if (typeOf(member) instanceof DeclaredType type && type.asElement().getKind() == ElementKind.ENUM
                 && !Nullness.isMarked(member, type)) {
-            warnings.at(member, member, path + ": each instance begins with the first constant, so @Unique exempts"
+            findings.advise(member, member, path + ": each instance begins with the first constant, so @Unique exempts"
                     + " it; mark the field @Nullable");
         }
     }

@@ -119,7 +119,7 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
             Tree tree = path.getLeaf();
             boolean declares = tree instanceof VariableTree || tree instanceof MethodTree || tree instanceof ClassTree;
             Element declared = declares ? trees.getElement(path) : null;
-            if (declared != null && SharedFieldCheck.isSilenced(declared)) {
+            if (declared != null && Findings.isSilenced(declared)) {
                 return true;
             }
             if ((tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree)

@@ -1,7 +1,6 @@
 package io.kay.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Actors;
-import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
@@ -87,12 +85,11 @@ class MigrationParametersTest {
     }
 
     @Test
-    void onlyAChangeThatNothingStoresIsWarnedOf() throws IOException {
+    void onlyAChangeThatNothingStoresFailsTheBuild() throws IOException {
         String output = compile("all", migrations("lost", 1, LOST) + migrations("stored", LOST.size() + 1, STORED));
-        assertThat(output).doesNotContain("error");
         assertThat(output.lines()
-                .filter(line -> line.contains("a migration gets a copy"))
-                .map(line -> line.replaceFirst(".*warning: Cart\\.(\\w+).*", "$1")))
+                .filter(line -> line.contains("error: "))
+                .map(line -> line.replaceFirst(".*error: Cart\\.(\\w+).*", "$1")))
                 .containsExactlyElementsOf(IntStream.range(0, LOST.size()).mapToObj(i -> "lost" + i).toList());
     }
 
@@ -110,11 +107,10 @@ class MigrationParametersTest {
     }
 
     @Test
-    void theStartRunsSuchAMethodOnlyOnceItIsMendedOrSilenced() throws IOException, ReflectiveOperationException {
+    void suchAMethodRunsOnceItIsMendedOrWaived() throws IOException, ReflectiveOperationException {
         assertThat(run("first", "")).isEqualTo(1L);
-        assertThatThrownBy(() -> run("wrong", "@Migration(1) void scale(long count) { count *= 100; }"))
-                .isInstanceOf(SnapshotException.class)
-                .hasMessageContainingAll("migration 1 (scale) has not run", "this.count", "@SuppressWarnings");
+        assertThat(compile("wrong", "@Migration(1) void scale(long count) { count *= 100; }"))
+                .contains("error: Cart.scale(count)", "this.count", "@SuppressWarnings");
         assertThat(run("mended", """
                 @Migration(1) void scale(long count) { this.count = count * 100; }
                 @Migration(2) @SuppressWarnings("kay") void measure(long count) { count *= 2; note = "" + count; }

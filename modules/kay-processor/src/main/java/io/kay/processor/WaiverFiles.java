@@ -1,0 +1,126 @@
+package io.kay.processor;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.annotation.processing.Filer;
+import javax.annotation.processing.Messager;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+import javax.tools.Diagnostic;
+import javax.tools.StandardLocation;
+
+/**
+ * Carries the waivers of a class to the builds that have only its class file, which lacks {@code @SuppressWarnings}.
+ *
+ * <p>A file lies beside its class, because javac finds nothing in the {@code META-INF} of a jar. It is replaced whenever
+ * the class is compiled. Each line names a field, a method or a parameter. A class without any line gets no file.
+ */
+final class WaiverFiles {
+
+    private static final String SUFFIX = ".kay-waivers";
+    /** The line of a class whose code has passed the checks of an actor's superclass. */
+    private static final String JUDGED = "*judged";
+
+    private final Mirrors mirrors;
+    private final Filer filer;
+    private final Messager messager;
+    /** The lines of each class of this compilation, by the name of its file. */
+    private final Map<String, Set<String>> compiled = new LinkedHashMap<>();
+
+    WaiverFiles(Mirrors mirrors, ProcessingEnvironment environment) {
+        this.mirrors = mirrors;
+        this.filer = environment.getFiler();
+        this.messager = environment.getMessager();
+    }
+
+    /** Notes the waivers of a class of this compilation. */
+    void compiles(TypeElement type) {
+        if (Names.isOfPlain(type)) {
+            return;
+        }
+        Set<String> lines = lines(type);
+        for (Element member : type.getEnclosedElements()) {
+            if (Findings.isWaived(member)) {
+                lines.add(line(member));
+            } else if (member instanceof ExecutableElement method) {
+                method.getParameters().stream().filter(Findings::isWaived).map(this::line).forEach(lines::add);
+            }
+        }
+    }
+
+    /** Spares later builds from guessing by the types of its fields what the code of this class has shown. */
+    void judged(TypeElement type) {
+        lines(type).add(JUDGED);
+    }
+
+    boolean wasJudged(TypeElement type) {
+        return read(file(type)).contains(JUDGED);
+    }
+
+    /** Whether a member without source had a waiver. */
+    boolean waives(Element member) {
+        List<String> lines = read(file(Findings.classOf(member)));
+        return !(member instanceof TypeElement) && (lines.contains(line(member))
+                || (member.getEnclosingElement() instanceof ExecutableElement method && lines.contains(line(method))));
+    }
+
+    /** Writes the files after the last check. An outdated one is emptied, because not every compiler can delete it. */
+    void write() {
+        compiled.forEach((file, lines) -> {
+            if (!lines.isEmpty() || read(StandardLocation.CLASS_OUTPUT, file).isPresent()) {
+                try (OutputStream out =
+                        filer.createResource(StandardLocation.CLASS_OUTPUT, "", file).openOutputStream()) {
+                    out.write(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+                } catch (IOException e) {
+                    messager.printMessage(Diagnostic.Kind.NOTE, file + " cannot be written (" + e.getMessage()
+                            + "), so other builds will not know the waivers of this class");
+                }
+            }
+        });
+    }
+
+    private List<String> read(String file) {
+        return read(StandardLocation.CLASS_OUTPUT, file).or(() -> read(StandardLocation.CLASS_PATH, file))
+                .orElse(List.of());
+    }
+
+    private Optional<List<String>> read(StandardLocation location, String file) {
+        try (InputStream in = filer.getResource(location, "", file).openInputStream()) {
+            return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
+        } catch (IOException | IllegalArgumentException | UnsupportedOperationException _) {
+            return Optional.empty(); // an IDE may not offer the location at all
+        }
+    }
+
+    /** A parameter goes by its position, as a class file may lack its name. */
+    private String line(Element member) {
+        if (member instanceof ExecutableElement method) {
+            return method.getSimpleName() + method.getParameters()
+                    .stream()
+                    .map(parameter -> mirrors.display(mirrors.types().erasure(parameter.asType())))
+                    .collect(Collectors.joining(",", "(", ")"));
+        }
+        return member.getEnclosingElement() instanceof ExecutableElement method
+                ? line(method) + method.getParameters().indexOf(member)
+                : member.getSimpleName().toString();
+    }
+
+    private Set<String> lines(TypeElement type) {
+        return compiled.computeIfAbsent(file(type), _ -> new LinkedHashSet<>());
+    }
+
+    private String file(TypeElement type) {
+        return mirrors.elements().getBinaryName(type).toString().replace('.', '/') + SUFFIX;
+    }
+}

@@ -19,9 +19,9 @@ public class Order implements Booker {
 
     private World world;
     @Key private String number;
-    @Index private String customer;
-    private Instant placed;
-    private State state;
+    @Index private String customer = "";
+    private Instant placed = Instant.EPOCH;
+    private State state = State.UNPAID;
     private List<String> seats;
     private Alarm old;
 

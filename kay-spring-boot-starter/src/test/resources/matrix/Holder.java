@@ -15,14 +15,15 @@ public class $Holder {
     private World world;
     @Key private String name;
     private int requests;
-    private $Type added; // version 2
+    // These begin as the zeros of their types, which the test compares.
+    @SuppressWarnings("kay") private $Type added; // version 2
     private $Type item;
-    private $Type untouched;
+    @SuppressWarnings("kay") private $Type untouched;
     $Index private $Type indexed;
     private List<$Marked> list = new ArrayList<>();
     private Map<String, $Marked> map = new HashMap<>();
-    private $Unmarked former; // version 1
-    @Formerly("former") private $Marked renamed; // version 2
+    @SuppressWarnings("kay") private $Unmarked former; // version 1
+    @Formerly("former") @SuppressWarnings("kay") private $Marked renamed; // version 2
     private List<$Unmarked> present = new ArrayList<>(); // version 1
     private List<$Marked> present = new ArrayList<>(); // version 2
 

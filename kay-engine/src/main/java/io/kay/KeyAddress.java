@@ -18,9 +18,8 @@ import java.util.Objects;
  *     the handler.
  * </ul>
  *
- * <p>A field that is not {@code @Nullable} begins with the key 0 or the empty text. A query's result that follows such
- * an address shows nobody in an {@code Optional} or {@code @Nullable} component, and otherwise the instance with that
- * key.
+ * <p>The build fails unless an address in state is {@code @Nullable}, has an initializer, or is set by each
+ * {@code @Spawn} method. It would otherwise lead to the instance with the key 0 or the empty text.
  *
  * @param <A> the actor type
  * @param type the actor type, which has a {@link io.kay.annotation.Key}

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * of several, then reads only the instances that have it. Its result is the same as without the index.
  *
  * <pre>{@code
- * @Index private String email;
+ * @Index private String email = "";
  * }</pre>
  *
  * <p>An index is not stored, but built from the instances after each start. So it can be added or removed in any

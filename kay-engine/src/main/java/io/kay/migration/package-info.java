@@ -54,7 +54,7 @@
  *
  * {@snippet :
  * record Names(String first, String last) {}
- * private String display;
+ * private String display = "";
  * @Migration(1) Names split(String name) { return new Names(name.split(" ")[0], name.split(" ")[1]); }
  * @Migration(2) void join(String first, String last) { display = last + ", " + first; }
  * }

@@ -109,6 +109,7 @@ final class Builds {
         void spot(Spot value);
 
         @Index
+        @SuppressWarnings("kay") // the model expects the key zero until a deed sets it
         KeyAddress<SecondKeyed> owner();
 
         void owner(KeyAddress<SecondKeyed> value);
@@ -241,6 +242,7 @@ final class Builds {
 
         @Override
         @OrderedIndex(by = "seen")
+        @SuppressWarnings("kay") // as in Latest
         public abstract KeyAddress<SecondKeyed> owner();
 
         @Override

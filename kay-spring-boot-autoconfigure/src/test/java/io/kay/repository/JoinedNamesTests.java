@@ -21,8 +21,8 @@ class JoinedNamesTests {
     @SuppressWarnings("UnusedVariable") // queries name the fields
     static class Clerk {
         @Key private String login;
-        private String town;
-        private KeyAddress<Clerk> chief;
+        private String town = "";
+        private KeyAddress<Clerk> chief = new KeyAddress<>(Clerk.class, "");
         private List<Id<Clerk>> helpers;
 
         public void move(String town) { this.town = town; }

@@ -58,8 +58,8 @@ final class MatrixSources {
     /** What the compiler says if each type gets the next better index than its row allows. */
     static String refusedIndexes(Path folder, List<TypeRow> rows) throws IOException {
         String fields = rows.stream()
-                .map(row -> (row.compared().index.isEmpty() ? "@Index" : "@OrderedIndex") + " private "
-                        + row.declaration() + " field" + row.holder() + ";\n")
+                .map(row -> (row.compared().index.isEmpty() ? "@Index" : "@OrderedIndex")
+                        + " @SuppressWarnings(\"kay\") private " + row.declaration() + " field" + row.holder() + ";\n")
                 .collect(Collectors.joining());
         return javac(folder.resolve("refused"), Map.of("Refused",
                 "@ActorType @ConvertedBy(CodeText.class) public class Refused {\n" + fields + "public void go() {} }"),

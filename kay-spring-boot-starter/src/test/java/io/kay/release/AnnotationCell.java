@@ -30,7 +30,7 @@ record AnnotationCell(Place place, List<Mark> marks) {
             import shared.Code.Hex;
             """;
     private static final String PLAIN =
-            "private String text; public void fail() { throw new IllegalStateException(); }";
+            "private String text = \"\"; public void fail() { throw new IllegalStateException(); }";
     private static final String ACCESSORS = """
             record Open() implements Spawning<Thing> {}
             record Fail() implements Question<Thing, Long> {}

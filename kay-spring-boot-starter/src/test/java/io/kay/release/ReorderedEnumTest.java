@@ -30,7 +30,7 @@ class ReorderedEnumTest {
                         @ActorType
                         public class Order {
                             @Key private Status key;
-                            private Status status;
+                            private Status status = Status.OPEN;
                             private List<Status> all;
 
                             public Status set(Status one, List<Status> more) {

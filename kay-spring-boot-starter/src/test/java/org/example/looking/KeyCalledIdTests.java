@@ -55,7 +55,7 @@ class KeyCalledIdTests {
         public record Place(int room, int number) {}
 
         @Key private Place id;
-        private Id<Visit> visit;
+        private Id<Visit> visit = Id.none();
 
         public void give(Id<Visit> to) { visit = to; }
     }

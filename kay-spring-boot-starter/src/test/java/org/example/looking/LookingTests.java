@@ -41,8 +41,8 @@ class LookingTests {
         public record Contact(String phone) {}
 
         @Key @MaxLength(8) private String name;
-        private String phone;
-        private Id<Patient> parent;
+        private String phone = "";
+        private Id<Patient> parent = Id.none();
         private List<Contact> contacts;
 
         public void register(String number) {

@@ -110,7 +110,7 @@ class Bill {
     @OrderedIndex private Weight weight;
     private Money total;
     private Address address;
-    private Photo photo;
+    @SuppressWarnings("kay") private Photo photo; // may stay unset
     private List<Line> lines;
     @Index private Set<Code> codes;
     private List<Money> fees;
@@ -118,7 +118,7 @@ class Bill {
     private Map<YearMonth, @Nullable BigDecimal> sums;
     private Map<Instant, @Nullable Line> log;
     private int[] marks;
-    private Contact contact;
+    @SuppressWarnings("kay") private Contact contact; // may stay unset
     private @Nullable Integer rating;
 
     public void open() {}

@@ -41,7 +41,7 @@ class UnsetReferencesTests {
     @ActorType
     static class Ship {
         @Key private String name;
-        private KeyAddress<Dock> unmarked;
+        private KeyAddress<Dock> unmarked = new KeyAddress<>(Dock.class, 0L);
         private @Nullable KeyAddress<Dock> marked;
         @OrderedIndex private Optional<Id<Dock>> byId;
         private List<@Nullable KeyAddress<Dock>> visited;

@@ -44,8 +44,8 @@ final class Library {
     @ActorType
     static class Book {
         @Key private String name;
-        @Index private String title;
-        @Unique(ignoreCase = true) private String code;
+        @Index private String title = "";
+        @Unique(ignoreCase = true) private String code = "";
         private int stock;
         private List<Integer> stocks;
         private @Nullable KeyAddress<Book> sequel;

@@ -132,7 +132,7 @@ final class ConversionTable {
             records.append("@Refusal public record " + record + "(" + String.join(", ", declarations) + ") {"
                     + " public static List<" + record + "> all() { return List.of(" + values + "); } }\n");
             for (String declaration : declarations) {
-                fields.append("private " + declaration + ";\n");
+                fields.append("@SuppressWarnings(\"kay\") private " + declaration + ";\n");
                 fill.append("%1$s = %2$s.all().getFirst().%1$s();\n"
                         .formatted(declaration.substring(declaration.lastIndexOf(' ') + 1), record));
             }

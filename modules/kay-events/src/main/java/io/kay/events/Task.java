@@ -12,7 +12,7 @@ package io.kay.events;
  *     public record Charge(long cents) implements Task {}
  *
  *     private World world;
- *     private State state;
+ *     private State state = State.CHARGING;
  *
  *     @Spawn public void issue(long cents) { world.publish(new Charge(cents)); }
  *     public void charged(boolean accepted) { state = accepted ? State.PAID : State.DECLINED; }

@@ -32,13 +32,13 @@ public class Account {
     private World world;
     private Alarm fee;
     @Key private String name;
-    @Unique private String mail;
+    @Unique private String mail = "";
     @OrderedIndex private long balance = FIRST_BALANCE;
     private List<Long> recent;
     private Map<String, Long> partners;
     private List<Card> cards;
-    private String note;
-    @Hidden private String pin;
+    private String note = "";
+    @Hidden private String pin = "";
 
     public void book(String partner, long cents) {
         balance += cents;

@@ -47,8 +47,8 @@ public class Purse {
     private Alarm end;
     @Key private String owner;
     private long balance;
-    private String note;
-    @Hidden private String pin;
+    private String note = "";
+    @Hidden private String pin = "";
 
     public void deposit(@RequestId String request, long cents) {
         balance += cents / 100 * 100;

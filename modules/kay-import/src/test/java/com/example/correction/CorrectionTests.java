@@ -97,7 +97,7 @@ class CorrectionTests {
 
         @Key private String customer;
         private long balance;
-        @Hidden private String pin;
+        @Hidden private String pin = "";
 
         @Correction
         public void adjust(long cents, @RequestId(keep = "30d") String request,

@@ -45,7 +45,7 @@ class ConfirmedQueriesTest extends StoreFixture {
 
         @Key private int number;
         @OrderedIndex private int day;
-        private String text;
+        private String text = "";
 
         public void write() {
             day = number;

@@ -69,7 +69,7 @@ record Meadow(ActorSystem system) {
         @Key private int cell;
         private int bare;
         private int visits;
-        private Id<Sheep> winner;
+        private Id<Sheep> winner = Id.none();
         private long highest;
 
         public void enter(Id<Sheep> sheep, long ticket) {

@@ -43,7 +43,7 @@ class OwnedTablesTest extends StoreFixture {
 
         @Key private String holder;
         private int cents;
-        private String phone;
+        private String phone = "";
 
         public void add(int amount) {
             cents += amount;
@@ -55,7 +55,7 @@ class OwnedTablesTest extends StoreFixture {
 
         @Key private String holder;
         private long cents;
-        @Hidden private String phone;
+        @Hidden private String phone = "";
         private int points;
 
         public void add(int amount) {

@@ -74,16 +74,16 @@ class TablesTest extends StoreFixture {
         private long cents;
         private float ratio;
         private double weight;
-        private BigDecimal price;
-        private Size size;
-        private Id<Order> other;
-        private Instant placedAt;
-        private LocalDate day;
-        private Duration delay;
-        private UUID uuid;
-        private byte[] bytes;
-        @MaxLength(8) private String code;
-        private Place place;
+        private BigDecimal price = BigDecimal.ZERO;
+        private Size size = Size.SMALL;
+        private Id<Order> other = Id.none();
+        private Instant placedAt = Instant.EPOCH;
+        private LocalDate day = LocalDate.EPOCH;
+        private Duration delay = Duration.ZERO;
+        private UUID uuid = new UUID(0, 0);
+        private byte[] bytes = new byte[0];
+        @MaxLength(8) private String code = "";
+        private Place place = new Place(0, 0);
         private int placeX;
         private List<Integer> counts;
         @MaxLength(2) private List<Long> bounded;
@@ -94,7 +94,7 @@ class TablesTest extends StoreFixture {
         private List<Line> lines;
         private Map<String, Long> byText;
         private Map<Long, String> byNumber;
-        @Hidden private String pin;
+        @Hidden private String pin = "";
 
         public void fill() {
             paid = true;

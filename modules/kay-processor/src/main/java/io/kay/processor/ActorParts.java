@@ -19,9 +19,6 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 import com.palantir.javapoet.ClassName;
-import com.sun.source.tree.Tree;
-import com.sun.source.tree.VariableTree;
-import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the checks of method bodies which classes, fields and methods belong to a plain actor class. */
@@ -29,7 +26,7 @@ final class ActorParts {
 
     private final Mirrors mirrors;
     private final Set<String> inherited = new HashSet<>();
-    private final Set<String> initialized = new HashSet<>();
+    private final Set<String> unset = new HashSet<>();
     /** For each class that is a value in state, the name of an actor type that stores it. */
     private final Map<String, String> holders = new HashMap<>();
 
@@ -37,10 +34,9 @@ final class ActorParts {
         this.mirrors = mirrors;
     }
 
-    /** Notes a plain class and its supertypes. Later, javac discards the tree of each class that it has translated. */
+    /** Notes a plain class and its supertypes. */
     void add(TypeElement actor) {
-        Trees trees = mirrors.trees();
-        if (trees == null) {
+        if (mirrors.trees() == null) {
             return;
         }
         mirrors.hierarchy(actor).forEach(type -> inherited.add(type.getQualifiedName().toString()));
@@ -49,10 +45,6 @@ final class ActorParts {
                 if (!Findings.isWaived(field)) {
                     holders.putIfAbsent(value.getQualifiedName().toString(), actor.getQualifiedName().toString());
                 }
-            }
-            if (trees.getTree(field) instanceof VariableTree declared && declared.getInitializer() != null
-                    && declared.getInitializer().getKind() != Tree.Kind.NULL_LITERAL) {
-                initialized.add(name(field));
             }
         }
     }
@@ -98,9 +90,13 @@ final class ActorParts {
                 .anyMatch(view -> mirrors.is(field.asType(), ClassName.get(view)));
     }
 
-    /** Whether a field is known to have an initializer other than null. */
-    boolean isInitialized(Element field) {
-        return initialized.contains(name(field));
+    void noteUnset(Element field) {
+        unset.add(name(field));
+    }
+
+    /** Whether an ordinary object could have null in a field, as neither an initializer nor each birth assigns it. */
+    boolean mayBeUnset(Element field) {
+        return unset.contains(name(field));
     }
 
     /** Whether the arguments and the result of a method travel as messages. */

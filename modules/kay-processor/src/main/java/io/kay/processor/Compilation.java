@@ -81,7 +81,7 @@ final class Compilation {
         this.traitCheck = new TraitCheck(mirrors, diagnostics, sources);
         this.findings = new Findings(mirrors, sources, environment);
         SharedFieldCheck sharedFields = new SharedFieldCheck(mirrors, sources, findings);
-        this.plainChecks = new PlainChecks(mirrors, findings, sharedFields);
+        this.plainChecks = new PlainChecks(mirrors, sources, findings, sharedFields);
         this.actorReader = new ActorReader(mirrors, diagnostics, sources, sharedFields);
         this.plainReader = new PlainReader(mirrors, diagnostics, sources, sharedFields);
         this.textLimits = new TextLimitWriter(mirrors, environment);
@@ -135,6 +135,7 @@ final class Compilation {
             if (isPlainOrBase) {
                 plainChecks.checkDeclarations(type);
             }
+            plainChecks.checkBirths(type);
             if (isPlainOrBase || mirrors.has(type, Names.ACTOR_TRAIT) || mirrors.has(type, Names.ACTOR_TYPE)) {
                 new BeanAnnotationCheck(mirrors, findings).check(type);
                 new EntityAnnotationCheck(mirrors, sources, findings).check(type);

@@ -156,7 +156,7 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
             }
             reason = "a call with null fails before the handler runs";
         } else if (place.part.equals(place.root)) {
-            if (parts.isInitialized(place.root) || treatsBlankAlike(test, value, place.root)) {
+            if (!parts.mayBeUnset(place.root) || treatsBlankAlike(test, value, place.root)) {
                 return;
             }
             reason = "in kay it begins as " + beginning(place.root.asType());

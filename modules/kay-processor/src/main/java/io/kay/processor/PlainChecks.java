@@ -9,13 +9,15 @@ import com.sun.source.util.Trees;
 final class PlainChecks {
 
     private final Mirrors mirrors;
+    private final Sources sources;
     private final Findings findings;
     private final SharedFieldCheck sharedFields;
     private final ActorParts parts;
     private final NeverNull neverNull;
 
-    PlainChecks(Mirrors mirrors, Findings findings, SharedFieldCheck sharedFields) {
+    PlainChecks(Mirrors mirrors, Sources sources, Findings findings, SharedFieldCheck sharedFields) {
         this.mirrors = mirrors;
+        this.sources = sources;
         this.findings = findings;
         this.sharedFields = sharedFields;
         this.parts = new ActorParts(mirrors);
@@ -32,6 +34,13 @@ final class PlainChecks {
         parts.add(actor);
         new NullableMarkCheck(mirrors, parts, findings).check(actor);
         sharedFields.checkWithoutCode(actor);
+    }
+
+    /** Checks that the state of an actor type in either style, or of a base class, has values before it is read. */
+    void checkBirths(TypeElement type) {
+        if (mirrors.has(type, Names.ACTOR_TYPE) || appliesTo(type)) {
+            new UnsetStateCheck(mirrors, sources, parts, findings).check(type);
+        }
     }
 
     /** Checks the code of any top-level class, since a controller too can test the result of a getter for null. */

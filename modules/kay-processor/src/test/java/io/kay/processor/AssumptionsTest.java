@@ -76,7 +76,8 @@ class AssumptionsTest {
                 @MaxLength(LONGEST) abstract String note(); abstract void note(String value);
                 abstract RecordList<Line> lines();
                 abstract External<Unstored> companion();
-                abstract KeyAddress<Shop> shop(); abstract void shop(KeyAddress<Shop> value);
+                @SuppressWarnings("kay") abstract KeyAddress<Shop> shop();
+                abstract void shop(KeyAddress<Shop> value);
                 record Open(@Key Code code) implements KeyedSpawning<Order> {}
                 record Plan(Map<Day, List<Optional<Grade>>> days, Tree[] trees) implements Question<Order, Mood> {}
                 @Spawn void open(Open open) {}

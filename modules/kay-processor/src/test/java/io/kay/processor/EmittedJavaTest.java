@@ -57,7 +57,7 @@ class EmittedJavaTest {
                 static class Address { String city; Address former; }
                 record Mail(String text) {}
                 private Address address;
-                private Mail mail;
+                private Mail mail = new Mail("");
                 private java.time.Year year;
                 private @Nullable String note;
                 @io.kay.migration.Migration(1) void renote(String remark) { note = remark; }

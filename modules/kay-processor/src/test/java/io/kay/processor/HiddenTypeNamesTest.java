@@ -15,7 +15,7 @@ class HiddenTypeNamesTest extends RefusalTest {
                 @ActorType class Atlas {
                     private List<Map<String, Integer>> maps = new ArrayList<>();
                     private Locale locale;
-                    private Locale.Category category;
+                    private Locale.Category category = Locale.Category.DISPLAY;
                     private List<Locale.Category> categories = new ArrayList<>();
                     private Optional<Date> date;
                     public Map<String, Integer> map() { return maps.getFirst(); }

@@ -11,7 +11,7 @@ public class Essay {
     @Key private int number;
     @OrderedIndex private int day;
     private boolean withdrawn;
-    private String text;
+    private String text = "";
 
     public void write(int on, int letters) {
         day = on;

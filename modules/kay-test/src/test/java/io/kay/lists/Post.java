@@ -19,15 +19,15 @@ public class Post {
     public enum Mood { SAD, GLAD }
 
     @Key private Code code;
-    @OrderedIndex private String title;
+    @OrderedIndex private String title = "";
     @OrderedIndex private int day;
-    @OrderedIndex(by = "day") private KeyAddress<Writer> author;
+    @OrderedIndex(by = "day") private KeyAddress<Writer> author = new KeyAddress<>(Writer.class, 0);
     @Index private Set<String> tags;
     @Index private List<Mood> moods;
     @Index private List<KeyAddress<Writer>> readers;
     private List<Id<Writer>> fans;
-    private Id<Writer> editor;
-    private KeyAddress<Post> previous;
+    private Id<Writer> editor = Id.none();
+    @SuppressWarnings("kay") private KeyAddress<Post> previous; // may stay unset
 
     public void write() {
         title = "The same long beginning " + code.number;

@@ -7,7 +7,7 @@ import io.kay.annotation.Key;
 public class Writer {
 
     @Key private int number;
-    private String name;
+    private String name = "";
 
     public void rename(String other) {
         name = other;

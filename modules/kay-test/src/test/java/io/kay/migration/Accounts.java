@@ -118,7 +118,7 @@ final class Accounts {
     }
 
     abstract static class WithNickname extends WithTotal {
-        private String nickname;
+        private String nickname = "";
 
         @Override
         public void open() { register(); }
@@ -159,7 +159,7 @@ final class Accounts {
         protected long points;
         protected Map<String, Long> visits;
         protected long total;
-        private String nickname;
+        private String nickname = "";
 
         @Migration(value = 2, online = true)
         void enrol() { register(); }
@@ -206,7 +206,7 @@ final class Accounts {
     /** It has deleted the first migration. */
     @ActorType(name = "Account")
     static class Sixth extends Wide {
-        private String badge;
+        private String badge = "";
 
         @Migration(value = 6, online = true)
         void print() { badge += "B" + owner; }

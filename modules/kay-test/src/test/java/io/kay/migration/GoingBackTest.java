@@ -303,7 +303,7 @@ class GoingBackTest {
 
     @ActorType(name = "Cart")
     static class Labelled extends Cart {
-        private String label;
+        private String label = "";
 
         public void label(String text) { label = text; }
     }
@@ -316,7 +316,7 @@ class GoingBackTest {
 
     @ActorType(name = "Cart")
     static class LabelledWithTotal extends WithTotal {
-        private String label;
+        private String label = "";
 
         public void label(String text) { label = text; }
     }
@@ -421,7 +421,7 @@ class GoingBackTest {
     @ActorType(name = "Cart")
     static class Narrow extends Cart {
         private int level;
-        private String note;
+        private String note = "";
 
         @Migration(1)
         void start() { level = 1; }
@@ -430,7 +430,7 @@ class GoingBackTest {
     @ActorType(name = "Cart")
     static class Advised extends Cart {
         private int level;
-        private String note;
+        private String note = "";
 
         @Migration(3)
         void migrateLevel3(long level) { this.level = (int) level; }

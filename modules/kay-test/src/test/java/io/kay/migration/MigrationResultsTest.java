@@ -44,11 +44,11 @@ class MigrationResultsTest {
     @ActorType(name = "Parcel")
     static class First extends Shown {
         private int grams;
-        private String zip;
+        private String zip = "";
         private @Nullable String note;
         private List<Integer> stops;
         private Map<String, Integer> fees;
-        private Size size;
+        private Size size = new Size(0);
         private List<Size> boxes;
 
         @Override
@@ -222,7 +222,7 @@ class MigrationResultsTest {
 
     @ActorType(name = "Parcel")
     static class Noted extends Shown {
-        private String note;
+        private String note = "";
         private long grams;
 
         @Migration(1)
@@ -329,7 +329,7 @@ class MigrationResultsTest {
 
     @ActorType(name = "Parcel")
     static class Measured extends Shown {
-        private Measure size;
+        @SuppressWarnings("kay") private Measure size; // may stay unset
         private List<Measure> boxes;
 
         @Migration(1)
@@ -344,7 +344,7 @@ class MigrationResultsTest {
 
     @ActorType(name = "Parcel")
     static class Forgetting extends Shown {
-        private Measure size;
+        @SuppressWarnings("kay") private Measure size; // may stay unset
 
         @Migration(1)
         void addUnits(Size size) {
@@ -365,7 +365,7 @@ class MigrationResultsTest {
 
     @ActorType(name = "Parcel")
     static class Reset extends Shown {
-        private Measure size;
+        @SuppressWarnings("kay") private Measure size; // may stay unset
 
         @Migration(1)
         void standardize() { size = new Measure(1, Locale.UK); }

@@ -104,7 +104,7 @@ class StartMigrationsTest {
     }
 
     abstract static class Customer extends Shown {
-        protected String name;
+        protected String name = "";
         protected long credit;
 
         public void set(String name, long credit) { this.name = name; this.credit = credit; }
@@ -124,9 +124,9 @@ class StartMigrationsTest {
 
     @ActorType(name = "Customer")
     static class Split extends Shown {
-        private String first;
-        @Index private String last;
-        private BigDecimal credit;
+        private String first = "";
+        @Index private String last = "";
+        private BigDecimal credit = BigDecimal.ZERO;
 
         @Migration(2)
         void inEuros(long credit) { this.credit = BigDecimal.valueOf(credit, 2); }
@@ -177,8 +177,8 @@ class StartMigrationsTest {
 
     @ActorType(name = "Customer")
     static class Joined extends Shown {
-        private String display;
-        private BigDecimal credit;
+        private String display = "";
+        private BigDecimal credit = BigDecimal.ZERO;
 
         @Migration(1)
         Names splitName(String name) { return new Names(name.substring(0, 3), name.substring(4)); }
@@ -354,7 +354,7 @@ class StartMigrationsTest {
 
     @ActorType(name = "Customer")
     static class Guarded extends Shown {
-        @Unique private String name;
+        @Unique private String name = "";
         private long credit;
 
         public void rename(String to) { name = to; }
@@ -365,7 +365,7 @@ class StartMigrationsTest {
 
     @ActorType(name = "Customer")
     static class Shortened extends Shown {
-        @Unique private String name;
+        @Unique private String name = "";
         private long credit;
 
         @Migration(1)
@@ -448,13 +448,13 @@ class StartMigrationsTest {
     @ActorType(name = "Order")
     static class Rich {
         @Key private String login;
-        private Level level;
+        private Level level = Level.LOW;
         private LocalDateTime placed;
         private List<Line> lines;
         private Map<Integer, Currency> currencies;
         private Map<Level, int[]> scores;
         private @Nullable Names names;
-        private KeyAddress<Rich> friend;
+        private KeyAddress<Rich> friend = new KeyAddress<>(Rich.class, "");
         private List<Long> numbers;
 
         public void fill(Level level) {
@@ -471,9 +471,9 @@ class StartMigrationsTest {
     @ActorType(name = "Order")
     static class Reshaped extends Shown {
         private World world;
-        private Fewer level;
-        private Instant placed;
-        private String text;
+        private Fewer level = Fewer.LOW;
+        private Instant placed = Instant.EPOCH;
+        private String text = "";
         @Index private List<Long> numbers;
         private Alarm reminder;
 

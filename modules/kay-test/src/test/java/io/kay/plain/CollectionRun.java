@@ -52,7 +52,7 @@ final class CollectionRun implements AutoCloseable {
     @ActorType
     public static class Ballast {
         @Key private long key;
-        private byte[] bytes;
+        private byte[] bytes = new byte[0];
 
         public void load(int size) { bytes = new byte[size]; }
 

@@ -25,9 +25,9 @@ class CompiledEnumTest {
                 @ActorType public class Cart {
                     public enum Own { SECOND, FIRST }
                     @Key private int number;
-                    private Orders.Status status;
-                    private DayOfWeek day;
-                    private Own own;
+                    @SuppressWarnings("kay") private Orders.Status status;
+                    @SuppressWarnings("kay") private DayOfWeek day;
+                    @SuppressWarnings("kay") private Own own;
                     public String show() { return status + " " + day + " " + own; }
                 }
                 """)).isEmpty();

@@ -77,7 +77,7 @@ class GeneratedKeysTest {
     @ActorType
     static class Note {
         @Key @GeneratedKey private UUID id;
-        @Unique private String text;
+        @Unique private String text = "";
 
         public void write(String text) { this.text = text; }
 

@@ -70,12 +70,12 @@ class HandlerScanTest {
     @ActorType
     public static class Subject {
         private World world;
-        private Id<Subject> other;
+        private Id<Subject> other = Id.none();
         private int total;
         private long wide;
-        private String name;
-        private Point target;
-        private byte[] bytes;
+        private String name = "";
+        private Point target = new Point(0, 0);
+        private byte[] bytes = new byte[0];
         private Box box;
 
         public int total() { return total; }

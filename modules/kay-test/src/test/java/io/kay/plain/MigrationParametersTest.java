@@ -69,7 +69,7 @@ class MigrationParametersTest {
                     @Formerly("articles") private List<Item> items;
                     private Map<String, Long> sizes;
                     private long count;
-                    private String note;
+                    private String note = "";
                     public long next() { return ++count; }
                     public static long use(Actors<Cart> all) { return all.of("ann").next(); }
                     private void roundAll(List<Item> all) { for (Item item : all) item.round(); }

@@ -112,7 +112,7 @@ class MistakesTest {
                     public record Lock(int size, @Hidden int pin) {}
                     @Hidden private int pin;
                     @Hidden private List<Integer> former;
-                    private Lock lock;
+                    private Lock lock = new Lock(0, 0);
                     private int size;
                     public void set(int pin, Lock next, @Hidden int secret) {
                         this.pin = pin;

@@ -40,7 +40,7 @@ class SharedObjectsTest {
                 private Player current, previous;
                 @SuppressWarnings("kay") private Player best;
                 private Team team;
-                private Score high, last;
+                private Score high = new Score(0), last = new Score(0);
                 private Date created, changed;
                 private Player find(String n) { return players.stream().filter(p -> p.name.equals(n)).findAny().get(); }
                 private void seat(Player p) { players.add(p); }

@@ -51,7 +51,7 @@ class ValueShapesTest {
     /** Passes a value through a parameter, a field, an element and an answer. */
     private void assertKept(String classes, String type, String filling) throws Exception {
         assertThat(compile(classes + """
-                private %s field;
+                @SuppressWarnings("kay") private %s field;
                 private List<%<s> elements;
                 public void put(%<s value) { field = value; }
                 @SuppressWarnings("kay") public void move() { elements.add(field); }

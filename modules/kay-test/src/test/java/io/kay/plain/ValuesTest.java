@@ -100,9 +100,9 @@ class ValuesTest {
         private ZonedDateTime due;
         private Date seen;
         private Pattern filter;
-        private Mail mail;
-        private Cents cents;
-        private Photo photo;
+        @SuppressWarnings("kay") private Mail mail; // may stay unset
+        @SuppressWarnings("kay") private Cents cents; // may stay unset
+        @SuppressWarnings("kay") private Photo photo; // may stay unset
         private int[] marks;
         private Line best;
         private List<Line> lines = new ArrayList<>();

@@ -25,7 +25,7 @@ class NullableOnOneMachineTest {
     @ActorType
     static class Old {
         @Key private int number;
-        private String note;
+        private String note = "";
         private List<String> tags;
 
         public void open() {}

@@ -30,7 +30,7 @@ class SavedStateTest {
     @ActorType(name = "Member")
     static class First {
         @Key private String login;
-        private String name;
+        private String name = "";
         private long points;
         private Alarm bonus;
 
@@ -47,9 +47,9 @@ class SavedStateTest {
     static class Second {
         private World world;
         @Key private String login;
-        private String given;
-        private String family;
-        private BigDecimal points;
+        private String given = "";
+        private String family = "";
+        private BigDecimal points = BigDecimal.ZERO;
         private Alarm bonus;
 
         @Migration(1)

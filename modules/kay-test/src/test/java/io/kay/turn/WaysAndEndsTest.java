@@ -64,7 +64,7 @@ class WaysAndEndsTest {
 
         private World world;
         private Alarm timer;
-        private End planned;
+        private End planned = End.RETURNS;
         private int uses;
 
         @Spawn

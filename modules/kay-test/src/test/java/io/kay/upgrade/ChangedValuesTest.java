@@ -70,7 +70,7 @@ class ChangedValuesTest {
     /** Keeps one value in a row, in an element and in a packed value, which is converted as a message is. */
     abstract static class Places<T> {
         @Key private long key;
-        private T field;
+        @SuppressWarnings("kay") private T field; // may stay unset
         private List<T> elements;
         @SuppressWarnings("kay") // the bounds in T are meant for the other places
         private Map<String, List<T>> packed;
@@ -223,10 +223,10 @@ class ChangedValuesTest {
     @ActorType(name = "Box")
     static class Checked {
         @Key private long key;
-        private Mail from;
-        private Mail to;
-        private Mail copy;
-        private Link link;
+        @SuppressWarnings("kay") private Mail from; // may stay unset
+        @SuppressWarnings("kay") private Mail to; // may stay unset
+        @SuppressWarnings("kay") private Mail copy; // may stay unset
+        @SuppressWarnings("kay") private Link link; // may stay unset
 
         public void fill() { from = new Mail("a@b"); }
     }
@@ -236,7 +236,7 @@ class ChangedValuesTest {
         @Key private long key;
         private @Nullable RankedMail from;
         private Optional<Mail> to;
-        private RankedMail copy;
+        @SuppressWarnings("kay") private RankedMail copy; // may stay unset
         private @Nullable Link link;
 
         public String show() { return text(from, to, copy, link.fee()); }
@@ -350,7 +350,7 @@ class ChangedValuesTest {
     @ActorType(name = "Box")
     static class Small {
         @Key private long key;
-        @MaxLength(4) private String code;
+        @MaxLength(4) private String code = "";
 
         public void fill() { code = "12"; }
     }
@@ -450,7 +450,7 @@ class ChangedValuesTest {
         private List<String> texts;
         private List<Integer> numbers;
         private int[] array;
-        private String note;
+        private String note = "";
 
         public void fill() {
             array = IntStream.range(0, 70_000).toArray();
@@ -483,7 +483,7 @@ class ChangedValuesTest {
         private List<String> texts;
         private List<Long> numbers;
         private long[] array;
-        private String note;
+        private String note = "";
 
         public String show() { return text(text(texts, numbers, array, note).hashCode()); }
     }
@@ -520,7 +520,7 @@ class ChangedValuesTest {
     @Formerly("io.kay.upgrade.ChangedValuesTest.Failing")
     static class Mended {
         @Key private long key;
-        @Backfill("none") private String note;
+        @Backfill("none") private String note = "";
         private Year year;
 
         public void fail() {}
@@ -547,7 +547,7 @@ class ChangedValuesTest {
     @ActorType(name = "Box")
     static class Skipped {
         @Key private long key;
-        private Instant time;
+        private Instant time = Instant.EPOCH;
         private boolean exists;
 
         public void exist() { exists = true; }

@@ -62,7 +62,7 @@ class DeepValuesTest {
     static class Forum {
         @Key private long key;
         private List<Post> posts;
-        private Money fee;
+        private Money fee = new Money(0L);
         private Map<ZonedDateTime, String> visits;
 
         public void post(Post post) { posts.add(post); }
@@ -76,7 +76,7 @@ class DeepValuesTest {
     static class Site {
         @Key private long key;
         private @Nullable Link chain;
-        private Board board;
+        private Board board = new Board(List.of());
 
         public void lengthen(int links) {
             for (int i = 0; i < links; i++) {
@@ -99,7 +99,7 @@ class DeepValuesTest {
     static class WiderForum {
         @Key private long key;
         private List<WiderPost> posts;
-        private Money fee;
+        private Money fee = new Money(0L);
         private Map<ZonedDateTime, String> visits;
 
         public long likes() {
@@ -178,7 +178,7 @@ class DeepValuesTest {
     static class FlatForum {
         @Key private long key;
         private List<Integer> likes;
-        private Money fee;
+        private Money fee = new Money(0L);
         private Map<ZonedDateTime, String> visits;
 
         @Migration(1)
@@ -224,7 +224,7 @@ class DeepValuesTest {
     static class StrictForum {
         @Key private long key;
         private List<Post> posts;
-        private Price fee;
+        @SuppressWarnings("kay") private Price fee; // may stay unset
         private Map<ZonedDateTime, String> visits;
 
         public int likes() { return posts.getFirst().likes(); }
@@ -234,7 +234,7 @@ class DeepValuesTest {
     static class TaxedForum {
         @Key private long key;
         private List<Post> posts;
-        private TaxedPrice fee;
+        @SuppressWarnings("kay") private TaxedPrice fee; // may stay unset
         private Map<ZonedDateTime, String> visits;
 
         public int size() { return posts.size(); }

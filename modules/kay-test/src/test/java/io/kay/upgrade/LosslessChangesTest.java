@@ -185,15 +185,15 @@ class LosslessChangesTest {
     @SuppressWarnings("kay") // some fields are never set
     static class Singles {
         @Key private long key;
-        private String email;
-        private String blank;
+        private String email = "";
+        private String blank = "";
         private int number;
-        private BigDecimal price;
+        private BigDecimal price = BigDecimal.ZERO;
         private @Nullable Stop stop;
         private ZonedDateTime time;
         private ZonedDateTime never;
-        private Checked unset;
-        private Checked stillUnset;
+        @SuppressWarnings("kay") private Checked unset; // may stay unset
+        @SuppressWarnings("kay") private Checked stillUnset; // may stay unset
         private Map<String, Stop> stops;
 
         public void fill() {
@@ -218,7 +218,7 @@ class LosslessChangesTest {
         private List<ZonedDateTime> time;
         private List<ZonedDateTime> never;
         private List<Checked> unset;
-        private Rechecked stillUnset;
+        @SuppressWarnings("kay") private Rechecked stillUnset; // may stay unset
         private Map<String, List<Halt>> stops;
 
         public String show() {
@@ -335,7 +335,7 @@ class LosslessChangesTest {
         @Key private long key;
         @Unique private @Nullable Level level;
         @Unique private long number;
-        @Index private String group;
+        @Index private String group = "";
 
         public void take(Level newLevel, long newNumber, String newGroup) {
             level = newLevel;
@@ -354,8 +354,8 @@ class LosslessChangesTest {
     static class NextHolder {
         @Key private long key;
         @Unique private @Nullable Medal level;
-        @Unique private BigDecimal number;
-        @Index private Rank group;
+        @Unique private BigDecimal number = BigDecimal.ZERO;
+        @Index private Rank group = Rank.BEST;
 
         public void take(Medal newLevel, BigDecimal newNumber, Set<Rank> newGroup) {
             level = newLevel;
@@ -424,7 +424,7 @@ class LosslessChangesTest {
     @ActorType(name = "Box")
     static class MoneyBox {
         @Key private long key;
-        private Money field;
+        @SuppressWarnings("kay") private Money field; // may stay unset
 
         public void set(Money money) { field = money; }
     }

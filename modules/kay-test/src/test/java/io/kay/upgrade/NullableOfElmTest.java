@@ -62,7 +62,7 @@ class NullableOfElmTest {
         private byte @Nullable [] photo;
         private @Nullable Line last;
         private @Nullable Mail mail;
-        private Mail sender;
+        @SuppressWarnings("kay") private Mail sender; // may stay unset
         private List<@Nullable String> entries;
         private List<@Nullable Integer> counts;
         @MaxLength(3) private List<@Nullable Integer> few;

@@ -25,7 +25,7 @@ class StoredMigrationsTest {
     public static class Diary {
         private World world;
         @Key private long number;
-        @Unique private String title;
+        @Unique private String title = "";
         private List<String> entries;
 
         @Migration(1)

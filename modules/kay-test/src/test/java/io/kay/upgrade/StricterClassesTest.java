@@ -126,7 +126,7 @@ class StricterClassesTest {
     @ActorType(name = "Box")
     static class RepairedBox {
         @Key private long key;
-        private CheckedMail field;
+        @SuppressWarnings("kay") private CheckedMail field; // may stay unset
         private List<CheckedMail> elements;
         private Map<String, List<CheckedMail>> packed;
 
@@ -190,7 +190,7 @@ class StricterClassesTest {
     @ActorType(name = "Box")
     static class EverythingBox {
         @Key private long key;
-        private Everything one;
+        @SuppressWarnings("kay") private Everything one; // may stay unset
         private List<Everything> many;
 
         @SuppressWarnings("kay") // neither copy is changed
@@ -200,7 +200,7 @@ class StricterClassesTest {
     @ActorType(name = "Box")
     static class RenamedBox {
         @Key private long key;
-        @Formerly("one") private Everything first;
+        @SuppressWarnings("kay") @Formerly("one") private Everything first; // may stay unset
         @Formerly("many") private List<Everything> others;
 
         public int size() { return others.size(); }
@@ -313,7 +313,7 @@ class StricterClassesTest {
     static class Door {
         @Key private long key;
         private Set<Grant> grants;
-        private Team team;
+        @SuppressWarnings("kay") private Team team; // may stay unset
 
         public void grant(int count) {
             for (int i = 0; i < count; i++) {
@@ -332,7 +332,7 @@ class StricterClassesTest {
     static class EqualDoor {
         @Key private long key;
         private Set<EqualGrant> grants;
-        private EqualTeam team;
+        @SuppressWarnings("kay") private EqualTeam team; // may stay unset
 
         public int size() { return grants.size(); }
     }
@@ -341,7 +341,7 @@ class StricterClassesTest {
     static class MigratedDoor {
         @Key private long key;
         private Set<EqualGrant> grants;
-        private EqualTeam team;
+        @SuppressWarnings("kay") private EqualTeam team; // may stay unset
 
         @Migration(1)
         void merge(List<EqualGrant> grants) { this.grants = new LinkedHashSet<>(grants); }

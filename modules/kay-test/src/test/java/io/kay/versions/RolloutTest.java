@@ -54,7 +54,7 @@ class RolloutTest {
         private int points;
         private int visits;
         private @Nullable Integer age;
-        private String city;
+        private String city = "";
         private List<String> tags;
         @Backfill("0") private int level;
 

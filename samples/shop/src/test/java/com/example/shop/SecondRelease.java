@@ -13,8 +13,8 @@ import java.nio.file.Path;
 final class SecondRelease {
 
     private static final String MIGRATIONS = """
-            private String given;
-            private String family;
+            private String given = "";
+            private String family = "";
             private int splits;
             private int bonuses;
 
@@ -42,7 +42,7 @@ final class SecondRelease {
     private SecondRelease() {}
 
     static Path first(Path folder) throws IOException {
-        String wallet = replace(wallet("BASIC", "", "", "private String holder;"), "requirePositive(cents);",
+        String wallet = replace(wallet("BASIC", "", "", "private String holder = \"\";"), "requirePositive(cents);",
                 "requirePositive(cents); older = true; holder = \"Ann \" + customer;");
         return compile(folder.resolve("release-1"), wallet, source("ShopController"));
     }

@@ -9,7 +9,7 @@ import io.kay.migration.Migration;
 public class Guest {
 
     @Key private int number;
-    private String mail;
+    private String mail = "";
 
     public void change(String value) {
         mail = value;

@@ -8,7 +8,7 @@ import io.kay.annotation.Key;
 public class Guest {
 
     @Key private int number;
-    private String mail;
+    private String mail = "";
 
     public void change(String value) {
         mail = value;

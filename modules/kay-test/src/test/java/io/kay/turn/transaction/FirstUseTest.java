@@ -40,7 +40,7 @@ class FirstUseTest {
 
         private World world;
         @Key private int number;
-        @Unique private String mail;
+        @Unique private String mail = "";
         private List<String> tags = new ArrayList<>(List.of("new"));
 
         public List<String> register(String address) {

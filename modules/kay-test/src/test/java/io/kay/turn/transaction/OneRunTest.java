@@ -42,7 +42,7 @@ class OneRunTest {
 
         private World world;
         @Key private int number;
-        @Unique private String token;
+        @Unique private String token = "";
         @Unique private long serial;
         private List<String> tokens = new ArrayList<>();
         private Alarm rotation;
@@ -130,7 +130,7 @@ class OneRunTest {
         private static final String BLOCK = ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW;
 
         @Key private int number;
-        @Unique private String name;
+        @Unique private String name = "";
         private List<String> seats = new ArrayList<>(List.of("box", BLOCK, BLOCK, BLOCK, BLOCK, BLOCK, BLOCK));
 
         public void open(String wanted) {

@@ -77,7 +77,7 @@ class OnlineMigrationTest {
         @Key private String code;
         @Hidden private int quantity;
         @Hidden private String secret = "swordfish";
-        @Unique private String label;
+        @Unique private String label = "";
         private List<String> notes = new ArrayList<>();
 
         @Migration(value = 1, online = true)

@@ -37,7 +37,7 @@ class StoredTransactionsTest {
 
         private World world;
         @Key private long number;
-        @Unique private String title;
+        @Unique private String title = "";
         private List<String> entries;
 
         public void write(String entry) {

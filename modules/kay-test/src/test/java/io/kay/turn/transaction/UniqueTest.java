@@ -44,7 +44,7 @@ class UniqueTest {
     public static class Free {
 
         @Key private long number;
-        private String mail;
+        private String mail = "";
 
         public void change(String value) {
             mail = value;
@@ -55,7 +55,7 @@ class UniqueTest {
     public static class Exact {
 
         @Key private long number;
-        @Unique private String mail;
+        @Unique private String mail = "";
 
         public void change(String value) {
             mail = value;
@@ -67,7 +67,7 @@ class UniqueTest {
     public static class Loose {
 
         @Key private long number;
-        @Unique(ignoreCase = true) private String mail;
+        @Unique(ignoreCase = true) private String mail = "";
 
         public void change(String value) {
             mail = value;

@@ -71,15 +71,15 @@ class UniqueValuesTest {
         @Key private int key;
         @Unique @Hidden private long pin;
         @Unique private double weight;
-        @Unique private BigDecimal price;
+        @Unique private BigDecimal price = BigDecimal.ZERO;
         @Unique @SuppressWarnings("kay") private Role role;
-        @Unique private UUID token;
-        @Unique private Id<Purse> purse;
-        @Unique private KeyAddress<Purse> owner;
-        @Unique private Instant at;
-        @Unique private LocalDate day;
-        @Unique private byte[] hash;
-        @Unique(ignoreCase = true) private Place place;
+        @Unique private UUID token = new UUID(0, 0);
+        @Unique private Id<Purse> purse = Id.none();
+        @Unique private KeyAddress<Purse> owner = new KeyAddress<>(Purse.class, "");
+        @Unique private Instant at = Instant.EPOCH;
+        @Unique private LocalDate day = LocalDate.EPOCH;
+        @Unique private byte[] hash = new byte[0];
+        @Unique(ignoreCase = true) private Place place = new Place("", "", 0);
         @Unique private @Nullable Integer rank;
         @Unique private @Nullable BigDecimal fee;
         @Unique private @Nullable Role office;
@@ -140,9 +140,9 @@ class UniqueValuesTest {
         public record Code(String show, int serial) {}
 
         @Key private Code code;
-        private String row;
+        private String row = "";
         private int number;
-        private String guest;
+        private String guest = "";
 
         public void seat(String row, int number, String guest) {
             this.row = row;

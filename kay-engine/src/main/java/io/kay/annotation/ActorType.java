@@ -26,9 +26,9 @@ import java.lang.annotation.Target;
  * are shared by all instances; in a Spring application they are beans.
  *
  * <p>Instances are not beans, so annotations that need a proxy or the container have no effect here, such as
- * {@code @Transactional}, {@code @Scheduled} or {@code @PreAuthorize}. The processor warns of each and says what to do
- * instead, also if it is inherited or part of another annotation. {@code @SuppressWarnings("kay")} on the method or
- * class silences that.
+ * {@code @Transactional}, {@code @Scheduled} or {@code @PreAuthorize}. They fail the build, also if they are inherited
+ * or part of another annotation. {@code @SuppressWarnings("kay")} on the field or method waives that, but not for a
+ * security annotation.
  *
  * <p>Of several constructors, kay calls the one with {@code @Autowired}, or else the one without parameters. A
  * superclass may have {@code protected} state. {@code this} is valid only during one call, so keep the key or the id

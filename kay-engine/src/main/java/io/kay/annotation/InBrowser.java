@@ -27,8 +27,8 @@ import java.lang.annotation.Target;
  * <li>A page may send request ids, and ask what the server answers later. Its own handlers take neither a
  *     {@link RequestId} nor an {@link io.kay.Answer}, and no answer handle travels between page and server: that does
  *     not compile.
- * <li>Calls by key throw an {@link UnsupportedOperationException}. In an actor type the compiler refuses them, or
- *     warns. {@code offload}, {@code collect} and {@code publish} throw that exception too.
+ * <li>Calls by key throw an {@link UnsupportedOperationException}. In an actor type the compiler refuses them.
+ *     {@code offload}, {@code collect} and {@code publish} throw that exception too.
  * <li>{@code UUID.randomUUID()} is not available. Use {@code world.newUuid()}.
  * <li>Constructors of actor types get what {@code PageStart.provide} adds.
  * <li>What the page sends must be declared in the module of the page, either in the package of its main class or as

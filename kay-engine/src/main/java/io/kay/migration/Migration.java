@@ -25,7 +25,7 @@ import java.lang.annotation.Target;
  * <p>Each parameter receives a copy of the stored field of its name, which the class need no longer have, as the
  * earlier migrations have left it. Where that is unclear after a skipped release, the start is refused. If the method
  * returns a record, later migrations receive its components as if they were stored fields. A method that changes a
- * parameter without storing the result gets the compiler's warning, and refuses the start unless that is suppressed.
+ * parameter without storing the result fails the build.
  *
  * <p>After a version without the method has had the state, it runs again if it only fills fields that that version has
  * dropped. Where kay cannot tell which instances need it, the start asks for {@code kay.snapshot.rerun-migrations}.

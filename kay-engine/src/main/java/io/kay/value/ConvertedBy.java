@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
  * to all fields, parameters and answers of that class, of its subclasses and of the classes inside it, at any depth.
  *
  * <p>{@code T} must be exactly the declared type, and none that kay stores itself, such as {@code String}: wrap that
- * in a record. The compiler warns of a converter that kay does not call.
+ * in a record. A converter that kay would not call fails the build.
  *
  * <p>Equal values must give equal stored values, since kay compares these to find changes, repeated requests and
  * duplicates. So encrypt deterministically, without a random salt. The log warns of a converter that varies.

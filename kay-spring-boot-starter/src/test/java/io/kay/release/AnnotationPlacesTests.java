@@ -34,7 +34,7 @@ import io.kay.release.AnnotationCell.Place;
 class AnnotationPlacesTests {
 
     private static final Path FOLDER = Path.of("src/test/resources/annotations");
-    private static final String WARNS = "warns";
+    private static final String IDLE = "idle";
     private static final String SILENT = "silent";
     /** The verdicts for which this test can only show that the compiler has nothing to say. */
     private static final Set<String> ELSEWHERE = Set.of("tested", "needless");
@@ -95,7 +95,7 @@ class AnnotationPlacesTests {
 
         // Annotations without effect do not disturb each other, so those of a place share one program. But
         // @Receive would make the compiler refuse the annotations of a call beside it.
-        List<AnnotationCell> warned = having(expected, WARNS).stream()
+        List<AnnotationCell> idle = having(expected, IDLE).stream()
                 .collect(Collectors.groupingBy(cell -> Map.entry(cell.place(), cell.packageName().endsWith("Receive")),
                         Collectors.mapping(cell -> cell.marks().getFirst(), Collectors.toList())))
                 .entrySet()
@@ -104,12 +104,13 @@ class AnnotationPlacesTests {
                 .toList();
         List<AnnotationCell> quiet = expected.keySet()
                 .stream()
-                .filter(cell -> !Set.of("refused", WARNS).contains(expected.get(cell)))
+                .filter(cell -> !Set.of("refused", IDLE).contains(expected.get(cell)))
                 .toList();
-        compiler.process(Stream.concat(warned.stream(), withTwins(quiet).stream()).toList());
-        for (AnnotationCell cell : warned) {
+        compiler.process(idle);
+        for (AnnotationCell cell : idle) {
             cell.marks().forEach(mark -> found.put(cell(cell.place(), mark), said(compiler, cell, mark)));
         }
+        compiler.process(withTwins(quiet));
         for (AnnotationCell cell : quiet) {
             assertThat(compiler.errors(cell.withoutMarks())).as(cell.place().name()).isEmpty();
             assertThat(compiler.warnings(cell.withoutMarks())).as(cell.place().name()).isEmpty();
@@ -132,8 +133,9 @@ class AnnotationPlacesTests {
 
     private static String said(CellCompiler compiler, AnnotationCell cell, Mark mark) {
         Pattern named = Pattern.compile("(?s)(?=.*has no effect).*@" + mark.name() + "\\b.*");
-        return !compiler.errors(cell).isEmpty() ? "refused by " + compiler.errors(cell)
-                : compiler.warnings(cell).stream().anyMatch(named.asMatchPredicate()) ? WARNS : SILENT;
+        List<String> errors = compiler.errors(cell);
+        return errors.stream().anyMatch(named.asMatchPredicate()) ? IDLE
+                : errors.isEmpty() ? SILENT : "refused by " + errors;
     }
 
     /** Compares what the engine makes of cells with what it makes of the same programs without their annotations. */
@@ -187,7 +189,7 @@ class AnnotationPlacesTests {
             }
             for (Place place : places.stream().filter(each -> each.takes(mark)).toList()) {
                 String verdict = verdicts.remove(place.name());
-                table.put(cell(place, mark), verdict == null ? verdicts.getOrDefault("*", WARNS) : verdict);
+                table.put(cell(place, mark), verdict == null ? verdicts.getOrDefault("*", IDLE) : verdict);
             }
             assertThat(verdicts.keySet()).as("places of %s", mark.name()).isSubsetOf("*");
         }

@@ -1,7 +1,11 @@
 // Written by kay-processor for package market. Changes are overwritten.
 import type * as kay from './kay.js';
 
-export interface Board {
+export interface Listed {
+    readonly 'market.Listed': never;
+}
+
+export interface Board extends Listed {
     readonly 'market.Board': never;
 }
 export declare const Board: {

@@ -58,7 +58,6 @@ final class BackfillCheck {
 
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
-    private final Findings findings;
 
     /** What the text for a type looks like. */
     private record Form(String advice, Predicate<String> accepts) {
@@ -68,10 +67,9 @@ final class BackfillCheck {
         }
     }
 
-    BackfillCheck(Mirrors mirrors, Diagnostics diagnostics, Findings findings) {
+    BackfillCheck(Mirrors mirrors, Diagnostics diagnostics) {
         this.mirrors = mirrors;
         this.diagnostics = diagnostics;
-        this.findings = findings;
     }
 
     private static boolean parses(Consumer<String> parser, String text) {
@@ -91,11 +89,12 @@ final class BackfillCheck {
                     .ifPresent(problem -> diagnostics.error(mirrors.field(type, component),
                             Names.display(type) + "." + component.getSimpleName() + ": " + problem));
         }
-        // The fields of an actor are checked as its generated getters. Those of other classes have always compiled.
+        // The fields of an actor are checked as its generated getters.
         if (!mirrors.isRecord(type) && !mirrors.has(type, Names.ACTOR_TYPE)) {
-            for (Element field : ElementFilter.fieldsIn(type.getEnclosedElements())) {
-                text(field).flatMap(text -> problem(text, field.asType(), List.of(field)))
-                        .ifPresent(problem -> findings.advise(field, field,
+            for (Element field : new ValueClasses(mirrors).fields(type)) {
+                text(field).filter(_ -> type.equals(field.getEnclosingElement()))
+                        .flatMap(text -> problem(text, field.asType(), List.of(field)))
+                        .ifPresent(problem -> diagnostics.error(field,
                                 Names.display(type) + "." + field.getSimpleName() + ": " + problem));
             }
         }
@@ -107,6 +106,12 @@ final class BackfillCheck {
                                 : Optional
                                         .of("@Backfill gives state its initial value; move it to the abstract getter"))
                         .ifPresent(problem -> diagnostics.error(method, Members.path(method) + ": " + problem));
+            }
+            // The parameters of a handler or a migration are checked as the components of its generated record.
+            for (Element parameter : method.getParameters()) {
+                text(parameter).filter(_ -> new Places(mirrors).isTransactional(method))
+                        .flatMap(text -> problem(text, parameter.asType(), List.of(parameter)))
+                        .ifPresent(problem -> diagnostics.error(parameter, Places.path(parameter) + ": " + problem));
             }
         }
     }

@@ -92,7 +92,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
             VariableElement parameter = call.getParameters().get(i);
             TypeMirror type = actor.members().signature(call).getParameterTypes().get(i);
             components.add(
-                    MARK + annotations(parameter, "Backfill", "Caller", "Formerly", "Hidden", "MaxLength", "RequestId")
+                    MARK + new ParameterMarks(mirrors, actor.type()).source(parameter)
                             + nullMark(call, parameter, type) + Nullness.withInnerMarks(type) + " "
                             + parameter.getSimpleName());
         }
@@ -202,7 +202,8 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
             VariableElement parameter = call.getParameters().get(i);
             String name = "p" + i;
             arguments.add(name);
-            mirrors.annotation(parameter, Names.MAX_LENGTH)
+            new ParameterMarks(mirrors, actor.type()).bearer(parameter, "MaxLength")
+                    .flatMap(bearer -> mirrors.annotation(bearer, Names.MAX_LENGTH))
                     .ifPresent(limit -> code.append("io.kay.plain.Reference.requireFit(%s, %s, \"%s\");\n"
                             .formatted(name, mirrors.value(limit, "value").getValue(), parameter.getSimpleName())));
         }

@@ -120,7 +120,7 @@ final class Compilation {
         types.forEach(new HiddenPlacement(mirrors, diagnostics, sources)::check);
         types.forEach(new IndexReader(mirrors, diagnostics, sources)::checkPlacement);
         types.forEach(new UniquePlacement(mirrors, diagnostics, findings)::check);
-        types.forEach(new BackfillCheck(mirrors, diagnostics, findings)::check);
+        types.forEach(new BackfillCheck(mirrors, diagnostics)::check);
         types.forEach(new RequestReader(mirrors, diagnostics)::checkPlacement);
         new PublishesCheck(mirrors, diagnostics, sources).check(types);
         processMessages(found, types.stream()

@@ -14,7 +14,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 
 /**
- * Warns of a converter that kay does not call. It may be meant to encrypt. kay does not begin to call it instead, as
+ * Refuses a converter that kay does not call. It may be meant to encrypt. kay does not begin to call it instead, as
  * the values that are stored already were written without it.
  */
 record ConverterCheck(Mirrors mirrors, Findings findings) {
@@ -46,7 +46,7 @@ record ConverterCheck(Mirrors mirrors, Findings findings) {
             converter.map(found -> whyNot(found, earlier))
                     .orElse(Optional.of("it is no converter; declare one public static S toStored(T value) and one"
                             + " public static T fromStored(S stored), which throw nothing checked"))
-                    .ifPresent(why -> findings.advise(type, user, Names.display(type) + ": " + Names.display(named)
+                    .ifPresent(why -> findings.forbid(type, user, Names.display(type) + ": " + Names.display(named)
                             + " in @ConvertedBy has no effect, because " + why));
             converter.ifPresent(earlier::add);
         }
@@ -55,8 +55,8 @@ record ConverterCheck(Mirrors mirrors, Findings findings) {
     private Optional<String> whyNot(Converters.Converter converter, List<Converters.Converter> earlier) {
         String value = mirrors.display(converter.value());
         if (isStoredByKay(mirrors, converter.value())) {
-            return Optional.of("kay stores each " + value + " as it is; wrap the value in a record of your own, and"
-                    + " let the converter take that record");
+            return Optional.of("kay stores each " + value + " as it is; declare record Secret(" + value
+                    + " value) {}, and let the field and the converter take that record");
         }
         return earlier.stream()
                 .filter(other -> mirrors.types().isSameType(other.value(), converter.value()))
@@ -65,14 +65,16 @@ record ConverterCheck(Mirrors mirrors, Findings findings) {
     }
 
     /** Looks for values that are written as they are, although the actor type or their own type names a converter. */
-    void checkUses(TypeElement actor, List<ValueUses.Use> uses) {
+    void checkUses(TypeElement actor, ValueUses uses) {
         List<Converters.Converter> ofActor = above(actor);
-        for (ValueUses.Use use : uses) {
+        // One that the actor type itself names, but never calls, can only be meant for the values that it does have.
+        List<TypeElement> idle = new Converters(mirrors).namedOn(actor).filter(named -> !uses.calls(named)).toList();
+        for (ValueUses.Use use : uses.all()) {
             TypeElement value = mirrors.element(use.type());
             Stream.concat(ofActor.stream(), ValueClasses.isForeign(value) ? Stream.of() : above(value).stream())
-                    .filter(converter -> !use.isStoredForm() && isMeantFor(converter, use))
+                    .filter(converter -> !use.isStoredForm() && isMeantFor(converter, use, idle))
                     .findFirst()
-                    .ifPresent(converter -> warn(actor, use, converter));
+                    .ifPresent(converter -> report(actor, use, converter));
         }
     }
 
@@ -89,22 +91,24 @@ record ConverterCheck(Mirrors mirrors, Findings findings) {
     }
 
     /** A handler may well take one case of a sealed type, and store it in a field of that type. */
-    private boolean isMeantFor(Converters.Converter converter, ValueUses.Use use) {
+    private boolean isMeantFor(Converters.Converter converter, ValueUses.Use use, List<TypeElement> idle) {
         boolean isState = use.role() != ValueUses.Role.ARGUMENT && use.role() != ValueUses.Role.RESULT;
+        boolean servesOthers = !idle.contains(converter.element())
+                && OF_ALL.contains(mirrors.element(converter.value()).getQualifiedName().toString());
         return mirrors.types().isSameType(use.type(), converter.value())
-                || (isState && mirrors.types().isAssignable(use.type(), converter.value())
-                        && !OF_ALL.contains(mirrors.element(converter.value()).getQualifiedName().toString()));
+                || (isState && mirrors.types().isAssignable(use.type(), converter.value()) && !servesOthers);
     }
 
-    private void warn(TypeElement actor, ValueUses.Use use, Converters.Converter converter) {
+    private void report(TypeElement actor, ValueUses.Use use, Converters.Converter converter) {
         String value = mirrors.display(use.type());
+        String annotation = "@ConvertedBy(" + Names.display(converter.element()) + ".class)";
         String why = mirrors.types().isSameType(use.type(), converter.value())
                 ? "the class with that @ConvertedBy neither is nor surrounds " + (use.member() instanceof TypeElement
-                        ? "this record; repeat the annotation on it"
-                        : "the class of this member; repeat the annotation there")
+                        ? "this record; write " + annotation + " on it"
+                        : "the class of this member; write " + annotation + " there")
                 : "it converts only what is declared as " + mirrors.display(converter.value())
                         + "; declare that type, or name a converter for " + value + " in @ConvertedBy";
-        findings.advise(use.member(), actor, Places.path(use.member()) + ": " + Names.display(converter.element())
+        findings.refuse(use.member(), actor, Places.path(use.member()) + ": " + Names.display(converter.element())
                 + " has no effect on its " + value + ", because " + why);
     }
 }

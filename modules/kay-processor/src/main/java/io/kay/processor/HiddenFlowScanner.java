@@ -1,7 +1,7 @@
 package io.kay.processor;
 
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
@@ -10,35 +10,50 @@ import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.tree.TypeCastTree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns where a parameter of a handler, or a component of a message, that is not hidden goes straight into a field or a component
- * that is: queues, watches and panics would show the value all the same. It does not follow variables or computations.
+ * Refuses a parameter of a handler, or a component of a message, that is not hidden and goes into a field or a
+ * component that is: queues, watches and panics would show the value all the same. It follows the initializers of
+ * variables and the methods that copy or tidy a value, but no other computation.
  */
 final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+
+    /** The methods and constructors of the JDK whose result is their first argument, wrapped or copied. */
+    private static final Pattern WRAPPER = Pattern.compile("Optional\\.of(Nullable)?|Objects\\.requireNonNull(Else)?"
+            + "|(List|Set|Map|Arrays)\\.copyOf|(ArrayList|HashSet|HashMap)\\.<init>");
+    /** Those whose result is nearly their receiver. */
+    private static final Pattern TIDIER = Pattern.compile("String\\.(trim|strip|to(Lower|Upper)Case)");
 
     private final Trees trees;
     private final Mirrors mirrors;
     private final HiddenMarks marks;
-    private final BiConsumer<TreePath, String> warnings;
+    private final ActorParts parts;
+    private final Findings findings;
 
-    HiddenFlowScanner(Trees trees, Mirrors mirrors, BiConsumer<TreePath, String> warnings) {
+    HiddenFlowScanner(Trees trees, Mirrors mirrors, ActorParts parts, Findings findings) {
         this.trees = trees;
         this.mirrors = mirrors;
         this.marks = new HiddenMarks(mirrors);
-        this.warnings = warnings;
+        this.parts = parts;
+        this.findings = findings;
     }
 
     /** {@code passwordHash = hash}. */
@@ -73,9 +88,9 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
             TypeElement record = Members.declaring(constructor);
             List<? extends RecordComponentElement> components = record.getRecordComponents();
             for (int i = 0; i < Math.min(components.size(), creation.getArguments().size()); i++) {
-                String shown = shown(creation.getArguments().get(i));
+                Element shown = shown(creation.getArguments().get(i));
                 if (shown != null && marks.hides(record, components.get(i))) {
-                    warn(creation.getArguments().get(i), shown,
+                    report(creation.getArguments().get(i), shown,
                             Names.display(record) + "." + components.get(i).getSimpleName());
                 }
             }
@@ -88,32 +103,31 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
     }
 
     private void check(ExpressionTree value, ExpressionTree target) {
-        String shown = shown(value);
+        Element shown = shown(value);
         Element state = element(target);
         if (shown != null && state != null && isHidden(state)) {
-            warn(value, shown, Members.path(state));
+            report(value, shown, Members.path(state));
         }
     }
 
     /** A setter, or a parameter of a constructor, is taken to fill the field after which it is named. */
     private void checkNamed(ExpressionTree value, ExecutableElement called, Element named) {
-        String shown = shown(value);
+        Element shown = shown(value);
         if (shown != null) {
             marks.fieldNamed(Members.declaring(called), named.getSimpleName())
                     .filter(this::isHidden)
-                    .ifPresent(field -> warn(value, shown, Members.path(field)));
+                    .ifPresent(field -> report(value, shown, Members.path(field)));
         }
     }
 
-    /** The name of the field that {@code form.pin} or {@code form.getPin()} reads, if it is shown; else null. */
-    private @Nullable String shownField(MemberSelectTree member) {
+    /** The field that {@code form.pin} or {@code form.getPin()} reads, if it is shown; else null. */
+    private @Nullable Element shownField(MemberSelectTree member) {
         Element read = element(member);
         return read != null && read.getEnclosingElement() instanceof TypeElement type
                 && !ValueClasses.isForeign(type) && shown(member.getExpression()) != null
                 && !marks.hides(type, read.getSimpleName())
                         ? marks.fieldNamed(type, read.getSimpleName())
                                 .filter(field -> type.getKind() == ElementKind.CLASS && !isHidden(field))
-                                .map(Members::path)
                                 .orElse(null)
                         : null;
     }
@@ -132,20 +146,20 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
                 && mirrors.hierarchy(heir).contains(declaring) ? heir : declaring, state.getSimpleName());
     }
 
-    /** The name of a parameter, or of the last accessor of {@code message.a().b()}, if no step to it is hidden or a key; else null. */
-    private @Nullable String shown(ExpressionTree value) {
-        if (value instanceof IdentifierTree name) {
+    /** A parameter, or the last accessor of {@code message.a().b()}, unless a step to it is hidden or a key. */
+    private @Nullable Element shown(ExpressionTree value) {
+        ExpressionTree origin = origin(value);
+        if (origin != null) {
+            return shown(origin);
+        } else if (value instanceof ConditionalExpressionTree choice) {
+            Element first = shown(choice.getTrueExpression());
+            return first != null ? first : shown(choice.getFalseExpression());
+        } else if (value instanceof IdentifierTree name) {
             return element(name) instanceof VariableElement variable
                     && variable.getEnclosingElement() instanceof ExecutableElement method
-                    && isShownParameter(variable, method) ? Members.path(method) + "(" + name + ")"
-                            : null;
-        }
-        if (value instanceof MemberSelectTree field) {
+                    && isShownParameter(variable, method) ? variable : null;
+        } else if (value instanceof MemberSelectTree field) {
             return shownField(field);
-        }
-        if (value instanceof MethodInvocationTree wrap && element(wrap) instanceof ExecutableElement method
-                && Members.path(method).matches("Optional\\.of(Nullable)?") && wrap.getArguments().size() == 1) {
-            return shown(wrap.getArguments().getFirst());
         }
         if (!(value instanceof MethodInvocationTree call && call.getArguments().isEmpty()
                 && call.getMethodSelect() instanceof MemberSelectTree member)) {
@@ -158,24 +172,56 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
             return null;
         }
         return MessageDeclaration.of(Members.declaring(accessor), mirrors).isPresent()
-                || shown(member.getExpression()) != null ? Members.path(accessor) : null;
+                || shown(member.getExpression()) != null ? accessor : null;
+    }
+
+    /** The expression whose value another one only passes on; else null. */
+    private @Nullable ExpressionTree origin(ExpressionTree value) {
+        return switch (value) {
+            case ParenthesizedTree inner -> inner.getExpression();
+            case TypeCastTree cast -> cast.getExpression();
+            case IdentifierTree name when element(name) instanceof VariableElement variable
+                    && variable.getKind() == ElementKind.LOCAL_VARIABLE
+                    && trees.getTree(variable) instanceof VariableTree declared
+                    && !isInside(name, declared) -> declared.getInitializer();
+            case NewClassTree copy when calls(copy, WRAPPER) && copy.getArguments().size() == 1
+                    && !isNumber(copy.getArguments().getFirst()) -> copy.getArguments().getFirst();
+            case MethodInvocationTree call when calls(call, WRAPPER) && !call.getArguments().isEmpty() ->
+                call.getArguments().getFirst();
+            case MethodInvocationTree call when calls(call, TIDIER)
+                    && call.getMethodSelect() instanceof MemberSelectTree member -> member.getExpression();
+            default -> null;
+        };
+    }
+
+    /** Java allows a variable in its own initializer, after an assignment there. */
+    private boolean isInside(Tree use, VariableTree declared) {
+        return TreePath.getPath(new TreePath(getCurrentPath(), declared), use) != null;
+    }
+
+    private boolean isNumber(ExpressionTree value) {
+        TypeMirror type = trees.getTypeMirror(new TreePath(getCurrentPath(), value));
+        return type == null || type.getKind().isPrimitive();
+    }
+
+    private boolean calls(ExpressionTree call, Pattern methods) {
+        return element(call) instanceof ExecutableElement method && methods.matcher(Members.path(method)).matches();
     }
 
     /** Whether a variable is an unmarked parameter that becomes a component of a generated message. */
     private boolean isShownParameter(VariableElement variable, ExecutableElement method) {
-        return method.getKind() == ElementKind.METHOD
-                && method.getModifiers().contains(Modifier.PUBLIC) && !method.getModifiers().contains(Modifier.STATIC)
-                && method.getParameters().contains(variable) && !mirrors.has(variable, Names.HIDDEN)
-                && !mirrors.has(method, Names.RECEIVE) && mirrors.isPlain(Members.declaring(method));
+        return parts.isHandler(method) && !mirrors.has(method, Names.RECEIVE)
+                && method.getParameters().contains(variable)
+                && new ParameterMarks(mirrors, Members.declaring(method)).bearer(variable, "Hidden").isEmpty();
     }
 
     private @Nullable Element element(ExpressionTree expression) {
         return trees.getElement(new TreePath(getCurrentPath(), expression));
     }
 
-    private void warn(ExpressionTree where, String shown, String hidden) {
-        warnings.accept(new TreePath(getCurrentPath(), where), shown + " goes into " + hidden
+    private void report(ExpressionTree where, Element shown, String hidden) {
+        findings.refuse(new TreePath(getCurrentPath(), where), shown, Places.path(shown) + " goes into " + hidden
                 + ", which is @Hidden, but queues, watches and panics show the message; annotate "
-                + shown + " with @Hidden too");
+                + Places.path(shown) + " with @Hidden too");
     }
 }

@@ -64,10 +64,9 @@ final class MethodBodyCheck implements TaskListener {
                 new UnrepeatableCallScanner(trees, scopedTypes, asynchronousCalls).check(path, this::warn);
             }
             new EscapeScanner(trees, scopedTypes, asynchronousCalls, this::refuse).scan(path, null);
-            new PageCallScanner(trees, mirrors, this::warn, this::refuse).scan(path, null);
+            new PageCallScanner(trees, mirrors, this::refuse).scan(path, null);
             new KeyedSpawnScanner(trees, mirrors, this::refuse).scan(path, null);
             new RefusalScanner(trees, mirrors, this::refuse).scan(path, null);
-            new HiddenFlowScanner(trees, mirrors, this::warn).scan(path, null);
             new EmitScanner(trees, mirrors, this::refuse).scan(path, null);
             new PublishScanner(trees, mirrors, this::refuse).scan(path, null);
             plainChecks.checkCode(trees, path, asynchronousCalls, warnsOfUnrepeatable);

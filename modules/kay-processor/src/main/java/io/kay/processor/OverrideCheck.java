@@ -11,7 +11,10 @@ import javax.lang.model.util.ElementFilter;
 
 import com.palantir.javapoet.ClassName;
 
-/** Warns where a method of an actor type loses an annotation of kay by overriding the method that has it. */
+/**
+ * Refuses a method of an actor type that loses an annotation of kay by overriding the method that has it. The
+ * parameters of a handler lose none; see {@link ParameterMarks}.
+ */
 record OverrideCheck(Mirrors mirrors, Findings findings) {
 
     /** kay reads these only from the method that an actor type ends up with, and all others from supertypes too. */
@@ -44,11 +47,28 @@ record OverrideCheck(Mirrors mirrors, Findings findings) {
                         .noneMatch(field -> mirrors.has(field, name) && Stream.of("", "get", "is")
                                 .anyMatch(start -> (start + field.getSimpleName())
                                         .equalsIgnoreCase(method.getSimpleName().toString()))))
-                .forEach(name -> warn(method, actor, name, above,
+                .forEach(name -> report(method, above, name, actor, "a method that overrides does not inherit it",
                         implementsGetter ? "on the handler, or on the field that it describes" : "here"));
         for (int i = 0; i < above.getParameters().size(); i++) {
-            Element parameter = method.getParameters().get(i);
-            lost(above.getParameters().get(i), parameter).forEach(name -> warn(parameter, actor, name, above, "here"));
+            compareParameters(above, method, i, actor);
+        }
+    }
+
+    private void compareParameters(ExecutableElement above, ExecutableElement method, int index, TypeElement actor) {
+        Element marked = above.getParameters().get(index);
+        Element parameter = method.getParameters().get(index);
+        boolean inherits = mirrors.isPlain(actor) && PlainReader.isCall(mirrors, method, new Members(mirrors, actor));
+        for (ClassName name : lost(marked, parameter).toList()) {
+            if (!inherits || !ParameterMarks.NAMES.contains(name.simpleName())) {
+                report(parameter, marked, name, actor, "only the parameters of a handler inherit it", "here");
+                continue;
+            }
+            Element bearer = new ParameterMarks(mirrors, actor).bearer(parameter, name.simpleName()).orElse(marked);
+            if (!source(bearer, name).equals(source(marked, name))
+                    && !(bearer.getEnclosingElement() instanceof ExecutableElement nearer
+                            && mirrors.elements().overrides(nearer, above, Members.declaring(nearer)))) {
+                report(parameter, marked, name, actor, Places.path(bearer) + " has another one", "here, or that one");
+            }
         }
     }
 
@@ -60,8 +80,13 @@ record OverrideCheck(Mirrors mirrors, Findings findings) {
                 .filter(name -> name.packageName().startsWith("io.kay.") && !mirrors.has(below, name));
     }
 
-    private void warn(Element below, TypeElement actor, ClassName annotation, ExecutableElement above, String where) {
-        findings.advise(below, actor, Places.path(below) + ": @" + annotation.simpleName() + " of " + Members.path(above)
-                + " has no effect, because a method that overrides does not inherit it; repeat it " + where);
+    private static String source(Element marked, ClassName annotation) {
+        return PlainModel.annotations(marked, annotation.simpleName()).replace(annotation.packageName() + ".", "");
+    }
+
+    private void report(Element below, Element above, ClassName annotation, TypeElement actor, String why,
+            String where) {
+        findings.refuse(below, actor, Places.path(below) + ": @" + annotation.simpleName() + " of " + Places.path(above)
+                + " has no effect, because " + why + "; write " + source(above, annotation) + where);
     }
 }

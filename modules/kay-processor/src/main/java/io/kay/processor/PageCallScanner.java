@@ -17,21 +17,15 @@ final class PageCallScanner extends TreePathScanner<@Nullable Void, @Nullable Vo
 
     private static final Set<String> OWNERS = Set.of("io.kay.World", "io.kay.NamedTimer", "io.kay.Reply");
     private static final Set<String> KEYS = Set.of("io.kay.KeyAddress", "io.kay.KeyedSpawning");
-    /** Programs with these calls must still compile. By name, number of parameters and kind of key. */
-    private static final Set<String> RELEASED = Set.of("send 2 io.kay.KeyAddress", "send 2 io.kay.KeyedSpawning",
-            "ask 2 io.kay.KeyAddress", "findOrSpawn 1 io.kay.KeyedSpawning", "trySpawn 1 io.kay.KeyedSpawning");
 
     private final Trees trees;
     private final Mirrors mirrors;
-    private final BiConsumer<TreePath, String> warn;
     private final BiConsumer<TreePath, String> refuse;
     private boolean inPage;
 
-    PageCallScanner(Trees trees, Mirrors mirrors, BiConsumer<TreePath, String> warn,
-            BiConsumer<TreePath, String> refuse) {
+    PageCallScanner(Trees trees, Mirrors mirrors, BiConsumer<TreePath, String> refuse) {
         this.trees = trees;
         this.mirrors = mirrors;
-        this.warn = warn;
         this.refuse = refuse;
     }
 
@@ -49,19 +43,16 @@ final class PageCallScanner extends TreePathScanner<@Nullable Void, @Nullable Vo
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         if (inPage && trees.getElement(getCurrentPath()) instanceof ExecutableElement method
-                && OWNERS.contains(String.valueOf(method.getEnclosingElement()))) {
-            method.getParameters()
-                    .stream()
-                    .map(parameter -> mirrors.types().erasure(parameter.asType()).toString())
-                    .filter(KEYS::contains)
-                    .forEach(key -> report(method, key));
+                && OWNERS.contains(String.valueOf(method.getEnclosingElement())) && takesKey(method)) {
+            refuse.accept(getCurrentPath(), method.getSimpleName() + " by key does not work in a page's Java actors;"
+                    + " ask an actor of the server for the id, and use that");
         }
         return super.visitMethodInvocation(call, null);
     }
 
-    private void report(ExecutableElement method, String key) {
-        boolean released = RELEASED.contains(method.getSimpleName() + " " + method.getParameters().size() + " " + key);
-        (released ? warn : refuse).accept(getCurrentPath(), method.getSimpleName() + " by key does not work in a"
-                + " page's Java actors; ask an actor of the server for the id, and use that");
+    private boolean takesKey(ExecutableElement method) {
+        return method.getParameters()
+                .stream()
+                .anyMatch(parameter -> KEYS.contains(mirrors.types().erasure(parameter.asType()).toString()));
     }
 }

@@ -1,9 +1,11 @@
 package io.kay.processor;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +29,7 @@ import com.palantir.javapoet.ClassName;
 import io.kay.processor.ValueUses.Role;
 
 /**
- * Warns of each annotation of kay that stands where nothing reads it. It runs once, when all classes of a compilation
+ * Refuses each annotation of kay that stands where nothing reads it. It runs once, when all classes of a compilation
  * are known and none has an error. {@code AnnotationPlacesTests} has the table of all annotations and places.
  */
 final class PlacementCheck {
@@ -41,12 +43,13 @@ final class PlacementCheck {
     private final Mirrors mirrors;
     private final Findings findings;
     private final Places places;
-    /**
-     * For the supertypes and the values of this compilation's actor types, one such type. Its start logs the warning.
-     */
-    private final Map<TypeElement, TypeElement> users = new HashMap<>();
+    /** For the supertypes and values of this compilation's actor types, one such type. */
+    private final Map<TypeElement, TypeElement> users = new LinkedHashMap<>();
+    private final Set<TypeElement> compiled = new HashSet<>();
     private final Set<TypeElement> inherited = new HashSet<>();
     private final Map<TypeElement, Set<Role>> roles = new HashMap<>();
+    /** The values in the state of classes with accessors. */
+    private final Set<TypeElement> behindAccessors = new HashSet<>();
 
     PlacementCheck(Mirrors mirrors, Findings findings) {
         this.mirrors = mirrors;
@@ -54,10 +57,14 @@ final class PlacementCheck {
         this.places = new Places(mirrors);
     }
 
-    /** Looks at all classes that the user has written. */
+    /** Looks at all classes that the user has written, and at those of libraries that their actor types use. */
     void check(List<TypeElement> types) {
+        compiled.addAll(types);
         types.stream().filter(type -> mirrors.has(type, Names.ACTOR_TYPE)).forEach(this::checkActor);
-        for (TypeElement type : types) {
+        Stream<TypeElement> ofLibraries = users.keySet()
+                .stream()
+                .filter(type -> !ValueClasses.isForeign(type) && (isActor(type) || !isAbstract(type)));
+        for (TypeElement type : Stream.concat(types.stream(), ofLibraries).distinct().toList()) {
             TypeElement user = users.getOrDefault(type, type);
             new ConverterCheck(mirrors, findings).checkNamed(type, user);
             Stream.concat(Stream.of(type), members(type)).forEach(element -> checkAnnotations(element, type, user));
@@ -69,31 +76,21 @@ final class PlacementCheck {
             inherited.add(above);
             users.putIfAbsent(above, actor);
         }
-        List<ValueUses.Use> uses = ValueUses.of(mirrors, actor);
-        for (ValueUses.Use use : uses) {
+        ValueUses uses = ValueUses.of(mirrors, actor);
+        for (ValueUses.Use use : uses.all()) {
             if (!ValueClasses.isForeign(mirrors.element(use.type()))) {
                 for (TypeElement value : mirrors.hierarchy(mirrors.element(use.type()))) {
                     roles.computeIfAbsent(value, _ -> EnumSet.noneOf(Role.class)).add(use.role());
                     users.putIfAbsent(value, actor);
                 }
-                checkPacked(actor, use);
+                if (use.role() == Role.STATE && !mirrors.isPlain(actor)) {
+                    behindAccessors.add(mirrors.element(use.type()));
+                }
             }
         }
         new ConverterCheck(mirrors, findings).checkUses(actor, uses);
         new OverrideCheck(mirrors, findings).check(actor);
         new ConstraintCheck(mirrors, findings).checkMessages(actor);
-    }
-
-    private void checkPacked(TypeElement actor, ValueUses.Use use) {
-        if (use.role() == Role.PACKED) {
-            new ValueClasses(mirrors).fields(mirrors.element(use.type()))
-                    .stream()
-                    .filter(field -> mirrors.has(field, Names.MAX_LENGTH) && !Findings.isWaived(field))
-                    .forEach(field -> findings.advise(use.member(), actor, Members.path(use.member()) + ": @MaxLength of "
-                            + Members.path(field) + " has no effect here, because an array, a nested collection or a"
-                            + " recursive value is stored whole; keep the values directly in a List, Set or Map"
-                            + " field, or check the length in the handler"));
-        }
     }
 
     /** The annotations of a record's component show on its field, or else on its accessor. */
@@ -117,8 +114,18 @@ final class PlacementCheck {
                 .distinct()
                 .filter(annotation -> !isCopy(element, owner, ClassName.get(annotation)))
                 .forEach(annotation -> whyNot(annotation.getSimpleName().toString(), element, owner)
-                        .ifPresent(why -> findings.advise(element, user, Places.path(element) + ": @"
-                                + annotation.getSimpleName() + " has no effect, because " + why)));
+                        .ifPresent(why -> findings.forbid(element, user, Places.path(element) + ": @"
+                                + annotation.getSimpleName() + " has no effect, because " + why + hint(why, owner))));
+    }
+
+    /** This compilation cannot see whether an actor type of another one extends a class. */
+    private String hint(String why, TypeElement owner) {
+        boolean mayBeBase = owner.getKind() == ElementKind.CLASS && !owner.getModifiers().contains(Modifier.FINAL)
+                && !mayBeActor(owner) && !isService(owner) && !roles.containsKey(owner);
+        return mayBeBase && why.matches(".*(actor type|handler).*")
+                ? ". If " + Names.display(owner) + " is meant as an actor type, write @ActorType on it; if as a"
+                        + " superclass of one, declare it abstract"
+                : "";
     }
 
     private Optional<? extends Element> componentNamed(Element element, TypeElement owner) {
@@ -150,7 +157,8 @@ final class PlacementCheck {
         return switch (annotation) {
             case "Key" -> unless(isState(at, owner) || mirrors.isRecord(owner), STATE);
             case "GeneratedKey", "Index", "OrderedIndex", "Unique" -> unless(isState(at, owner), STATE);
-            case "ShardKey" -> unless(hasRole(owner, Role.KEY) || (!roles.containsKey(owner) && !isMessage(owner)),
+            case "ShardKey" -> unless(
+                    hasRole(owner, Role.KEY) || (!isMessage(owner) && (!roles.containsKey(owner) || isShared(owner))),
                     "a part of a key; move it to a component of the record that is the type of the @Key");
             case "MaxLength" -> whyNoBound(at, owner);
             case "Hidden" -> unless(
@@ -220,12 +228,26 @@ final class PlacementCheck {
                         .orElse(declared)
                 : declared;
         boolean isOnlyGiven = isPart(at, owner) && (mirrors.has(owner, Names.REFUSAL) ? !roles.containsKey(owner)
-                : EnumSet.of(Role.RESULT).equals(roles.get(owner)));
+                : EnumSet.of(Role.RESULT).equals(roles.get(owner)) && !isShared(owner));
+        boolean hasLength = mirrors.is(type, ClassName.get(String.class)) || type.getKind() == TypeKind.ARRAY
+                || (type.getKind() == TypeKind.DECLARED && Stream.of(Collection.class, Map.class)
+                        .anyMatch(container -> mirrors.as(type, ClassName.get(container)).isPresent()));
         return unless(isArgument(at, owner) || (isPart(at, owner) && !isOnlyGiven),
                 "what kay stores or a handler takes; move it to a field of the state or a handler's parameter")
-                .or(() -> unless(mirrors.is(type, ClassName.get(String.class)),
-                        "a String here, and not for " + mirrors.display(declared)
-                                + "; check the size in the handler, or use @Size of Bean Validation on its parameter"));
+                .or(() -> unless(hasLength, "a String, a collection, a map or an array, and not for "
+                        + mirrors.display(declared) + "; remove it"))
+                .or(() -> unless(!behindAccessors.contains(owner) || !mirrors.display(type).equals("byte[]"),
+                        "no byte[] in the state of a class with accessors; check the length in the handler"));
+    }
+
+    /** Whether an actor type of another compilation may well use a value in another way than those of this one. */
+    private boolean isShared(TypeElement value) {
+        return !compiled.contains(value)
+                || (value.getModifiers().contains(Modifier.PUBLIC) && !value.getNestingKind().isNested());
+    }
+
+    private static boolean isAbstract(TypeElement type) {
+        return type.getModifiers().contains(Modifier.ABSTRACT);
     }
 
     private Optional<String> whyNotFromBrowser(Element at, TypeElement owner) {
@@ -273,7 +295,7 @@ final class PlacementCheck {
                 && MessageDeclaration.of(type, mirrors).isEmpty()
                 && (type.getKind() == ElementKind.INTERFACE || (type.getKind() == ElementKind.CLASS
                         && !type.getModifiers().contains(Modifier.FINAL)
-                        && (type.getModifiers().contains(Modifier.ABSTRACT)
+                        && (isAbstract(type)
                                 || hasMember(type, Names.KEY, Names.SPAWN, Names.RECEIVE, Names.ON_ALARM)))));
     }
 

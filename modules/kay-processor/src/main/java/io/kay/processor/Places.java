@@ -40,10 +40,11 @@ record Places(Mirrors mirrors) {
         return !mirrors.has(type, Names.ACTOR_TYPE) && isMarked(type, "org.springframework.stereotype.Component");
     }
 
-    /** Whether a method, a method that it may override, or one of their classes has Spring's {@code @Transactional}. */
+    /** Whether a method, a method that it may override, or one of their classes has a {@code @Transactional}. */
     boolean isTransactional(ExecutableElement method) {
         return Stream.<Element>concat(mirrors.hierarchy(Members.declaring(method)).stream(), namesakes(method))
-                .anyMatch(each -> isMarked(each, "org.springframework.transaction.annotation.Transactional"));
+                .anyMatch(each -> isMarked(each, "org.springframework.transaction.annotation.Transactional")
+                        || isMarked(each, "jakarta.transaction.Transactional"));
     }
 
     /** Whether Spring's web frameworks may resolve the arguments of a method. */

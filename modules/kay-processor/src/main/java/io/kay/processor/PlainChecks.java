@@ -52,6 +52,7 @@ final class PlainChecks {
         new CollectionClassCheck(mirrors, source, parts, findings).check();
         new ChangedParameterCheck(source, parts, findings).check();
         MigrationParameterCheck.check(mirrors, source, type, findings);
+        new HiddenFlowScanner(trees, mirrors, parts, findings).scan(type, null);
         new SharedObjectCheck(mirrors, source, parts, findings).check(type);
         new ReferenceCheck(mirrors, source, parts, findings).check(type);
         new RepeatedHandlerCheck(mirrors, source, parts, asynchronous, findings, warnsOfUnrepeatable).check(type);

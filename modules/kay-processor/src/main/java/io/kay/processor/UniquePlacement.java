@@ -56,7 +56,7 @@ final class UniquePlacement {
                             + " @UniqueTogether(fields = {\"row\", \"number\"}) on the class");
                 } else if (fields.isEmpty()) {
                     checkState(marked, marked, path);
-                    warnOfFirstValue(marked, path);
+                    checkFirstValue(marked, path);
                 } else if (mirrors.has(type, Names.ACTOR_TYPE)) {
                     fields.forEach(field -> checkNamed(type, field));
                 }
@@ -109,11 +109,11 @@ final class UniquePlacement {
     }
 
     /** Zero is seldom a meant value, but the first constant of an enum is one like any other. */
-    private void warnOfFirstValue(Element member, String path) {
+    private void checkFirstValue(Element member, String path) {
         if (typeOf(member) instanceof DeclaredType type && type.asElement().getKind() == ElementKind.ENUM
                 && !Nullness.isMarked(member, type)) {
-            findings.advise(member, member, path + ": each instance begins with the first constant, so @Unique exempts"
-                    + " it; mark the field @Nullable");
+            findings.refuse(member, member, path + ": @Unique exempts the first constant, so any number of instances"
+                    + " could have it; declare it as @Nullable " + mirrors.display(type));
         }
     }
 

@@ -1,7 +1,6 @@
 package io.kay.processor;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,8 +30,6 @@ final class ValueUses {
 
     enum Role {
         KEY, STATE,
-        /** In state, but as a part of something that is stored whole, such as an array. */
-        PACKED,
         /** In a call or a message. */
         ARGUMENT,
         /** In an answer or an event. */
@@ -50,10 +47,6 @@ final class ValueUses {
     /** The users name the converters. They are the classes around a value, the innermost first. */
     private record Context(Role role, Element member, List<Element> users, boolean isStoredForm) {
 
-        Context packed() {
-            return role == Role.STATE ? new Context(Role.PACKED, member, users, isStoredForm) : this;
-        }
-
         Context inside(TypeElement user) {
             return new Context(role, member, Stream.concat(Stream.<Element>of(user), users.stream()).toList(),
                     isStoredForm);
@@ -62,6 +55,7 @@ final class ValueUses {
 
     private final Mirrors mirrors;
     private final List<Use> uses = new ArrayList<>();
+    private final Set<TypeElement> called = new HashSet<>();
     private final Set<List<Object>> seen = new HashSet<>();
     private final Map<Element, List<Converters.Converter>> named = new HashMap<>();
 
@@ -69,10 +63,19 @@ final class ValueUses {
         this.mirrors = mirrors;
     }
 
-    static List<Use> of(Mirrors mirrors, TypeElement actor) {
+    static ValueUses of(Mirrors mirrors, TypeElement actor) {
         ValueUses found = new ValueUses(mirrors);
         found.addActor(actor);
-        return found.uses;
+        return found;
+    }
+
+    List<Use> all() {
+        return uses;
+    }
+
+    /** Whether a converter replaces any of the values. */
+    boolean calls(TypeElement converter) {
+        return called.contains(converter);
     }
 
     private void addActor(TypeElement actor) {
@@ -80,7 +83,7 @@ final class ValueUses {
         Optional<Element> key = members.key();
         Stream.<Element>concat(mirrors.variableFields(actor).stream(),
                 members.abstractMethods().stream().filter(Members::isGetter))
-                .forEach(state -> addState(members.valueType(state),
+                .forEach(state -> add(members.valueType(state),
                         new Context(key.equals(Optional.of(state)) ? Role.KEY : Role.STATE, state,
                                 List.of(mirrors.isPlain(actor) ? actor : state), false)));
         Places places = new Places(mirrors);
@@ -114,21 +117,9 @@ final class ValueUses {
         }
     }
 
-    /** The elements of a field's own list, set or map are stored one by one. */
-    private void addState(TypeMirror type, Context context) {
-        if (type.getKind() == TypeKind.DECLARED && converterOf((DeclaredType) type, context).isEmpty() && Stream
-                .of(List.class, Set.class, Collection.class, Map.class)
-                .anyMatch(view -> mirrors.is(type, ClassName.get(view)))) {
-            uses.add(new Use((DeclaredType) type, context.role, context.member, false));
-            ((DeclaredType) type).getTypeArguments().forEach(element -> add(element, context));
-        } else {
-            add(type, context);
-        }
-    }
-
     private void add(TypeMirror type, Context context) {
         if (type instanceof ArrayType array) {
-            add(array.getComponentType(), context.packed());
+            add(array.getComponentType(), context);
         }
         if (type.getKind() != TypeKind.DECLARED || mirrors.is(type, EXTERNAL)) {
             return;
@@ -138,6 +129,7 @@ final class ValueUses {
         boolean isOwn = ConverterCheck.isStoredByKay(mirrors, type);
         Optional<Converters.Converter> converter = isOwn ? Optional.empty() : converterOf(declared, context);
         if (converter.isPresent()) {
+            called.add(converter.get().element());
             if (seen.add(List.of(converter.get().element(), context.role))) {
                 add(converter.get().stored(), new Context(context.role, context.member, context.users, true));
             }
@@ -152,10 +144,9 @@ final class ValueUses {
                     .forEach(key -> add(key instanceof ExecutableElement getter ? getter.getReturnType() : key.asType(),
                             new Context(Role.KEY, context.member, List.of(), false)));
         } else if (!isOwn && ValueClasses.isForeign(element)) {
-            boolean isFlat = mirrors.is(type, Names.OPTIONAL) || GrowingKind.of(ClassName.get(element)).isPresent();
-            declared.getTypeArguments().forEach(argument -> add(argument, isFlat ? context : context.packed()));
+            declared.getTypeArguments().forEach(argument -> add(argument, context));
         } else if (!isOwn && element.getKind() != ElementKind.ENUM) {
-            addFields(declared, context.users.contains(element) ? context.packed() : context);
+            addFields(declared, context);
         }
     }
 

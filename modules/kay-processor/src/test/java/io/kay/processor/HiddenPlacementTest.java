@@ -78,10 +78,33 @@ class HiddenPlacementTest extends RefusalTest {
                 """);
 
         String advice = ", which is @Hidden, but queues, watches and panics show the message; annotate ";
+        String end = " with @Hidden too. If you mean it, write @SuppressWarnings(\"kay\") on Car.set";
         assertThat(outcome.all()).containsExactly(
-                "WARNING 11: Car.Set.hash goes into Car.hash" + advice + "Car.Set.hash with @Hidden too",
-                "WARNING 12: Car.Set.hash goes into Car.former" + advice + "Car.Set.hash with @Hidden too",
-                "WARNING 13: Car.Code.digits goes into Car.Lock.pin" + advice + "Car.Code.digits with @Hidden too");
+                "ERROR 11: Car.Set.hash goes into Car.hash" + advice + "Car.Set.hash" + end,
+                "ERROR 12: Car.Set.hash goes into Car.former" + advice + "Car.Set.hash" + end,
+                "ERROR 13: Car.Code.digits goes into Car.Lock.pin" + advice + "Car.Code.digits" + end);
+    }
+
+    @Test
+    void aShownParameterThatIsInheritedCopiedOrTidied() {
+        CommentedFindings.assertAsCommented(compiler(), """
+                abstract class Base {
+                    @Hidden private String pin = "";
+                    public void set(String next) { pin = next; }                       // ERROR Base.set(next) goes
+                }
+                @ActorType class Car extends Base {
+                    @Hidden private String code = "";
+                    @Hidden private List<String> codes;
+                    public void a(String text) { code = (text.strip()); }              // ERROR Car.a(text) goes
+                    public void b(String text) { var own = text; code = own; }         // ERROR Car.b(text) goes
+                    public void c(String text) { code = text.isEmpty() ? "" : text; }  // ERROR Car.c(text) goes
+                    public void d(List<String> all) { codes = new ArrayList<>(all); }  // ERROR Car.d(all) goes
+                    public void e(String text) { code = Objects.requireNonNull(text); } // ERROR Car.e(text) goes
+                    public void f(int size) { codes = new ArrayList<>(size); }
+                    public void g(@Hidden String text) { code = text.strip(); }
+                    public void h(@SuppressWarnings("kay") String known) { code = known; }
+                }
+                """);
     }
 
     @Test
@@ -108,7 +131,7 @@ class HiddenPlacementTest extends RefusalTest {
                 }
                 """);
 
-        assertThat(outcome.all()).map(line -> line.replaceAll("WARNING \\d+: |, which.*", ""))
+        assertThat(outcome.all()).map(line -> line.replaceAll("ERROR \\d+: |, which.*", ""))
                 .containsExactly("Car.fit(text) goes into Car.Lock.pin", "Car.Lock.brand goes into Car.Lock.pin",
                         "Car.Lock.brand goes into Car.code");
     }

@@ -29,15 +29,15 @@ class PageCallScannerTest {
     @TempDir Path temp;
 
     @Test
-    void aCallByKeyInAPageIsAnErrorOrIfItWasReleasedAWarning() {
+    void aCallByKeyInAPageIsAnError() {
         Compiler.Outcome outcome = new Compiler(temp).compile(Map.of("p/Car.java", SOURCE.formatted("@InBrowser")));
 
-        assertThat(outcome.errors()).containsExactly("6: sendAfter" + ADVICE, "7: sendEvery" + ADVICE);
-        assertThat(outcome.all()).anyMatch(text -> text.contains("send" + ADVICE));
+        assertThat(outcome.errors()).containsExactly("6: sendAfter" + ADVICE, "7: sendEvery" + ADVICE,
+                "9: send" + ADVICE);
     }
 
     @Test
-    void onAServerItIsNeither() {
+    void onAServerItIsNone() {
         assertThat(new Compiler(temp).compile(Map.of("p/Car.java", SOURCE.formatted(""))).all()).isEmpty();
     }
 }

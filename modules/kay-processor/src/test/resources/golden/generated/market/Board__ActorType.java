@@ -39,6 +39,7 @@ import org.jspecify.annotations.NullUnmarked;
 @GeneratedVersion(9)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Board", role = CompiledAgainst.Role.ACTOR, declarations = {
+            "@ActorTrait Listed",
             "@ActorType Board",
             "@FromBrowser(authority=ROLE_READER) Board",
             "@Receive Optional<BigDecimal> Board.goods(Board.Goods)",
@@ -57,7 +58,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
     public Board__ActorType() {
         super(Board.class, "Board", 0, rowLayout(),
-                List.of(),
+                List.of(Listed.class),
                 List.of(
                 Board__Codecs.Watch__Codec.INSTANCE,
                 Board__Codecs.Post__Codec.INSTANCE,

@@ -20,8 +20,7 @@ import io.kay.annotation.Receive;
 /** Pages in browsers post to it and watch it. */
 @ActorType
 @FromBrowser(authority = "ROLE_READER")
-@SuppressWarnings("kay") // it has no trait for that authority, which is here to show in its definition
-abstract class Board implements Actor<Board> {
+abstract class Board implements Actor<Board>, Listed {
 
     abstract IdList<Watcher> watchers();
 

@@ -1,6 +1,7 @@
 package io.kay.plain;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -110,6 +111,9 @@ public abstract class OpenTransaction extends Caller {
     public abstract @Nullable Listener listener();
 
     public abstract void listen(Listener listener);
+
+    /** The time of its system. */
+    public abstract Instant now();
 
     /** The warnings of its system. */
     public abstract PlaceWarnings warnings();

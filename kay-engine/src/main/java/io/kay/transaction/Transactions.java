@@ -38,8 +38,8 @@ import io.kay.api.Internal;
  * repetition must have equal arguments; a {@code Principal} is compared by its name. The answer must have a type that
  * kay can store.
  *
- * <p>If you rename or move such a method or its class, give the old name in {@link io.kay.annotation.Formerly}, or kay
- * forgets the ids. Each request is then stored under all names, so that the old version knows it too. Remove the
+ * <p>If you rename or move such a method or its class, give the old name in {@link io.kay.annotation.Formerly}, or the
+ * start is refused. Each request is then stored under all names, so that the old version knows it too. Remove the
  * annotation when {@code keep} has passed since the old version last ran. The names of parameters do not count.
  *
  * <p>Requests are instances of the built-in type {@code KayRequest}. kay adds that type if it finds a request id in the

@@ -75,10 +75,17 @@ class TransactionalSetUpsTests {
         Object pay(@RequestId String request) { return request; }
     }
 
+    static class OfAnotherManager {
+
+        @Transactional("sql")
+        void pay(@RequestId String request) {}
+    }
+
     @Test
     void aMethodThatCannotWorkRefusesTheStart() {
         Map.of(Reactive.class, "Mono.fromCallable", Isolated.class, "READ_COMMITTED", Static.class, "no proxy",
-                Reading.class, "remove readOnly", Vague.class, "cannot be kept")
+                Reading.class, "remove readOnly", Vague.class, "cannot be kept", OfAnotherManager.class,
+                "would have no effect")
                 .forEach((bean, text) -> runner.withBean(bean)
                         .run(context -> assertThat(context).getFailure()
                                 .hasMessageContainingAll(bean.getName() + ".pay", text)));

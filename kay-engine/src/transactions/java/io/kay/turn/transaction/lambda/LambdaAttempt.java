@@ -1,6 +1,7 @@
 package io.kay.turn.transaction.lambda;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -147,6 +148,11 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
                     isReadOnly() && system.ingress.gate().usesLease());
         }
         return reads;
+    }
+
+    @Override
+    public Instant now() {
+        return time.now();
     }
 
     @Override

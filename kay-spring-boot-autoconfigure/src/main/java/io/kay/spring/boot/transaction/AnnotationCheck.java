@@ -11,6 +11,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.Transactional;
@@ -19,8 +20,9 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
+import io.kay.annotation.ActorType;
 
-/** Refuses the start if a {@code @Transactional("kay")} cannot work, and warns of annotations that have no effect. */
+/** Refuses the start if a {@code @Transactional("kay")} or a {@code @RequestId} of a bean cannot work. */
 record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton {
 
     private static final Log logger = LogFactory.getLog(AnnotationCheck.class);
@@ -39,12 +41,14 @@ record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartIn
                         throw TransactionalMethod.refusal(name, "is private or static, so no proxy sees its calls."
                                 + " Annotate the method that other beans call, or use the bean Transactions");
                     }
+                    requireNoRequestId(name, method, type, "Move it to the method that other beans call");
                     continue;
                 }
                 TransactionalMethod kays = TransactionalMethod.of(method, type, attributes, beans).orElse(null);
                 if (kays != null) {
                     warn(kays, method);
                 } else {
+                    requireNoRequestId(name, method, type, "Write @Transactional(\"kay\") on the method");
                     TransactionAttribute other = attributes.getTransactionAttribute(method, type);
                     warn(name, method, !hasOtherManager && other != null && !other.isReadOnly() && holdsActors(type));
                 }
@@ -52,13 +56,17 @@ record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartIn
         }
     }
 
-    private static void warn(TransactionalMethod kays, Method method) {
-        TransactionalMethod.Request request = kays.request();
-        if (request != null) {
-            request.former()
-                    .ignored()
-                    .forEach(why -> logger.warn("A @Formerly of " + kays.name() + " has no effect, as " + why));
+    /** A bean may be declared by an interface, whose class has the transaction, or be a reference to an actor. */
+    private static void requireNoRequestId(String name, Method method, Class<?> type, String wayOut) {
+        if (!BeanClasses.requestIds(method).isEmpty() && !Modifier.isAbstract(type.getModifiers())
+                && !MergedAnnotations.from(type, SearchStrategy.SUPERCLASS).isPresent(ActorType.class)) {
+            throw new IllegalStateException("The @RequestId of " + name + " would have no effect without a transaction"
+                    + " of kay, so a repeated request would run again. " + wayOut + ". If the method only passes the id"
+                    + " on to a handler, remove the annotation");
         }
+    }
+
+    private static void warn(TransactionalMethod kays, Method method) {
         for (Class<?> parameter : method.getParameterTypes()) {
             if (KayTransactionManager.needsTransaction(kays.attribute()) && (Inputs.usedUpAs(parameter) != null
                     || parameter.getName().matches("jakarta\\.servlet\\..*(Request|Response)"))) {
@@ -69,10 +77,7 @@ record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartIn
     }
 
     private static void warn(String name, Method method, boolean seemsToCoverActors) {
-        if (!BeanClasses.requestIds(method).isEmpty()) {
-            logger.warn(
-                    "The @RequestId of " + name + " has no effect; annotate the method with @Transactional(\"kay\")");
-        } else if (seemsToCoverActors && !MergedAnnotations.from(method).isPresent("io.kay.events.KayListener")) {
+        if (seemsToCoverActors && !MergedAnnotations.from(method).isPresent("io.kay.events.KayListener")) {
             logger.warn("The @Transactional of " + name + " does not cover actors, with or without a DataSource. To"
                     + " make one transaction of its calls, write @Transactional(\"kay\")");
         }

@@ -18,45 +18,50 @@ import io.kay.annotation.Formerly;
 /**
  * The names under which earlier versions have stored the requests of a method, by the {@link Formerly} of that method and
  * of its class.
- *
- * @param names each a binary name of a class, a dot, and the name of a method
- * @param ignored a sentence for each name that does not count
  */
-record FormerOperations(List<String> names, List<String> ignored) {
+final class FormerOperations {
 
     private static final Pattern NAME =
             Pattern.compile("\\p{javaJavaIdentifierPart}+(\\.\\p{javaJavaIdentifierPart}+)*");
 
-    static FormerOperations of(Method method, Class<?> type, ConfigurableListableBeanFactory beans) {
-        List<String> ignored = new ArrayList<>();
-        List<String> classes = namesOf(type, ignored);
+    private FormerOperations() {}
+
+    /** Returns each as the binary name of a class, a dot, and the name of a method. Throws if one has no effect. */
+    static List<String> of(Method method, Class<?> type, ConfigurableListableBeanFactory beans) {
+        String present = ClassUtils.getQualifiedMethodName(method, type);
+        List<String> classes = namesOf(type, present);
         Set<String> names = new LinkedHashSet<>();
         classes.forEach(owner -> names.add(owner + "." + method.getName()));
-        for (String written : written(method, ignored)) {
+        for (String written : written(method, present)) {
             int dot = written.lastIndexOf('.');
             (dot < 0 ? classes : resolve(written.substring(0, dot), type))
                     .forEach(owner -> names.add(owner + "." + written.substring(dot + 1)));
         }
-        names.remove(ClassUtils.getQualifiedMethodName(method, type));
+        names.remove(present);
         for (String used : names.isEmpty() ? List.<String>of() : inUse(beans)) {
-            if (names.remove(used)) {
-                ignored.add(used + " still exists, and keeps its own request ids. Remove or rename it");
+            if (names.contains(used)) {
+                throw withoutEffect(present, used + " still exists, and keeps its own request ids. Remove that method, or"
+                        + " let @Formerly name only the methods that are gone");
             }
         }
-        return new FormerOperations(List.copyOf(names), List.copyOf(ignored));
+        return List.copyOf(names);
+    }
+
+    private static IllegalStateException withoutEffect(String present, String reason) {
+        return new IllegalStateException("A @Formerly of " + present + " would have no effect, as " + reason);
     }
 
     /** The present name and the former ones. A nested class is renamed with the class around it. */
-    private static List<String> namesOf(Class<?> type, List<String> ignored) {
+    private static List<String> namesOf(Class<?> type, String present) {
         List<String> names = new ArrayList<>(List.of(type.getName()));
-        written(type, ignored).forEach(written -> names.addAll(resolve(written, type)));
+        written(type, present).forEach(written -> names.addAll(resolve(written, type)));
         if (type.isMemberClass()) {
-            namesOf(type.getDeclaringClass(), ignored).forEach(outer -> names.add(outer + "$" + type.getSimpleName()));
+            namesOf(type.getDeclaringClass(), present).forEach(outer -> names.add(outer + "$" + type.getSimpleName()));
         }
         return names;
     }
 
-    private static List<String> written(AnnotatedElement element, List<String> ignored) {
+    private static List<String> written(AnnotatedElement element, String present) {
         Formerly formerly = element instanceof Method
                 ? AnnotatedElementUtils.findMergedAnnotation(element, Formerly.class)
                 : element.getDeclaredAnnotation(Formerly.class);
@@ -65,7 +70,8 @@ record FormerOperations(List<String> names, List<String> ignored) {
             if (NAME.matcher(name).matches()) {
                 names.add(name);
             } else {
-                ignored.add("\"" + name + "\" is no name. Write it like pay, Payments or com.example.Payments.pay");
+                throw withoutEffect(present,
+                        "\"" + name + "\" is no name. Write it like pay, Payments or com.example.Payments.pay");
             }
         }
         return names;

@@ -69,6 +69,12 @@ public final class KayTransactionAutoConfiguration {
     }
 
     @Bean
+    RequestNames kayRequestNames(@Qualifier(BeanClasses.QUALIFIER) KayTransactionManager manager,
+            ConfigurableListableBeanFactory beans, Environment environment) {
+        return new RequestNames(manager::transactions, beans, environment);
+    }
+
+    @Bean
     ForeignTransactions kayForeignTransactions() {
         return new ForeignTransactions();
     }

@@ -35,6 +35,10 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
         this.transactions = SingletonSupplier.of(() -> (SystemTransactions) Transactions.of(system.get()));
     }
 
+    SystemTransactions transactions() {
+        return transactions.get();
+    }
+
     /** Rolls back a transaction whose caller gets a result all the same. */
     private static final class Undo extends RuntimeException {
 

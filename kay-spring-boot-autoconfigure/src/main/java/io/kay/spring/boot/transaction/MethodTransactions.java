@@ -61,6 +61,7 @@ final class MethodTransactions extends TransactionInterceptor {
     private final MethodInterceptor others;
     private final ConfigurableListableBeanFactory beans;
     private final Supplier<KayTransactionManager> manager;
+    private final Supplier<RequestNames> requestNames;
     private final Map<MethodClassKey, Optional<TransactionalMethod>> methods = new ConcurrentHashMap<>();
 
     MethodTransactions(TransactionAttributeSource attributes, MethodInterceptor others, ApplicationContext context) {
@@ -68,6 +69,7 @@ final class MethodTransactions extends TransactionInterceptor {
         this.others = others;
         this.beans = ((ConfigurableApplicationContext) context).getBeanFactory();
         this.manager = SingletonSupplier.of(() -> context.getBean(BeanClasses.MANAGER, KayTransactionManager.class));
+        this.requestNames = SingletonSupplier.of(() -> context.getBean(RequestNames.class));
         setTransactionAttributeSource(attributes);
         setApplicationEventPublisher(event -> {
             OpenTransaction open = OpenTransaction.current();
@@ -96,7 +98,7 @@ final class MethodTransactions extends TransactionInterceptor {
         return manager.get()
                 .run(method.attribute(), method.name(),
                         () -> Inputs.ofMethod(method.name(), called, type, invocation.getArguments()),
-                        scope -> method.once(invocation.getArguments(),
+                        scope -> method.once(invocation.getArguments(), requestNames.get(),
                                 () -> proceed((ProxyMethodInvocation) invocation, scope)));
     }
 

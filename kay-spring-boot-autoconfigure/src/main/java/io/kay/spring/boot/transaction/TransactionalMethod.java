@@ -41,8 +41,9 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
 
     private static final Set<Class<?>> ID_TYPES = Set.of(String.class, UUID.class, long.class, Long.class);
 
+    /** @param names the present name of the method, and then its former ones */
     record Request(int parameter, Duration keep, ValueType answer, List<Optional<Backfill>> backfills,
-            FormerOperations former) {}
+            List<String> names) {}
 
     /** Is empty for a method of another manager or of none, and throws for one that cannot work. */
     static Optional<TransactionalMethod> of(Method called, Class<?> type, TransactionAttributeSource attributes,
@@ -74,7 +75,7 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
     }
 
     private static Request request(String name, Method method, Class<?> type, MethodParameter id,
-            FormerOperations former) {
+            List<String> former) {
         for (Class<?> parameter : method.getParameterTypes()) {
             if (!Principal.class.isAssignableFrom(parameter)
                     && parameter.getName()
@@ -93,7 +94,7 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
                 Stream.of(method.getParameters())
                         .map(parameter -> Optional.ofNullable(parameter.getAnnotation(Backfill.class)))
                         .toList(),
-                former);
+                Stream.concat(Stream.of(name), former.stream()).toList());
     }
 
     static IllegalStateException refusal(String name, String problem) {
@@ -102,7 +103,7 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
 
     /** Runs the method within its transaction, unless its request is known. */
     @Nullable
-    Object once(@Nullable Object[] arguments, Supplier<@Nullable Object> method) {
+    Object once(@Nullable Object[] arguments, RequestNames stored, Supplier<@Nullable Object> method) {
         if (request == null) {
             return method.get();
         }
@@ -115,8 +116,10 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
             }
         }
         Object id = arguments[request.parameter];
-        return Objects.requireNonNull(OpenTransaction.current())
-                .once(new LambdaRequest(name, request.former.names(), id == null ? "" : id, request.keep, content,
-                        request.answer), method);
+        LambdaRequest whole = new LambdaRequest(name, request.names.subList(1, request.names.size()),
+                id == null ? "" : id, request.keep, content, request.answer);
+        OpenTransaction open = Objects.requireNonNull(OpenTransaction.current());
+        stored.list(request.names, request.keep, open.now());
+        return open.once(whole, method);
     }
 }

@@ -20,8 +20,11 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
@@ -29,7 +32,6 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import reactor.core.publisher.Mono;
 
 import io.kay.ActorSystem;
-import io.kay.Actors;
 import io.kay.annotation.RequestId;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -95,14 +97,26 @@ class TransactionalSetUpsTests {
     static class Managed {
 
         @Transactional
-        void pay() {}
+        UUID pay(@RequestId String request) { return UUID.randomUUID(); }
     }
 
     @Test
-    void theSoleManagerDoesNotBecomeTheDefault() {
-        runner.withUserConfiguration(Managed.class)
-                .run(context -> assertThatThrownBy(context.getBean(Managed.class)::pay)
-                        .hasMessageContaining("never the default"));
+    void theSoleManagerIsTheDefaultAlsoUnderSpringsOwnAdvisor() {
+        runner.withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
+                .withPropertyValues("kay.ask.timeout=2m")
+                .withUserConfiguration(Managed.class)
+                .run(context -> {
+                    UUID first = context.getBean(Managed.class).pay("a");
+                    assertThat(context.getBean(Managed.class).pay("a")).isEqualTo(first);
+                });
+    }
+
+    @Test
+    void besideAnotherManagerAPlainAnnotationKeepsNoRequests() {
+        runner.withBean(PlatformTransactionManager.class, () -> new JdbcTransactionManager(new SimpleDriverDataSource()))
+                .withUserConfiguration(Managed.class)
+                .run(context -> assertThat(context).getFailure()
+                        .hasMessageContainingAll("Managed.pay would have no effect", "@Transactional(\"kay\")"));
     }
 
     @ContextConfiguration(classes = KayTransactionAutoConfiguration.class)
@@ -136,11 +150,6 @@ class TransactionalSetUpsTests {
 
     static class Doubtful {
 
-        private Actors<Account> accounts;
-
-        @Transactional
-        void pay() { accounts.of(UUID.randomUUID()).book(1); }
-
         @Transactional("kay")
         void upload(InputStream lines) {}
     }
@@ -149,8 +158,7 @@ class TransactionalSetUpsTests {
     @ExtendWith(OutputCaptureExtension.class)
     void theStartWarnsOfWhatMayNotWork(CapturedOutput log) {
         runner.withBean(Doubtful.class)
-                .run(_ -> assertThat(log).contains("Doubtful.pay does not cover actors",
-                        "Doubtful.upload runs again after a conflict, but its InputStream"));
+                .run(_ -> assertThat(log).contains("Doubtful.upload runs again after a conflict, but its InputStream"));
     }
 
     @ConfigurationProperties("payment")

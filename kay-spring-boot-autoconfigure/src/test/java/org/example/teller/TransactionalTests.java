@@ -410,10 +410,10 @@ class TransactionalTests {
     }
 
     @Test
-    void anUnqualifiedAnnotationIsNeverKaysAndSaysSo(CapturedOutput log) {
+    void anUnqualifiedAnnotationIsKaysOnlyWithoutADatabase(CapturedOutput log) {
         assertThatThrownBy(() -> teller.unqualified(this::refusedTransfer)).hasMessage("Too little");
 
-        assertThat(ann.balance()).isEqualTo(5);
+        assertThat(ann.balance()).isEqualTo(database ? 5 : 0);
         assertThat(log.getAll().contains("Account.book is not part of the transaction of org.example.teller.Teller"))
                 .isEqualTo(database);
         assertThat(List.of(injected.usual().isPresent(), injected.template().isPresent())).containsOnly(database);

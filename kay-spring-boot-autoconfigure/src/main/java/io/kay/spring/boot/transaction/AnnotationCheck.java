@@ -2,36 +2,23 @@ package io.kay.spring.boot.transaction;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.transaction.TransactionManager;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.util.ClassUtils;
 
-import io.kay.ActorSystem;
-import io.kay.Actors;
-import io.kay.annotation.ActorType;
-
-/** Refuses the start if a {@code @Transactional("kay")} or a {@code @RequestId} of a bean cannot work. */
+/** Refuses the start if a transactional method of kay or a {@code @RequestId} of a bean cannot work. */
 record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton {
 
     private static final Log logger = LogFactory.getLog(AnnotationCheck.class);
 
     @Override
     public void afterSingletonsInstantiated() {
-        var attributes = new AnnotationTransactionAttributeSource(false);
-        attributes.setEmbeddedValueResolver(beans::resolveEmbeddedValue);
-        boolean hasOtherManager = beans.getBeanNamesForType(TransactionManager.class, true, false).length > 1;
+        var attributes = KaysAttributes.ofAnnotations(beans);
         for (Class<?> type : BeanClasses.of(beans)) {
             for (Method method : BeanClasses.methods(type)) {
                 String name = ClassUtils.getQualifiedMethodName(method, type);
@@ -49,17 +36,15 @@ record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartIn
                     warn(kays, method);
                 } else {
                     requireNoRequestId(name, method, type, "Write @Transactional(\"kay\") on the method");
-                    TransactionAttribute other = attributes.getTransactionAttribute(method, type);
-                    warn(name, method, !hasOtherManager && other != null && !other.isReadOnly() && holdsActors(type));
                 }
             }
         }
     }
 
-    /** A bean may be declared by an interface, whose class has the transaction, or be a reference to an actor. */
+    /** A bean may be declared by an interface, whose class has the transaction. */
     private static void requireNoRequestId(String name, Method method, Class<?> type, String wayOut) {
         if (!BeanClasses.requestIds(method).isEmpty() && !Modifier.isAbstract(type.getModifiers())
-                && !MergedAnnotations.from(type, SearchStrategy.SUPERCLASS).isPresent(ActorType.class)) {
+                && BeanClasses.withRequestIds(type).anyMatch(method::equals)) {
             throw new IllegalStateException("The @RequestId of " + name + " would have no effect without a transaction"
                     + " of kay, so a repeated request would run again. " + wayOut + ". If the method only passes the id"
                     + " on to a handler, remove the annotation");
@@ -74,18 +59,5 @@ record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartIn
                         + " be read or written only once. Do that outside the transaction, and pass the values");
             }
         }
-    }
-
-    private static void warn(String name, Method method, boolean seemsToCoverActors) {
-        if (seemsToCoverActors && !MergedAnnotations.from(method).isPresent("io.kay.events.KayListener")) {
-            logger.warn("The @Transactional of " + name + " does not cover actors, with or without a DataSource. To"
-                    + " make one transaction of its calls, write @Transactional(\"kay\")");
-        }
-    }
-
-    private static boolean holdsActors(@Nullable Class<?> type) {
-        return type != null && (holdsActors(type.getSuperclass()) || Stream.of(type.getDeclaredFields())
-                .anyMatch(field -> field.getType() == Actors.class
-                        || ActorSystem.class.isAssignableFrom(field.getType())));
     }
 }

@@ -22,6 +22,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
+import io.kay.annotation.ActorType;
 import io.kay.annotation.RequestId;
 import io.kay.guard.ActorClasses;
 
@@ -87,11 +88,17 @@ public final class BeanClasses {
                 .toList();
     }
 
+    /** A bean may also be a reference to an actor, whose handlers keep their requests themselves. */
+    static Stream<Method> withRequestIds(Class<?> type) {
+        return methods(type).stream()
+                .filter(method -> !requestIds(method).isEmpty()
+                        && !MergedAnnotations.from(type, SearchStrategy.SUPERCLASS).isPresent(ActorType.class));
+    }
+
     /** Whether a bean gives a request id to a whole method or lambda. */
     public static boolean useRequestIds(ConfigurableListableBeanFactory beans) {
         return of(beans).stream()
-                .anyMatch(type -> namesRequest(type) || methods(type).stream()
-                        .anyMatch(method -> !requestIds(method).isEmpty() && isTransactionOfKay(method)));
+                .anyMatch(type -> namesRequest(type) || withRequestIds(type).findAny().isPresent());
     }
 
     private static boolean namesRequest(@Nullable Class<?> type) {

@@ -1,15 +1,14 @@
 package io.kay.spring.boot.transaction;
 
 import java.lang.reflect.Method;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.RestrictedTransactionalEventListenerFactory;
 import org.springframework.transaction.event.TransactionalApplicationListenerMethodAdapter;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -28,15 +27,15 @@ final class EventListeners extends RestrictedTransactionalEventListenerFactory i
     @Override
     public void setBeanFactory(BeanFactory factory) {
         var beans = (ConfigurableListableBeanFactory) factory;
-        var attributes = new AnnotationTransactionAttributeSource(false);
-        this.allAreKays = SingletonSupplier.of(() -> BeanClasses.of(beans)
+        var kays = KaysAttributes.ofAnnotations(beans);
+        this.allAreKays = SingletonSupplier
+                .of(() -> hasMethod(beans, kays::hasTransactionAttribute) && !hasMethod(beans, kays::isOfAnother));
+    }
+
+    private static boolean hasMethod(ConfigurableListableBeanFactory beans, BiPredicate<Method, Class<?>> wanted) {
+        return BeanClasses.of(beans)
                 .stream()
-                .flatMap(type -> BeanClasses.methods(type)
-                        .stream()
-                        .flatMap(method -> Stream.ofNullable(attributes.getTransactionAttribute(method, type))))
-                .map(MethodTransactions::isOfKay)
-                .reduce(Boolean::logicalAnd)
-                .orElse(false));
+                .anyMatch(type -> BeanClasses.methods(type).stream().anyMatch(method -> wanted.test(method, type)));
     }
 
     @Override

@@ -104,9 +104,6 @@ final class FormerOperations {
     }
 
     private static Stream<String> operationsOf(Class<?> type) {
-        return BeanClasses.methods(type)
-                .stream()
-                .filter(method -> !BeanClasses.requestIds(method).isEmpty() && BeanClasses.isTransactionOfKay(method))
-                .map(method -> ClassUtils.getQualifiedMethodName(method, type));
+        return BeanClasses.withRequestIds(type).map(method -> ClassUtils.getQualifiedMethodName(method, type));
     }
 }

@@ -1,7 +1,5 @@
 package io.kay.spring.boot.transaction;
 
-import java.util.Optional;
-
 import jakarta.persistence.EntityManagerFactory;
 import org.aopalliance.intercept.MethodInvocation;
 import org.hibernate.Session;
@@ -23,6 +21,7 @@ import org.springframework.cache.interceptor.BeanFactoryCacheOperationSourceAdvi
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -35,16 +34,14 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.AbstractTransactionManagementConfiguration;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
-import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 import io.kay.ActorSystem;
 import io.kay.engine.SystemTransactions;
 
 /**
- * Auto-configuration for {@code @Transactional("kay")}. It comes last, so that no other one takes kay's manager for the
+ * Auto-configuration for kay's {@code @Transactional} methods. It comes last, so that no other one takes kay's manager for the
  * application's.
  *
  * <p>The static beans are made before the post-processors are in place, and so take no parameters. To resolve one, Spring
@@ -139,12 +136,7 @@ public final class KayTransactionAutoConfiguration {
 
         @Override
         public void setApplicationContext(ApplicationContext context) {
-            var all = new AnnotationTransactionAttributeSource(false);
-            all.setEmbeddedValueResolver(context.getEnvironment()::resolvePlaceholders);
-            TransactionAttributeSource kays = (method, type) -> Optional
-                    .ofNullable(all.getTransactionAttribute(method, type))
-                    .filter(MethodTransactions::isOfKay)
-                    .orElse(null);
+            var kays = KaysAttributes.ofAnnotations(((ConfigurableApplicationContext) context).getBeanFactory());
             setTransactionAttributeSource(kays);
             setAdvice(new MethodTransactions(kays, MethodInvocation::proceed, context));
         }

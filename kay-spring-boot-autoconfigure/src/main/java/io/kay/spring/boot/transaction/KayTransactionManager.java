@@ -58,13 +58,10 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
     @SuppressWarnings({"unchecked", "NullAway"}) // the result is that of the callback
     public <T extends @Nullable Object> T execute(@Nullable TransactionDefinition given,
             TransactionCallback<T> callback) {
-        // Spring takes a sole manager for any annotation. That would change its meaning once a DataSource is added.
-        if (given instanceof TransactionAttribute attribute) {
-            throw new IllegalTransactionStateException(MethodTransactions.isOfKay(attribute)
-                    ? "@Transactional(\"kay\") needs the proxies of @EnableTransactionManagement; with AspectJ or an"
-                            + " interceptor of your own, use the bean Transactions"
-                    : "kay's transaction manager is never the default one. Write @Transactional(\"kay\") for actors, or"
-                            + " configure a DataSource for SQL");
+        if (given instanceof TransactionAttribute) { // Spring's own interceptor cannot repeat a method
+            throw new IllegalTransactionStateException("A transaction of kay needs the proxies of"
+                    + " @EnableTransactionManagement, and beside another manager @Transactional(\"kay\"). With AspectJ or"
+                    + " an interceptor of your own, use the bean Transactions");
         }
         TransactionDefinition definition = given == null ? TransactionDefinition.withDefaults() : given;
         String name = Objects.requireNonNullElse(definition.getName(), "TransactionTemplate");

@@ -28,7 +28,7 @@ import org.springframework.util.function.SingletonSupplier;
 import io.kay.plain.OpenTransaction;
 
 /**
- * Takes the place of Spring's interceptor for the methods with {@code @Transactional("kay")}, and leaves all others to
+ * Takes the place of Spring's interceptor for the methods that are {@linkplain KaysAttributes kay's}, and leaves all others to
  * it. Spring's own cannot repeat a method: the second run would skip the interceptors within, and end with the checked
  * exception of the first. So each attempt passes a fresh copy of the invocation through Spring's usual code, which
  * applies the rollback rules. Any thread.
@@ -57,7 +57,7 @@ final class MethodTransactions extends TransactionInterceptor {
         }
     };
 
-    private final TransactionAttributeSource attributes;
+    private final KaysAttributes attributes;
     private final MethodInterceptor others;
     private final ConfigurableListableBeanFactory beans;
     private final Supplier<KayTransactionManager> manager;
@@ -65,9 +65,9 @@ final class MethodTransactions extends TransactionInterceptor {
     private final Map<MethodClassKey, Optional<TransactionalMethod>> methods = new ConcurrentHashMap<>();
 
     MethodTransactions(TransactionAttributeSource attributes, MethodInterceptor others, ApplicationContext context) {
-        this.attributes = attributes;
         this.others = others;
         this.beans = ((ConfigurableApplicationContext) context).getBeanFactory();
+        this.attributes = new KaysAttributes(attributes, beans);
         this.manager = SingletonSupplier.of(() -> context.getBean(BeanClasses.MANAGER, KayTransactionManager.class));
         this.requestNames = SingletonSupplier.of(() -> context.getBean(RequestNames.class));
         setTransactionAttributeSource(attributes);
@@ -77,10 +77,6 @@ final class MethodTransactions extends TransactionInterceptor {
                 context.publishEvent(event);
             }
         });
-    }
-
-    static boolean isOfKay(TransactionAttribute attribute) {
-        return BeanClasses.namesKay(attribute.getQualifier());
     }
 
     @Override

@@ -101,7 +101,8 @@ final class RequestNames implements SmartLifecycle {
         }
         List<Class<?>> types = BeanClasses.of(beans);
         Set<String> known = new HashSet<>();
-        types.forEach(type -> withRequestIds(type).forEach(method -> known.addAll(namesOf(method, type))));
+        types.forEach(
+                type -> BeanClasses.withRequestIds(type).forEach(method -> known.addAll(namesOf(method, type))));
         List<List<String>> gone = methods.keySet()
                 .stream()
                 .filter(names -> names.stream().noneMatch(name -> known.contains(name) || isIdle(name, types)))
@@ -123,10 +124,6 @@ final class RequestNames implements SmartLifecycle {
         gone.forEach(methods::remove);
     }
 
-    private static Stream<Method> withRequestIds(Class<?> type) {
-        return BeanClasses.methods(type).stream().filter(method -> !BeanClasses.requestIds(method).isEmpty());
-    }
-
     private List<String> namesOf(Method method, Class<?> type) {
         return Stream.concat(Stream.of(ClassUtils.getQualifiedMethodName(method, type)),
                 FormerOperations.of(method, type, beans).stream()).toList();
@@ -141,7 +138,8 @@ final class RequestNames implements SmartLifecycle {
         try {
             Class<?> owner = ClassUtils.forName(name.substring(0, dot), beans.getBeanClassLoader());
             return types.stream().noneMatch(owner::isAssignableFrom)
-                    && withRequestIds(owner).anyMatch(method -> method.getName().equals(name.substring(dot + 1)));
+                    && BeanClasses.withRequestIds(owner)
+                            .anyMatch(method -> method.getName().equals(name.substring(dot + 1)));
         } catch (ClassNotFoundException | LinkageError _) {
             return false;
         }

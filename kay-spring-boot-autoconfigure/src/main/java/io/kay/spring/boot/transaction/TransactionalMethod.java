@@ -20,7 +20,6 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.transaction.interceptor.TransactionAttribute;
-import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.util.ClassUtils;
 
 import io.kay.annotation.RequestId;
@@ -32,7 +31,7 @@ import io.kay.plain.OpenTransaction;
 import io.kay.upgrade.Backfill;
 
 /**
- * A method with {@code @Transactional("kay")} that can work.
+ * A transactional method of kay that can work.
  *
  * @param name its class and name, under which its requests are stored
  * @param request null if no parameter has {@link RequestId}
@@ -46,10 +45,10 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
             List<String> names) {}
 
     /** Is empty for a method of another manager or of none, and throws for one that cannot work. */
-    static Optional<TransactionalMethod> of(Method called, Class<?> type, TransactionAttributeSource attributes,
+    static Optional<TransactionalMethod> of(Method called, Class<?> type, KaysAttributes attributes,
             ConfigurableListableBeanFactory beans) {
         TransactionAttribute attribute = attributes.getTransactionAttribute(called, type);
-        if (attribute == null || !MethodTransactions.isOfKay(attribute)) {
+        if (attribute == null) {
             return Optional.empty();
         }
         Method method = AopUtils.getMostSpecificMethod(called, type);
@@ -98,7 +97,7 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
     }
 
     static IllegalStateException refusal(String name, String problem) {
-        return new IllegalStateException(name + " is @Transactional(\"kay\"), but " + problem);
+        return new IllegalStateException(name + " is a transaction of kay, but " + problem);
     }
 
     /** Runs the method within its transaction, unless its request is known. */

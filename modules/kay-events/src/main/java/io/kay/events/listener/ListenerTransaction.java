@@ -158,13 +158,14 @@ record ListenerTransaction(PlatformTransactionManager manager, TransactionDefini
             var configurer = beans.getBeanProvider(TransactionManagementConfigurer.class).getIfAvailable();
             if (configurer == null && List.of(beans.getBeanNamesForType(TransactionManager.class))
                     .equals(List.of(BeanClasses.MANAGER)) && beans.getParentBeanFactory() == null) {
-                throw new NoSuchBeanDefinitionException(TransactionManager.class); // kay's is never the default
+                throw new NoSuchBeanDefinitionException(TransactionManager.class); // kay's cannot store a position
             }
             return configurer != null ? configurer.annotationDrivenTransactionManager()
                     : beans.getBean(TransactionManager.class);
         } catch (NoSuchBeanDefinitionException e) {
             throw listener.refusal("is @Transactional, but its transaction manager is not found: " + e.getMessage(),
-                    "Configure a DataSource, name one of several managers in @Transactional" + OR_REMOVE);
+                    "Configure a DataSource, or name one of several managers in @Transactional. For a transaction of"
+                            + " actors, write @Transactional(\"kay\") and expect repeated events.");
         }
     }
 

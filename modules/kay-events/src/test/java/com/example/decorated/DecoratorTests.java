@@ -2,8 +2,10 @@ package com.example.decorated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -49,6 +51,7 @@ class DecoratorTests {
     static class Jobs {
 
         final List<String> users = new CopyOnWriteArrayList<>();
+        final AtomicInteger failures = new AtomicInteger(2);
 
         @KayListener("door")
         void on(Rung rung) {
@@ -64,18 +67,26 @@ class DecoratorTests {
         }
 
         @Bean
-        TaskDecorator forRequests() {
-            return _ -> {
-                throw new IllegalStateException("No request is bound to this thread");
+        TaskDecorator ofTenants() {
+            return job -> switch (failures.getAndDecrement()) {
+                case 2 -> throw new IllegalStateException("No tenant is known");
+                case 1 -> () -> {
+                    throw new IllegalStateException("The tenant cannot be bound");
+                };
+                default -> job;
             };
         }
     }
 
     @Test
-    void aListenerRunsOnceWithinTheDecoratorsThatWork(@Autowired ActorTestKit kit, @Autowired Jobs jobs) {
+    void aListenerRunsOnceAndOnlyWithinAllDecorators(@Autowired ActorTestKit kit, @Autowired Jobs jobs) {
+        kit.allowFailures();
         kit.actors(Bell.class).create(Bell::ring);
         kit.run();
+        assertThat(jobs.users).isEmpty();
+        kit.advance(Duration.ofMinutes(1));
 
         assertThat(jobs.users).containsExactly("system");
+        assertThat(jobs.failures).hasValue(-1);
     }
 }

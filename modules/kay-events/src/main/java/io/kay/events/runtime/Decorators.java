@@ -22,7 +22,10 @@ final class Decorators {
         this.decorators = decorators;
     }
 
-    /** A decorator that was written for the threads of requests may throw here. The call is then made without it, and only once. */
+    /**
+     * If a decorator throws before the call, the attempt fails: without it, the call would lack its tenant or user. What
+     * one throws afterwards is only logged, as the call has taken effect.
+     */
     <T extends @Nullable Object> T call(Callable<T> call) throws Exception {
         if (decorators.isEmpty()) {
             return call.call();
@@ -30,18 +33,20 @@ final class Decorators {
         FutureTask<T> task = new FutureTask<>(call);
         Runnable decorated = task;
         for (TaskDecorator decorator : decorators) {
-            try {
-                decorated = decorator.decorate(decorated);
-            } catch (RuntimeException e) {
-                warn(e);
-            }
+            decorated = decorator.decorate(decorated);
         }
         try {
             decorated.run();
         } catch (RuntimeException e) {
+            if (task.cancel(false)) {
+                throw e;
+            }
             warn(e);
         }
-        task.run(); // does nothing if it has run
+        if (task.cancel(false)) {
+            throw new IllegalStateException("A TaskDecorator has returned before the listener, task or schedule had run."
+                    + " Let it run its Runnable on the same thread");
+        }
         try {
             return task.get();
         } catch (ExecutionException e) {
@@ -53,8 +58,8 @@ final class Decorators {
     private void warn(RuntimeException failure) {
         if (!warned.getAndSet(true)) {
             LogFactory.getLog(Decorators.class)
-                    .warn("A TaskDecorator has thrown, so a listener, task or schedule runs without it."
-                            + " Their threads have no request and no user. This is logged once", failure);
+                    .warn("A TaskDecorator has thrown after a listener, task or schedule had run. This is logged once",
+                            failure);
         }
     }
 }

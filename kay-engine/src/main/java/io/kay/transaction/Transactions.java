@@ -53,7 +53,7 @@ import io.kay.api.Internal;
  *
  * <p>A request id uses two of the 256 calls that a transaction may make, and two more for each former name. Its answer
  * stays until {@code keep} is over, even if the data is erased, and downtime does not count towards that time. If a
- * called handler has a request id of its own, two equal calls of it still take effect once, with a warning.
+ * called handler has a request id of its own, a second call of it with the same id fails.
  *
  * <h2>Sends, spawns and futures</h2>
  *

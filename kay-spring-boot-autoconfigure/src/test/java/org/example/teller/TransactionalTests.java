@@ -380,13 +380,13 @@ class TransactionalTests {
     }
 
     @Test
-    void oneRequestTwiceInATransactionIsWarnedOf(CapturedOutput log) {
+    void oneRequestTwiceInATransactionFailsIt() {
         teller.book(number, "twice", 1);
         transactions.run(() -> List.of("twice", "other").forEach(request -> teller.book(number, request, 1)));
-        assertThat(log).doesNotContain("request id twice");
 
-        transactions.run(() -> List.of("again", "again").forEach(request -> teller.book(number, request, 1)));
-        assertThat(log).contains("the same request id twice for org.example.teller.Teller.book");
+        assertThatThrownBy(() -> transactions.run(() -> List.of("b", "b").forEach(id -> teller.book(number, id, 1))))
+                .hasMessageContaining("the same request id twice for org.example.teller.Teller.book");
+        assertThat(ann.balance()).isEqualTo(4);
     }
 
     @Test

@@ -147,7 +147,7 @@ public final class Frame implements KeySource.Creator {
         if (asked != null && step.question != null && UsedRequestIds.isIn(asked)
                 && Objects.requireNonNull(step.outcome).kind() == Outcome.Kind.ANSWER) {
             if (requestIds == null) {
-                requestIds = new UsedRequestIds(site.domain.warnings);
+                requestIds = new UsedRequestIds();
             }
             requestIds.note(step.invocation.to(), step.invocation.suffix(), asked, step.question);
         }

@@ -252,7 +252,7 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
 
     UsedRequestIds requestIds() {
         if (requestIds == null) {
-            requestIds = new UsedRequestIds(warnings());
+            requestIds = new UsedRequestIds();
         }
         return requestIds;
     }

@@ -118,11 +118,11 @@ final class LambdaSends implements OpenWork {
             EncodedMessage encoded = ((EncodedMessage) each.message()).before(recipient.suffix);
             pinned(each.to()).forEach(address -> written.add(encoded.letter(each.kind(), address)));
         }
-        letters.addAll(written);
         EncodedMessage sent = (EncodedMessage) input.message();
         if (UsedRequestIds.isIn(sent)) {
             attempt.requestIds().note(recipient.to, recipient.suffix, sent, message);
         }
+        letters.addAll(written);
         return new Held(recipient, written, birth, input);
     }
 

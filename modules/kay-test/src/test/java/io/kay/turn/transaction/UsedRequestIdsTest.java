@@ -1,10 +1,8 @@
 package io.kay.turn.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -23,11 +21,9 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
 
-/** One request id twice in a transaction gets a warning, and a retry gets none. */
+/** One request id twice in a transaction fails it, and a retry does not. */
 @FromTier(Tier.CI)
 class UsedRequestIdsTest {
-
-    private static final String WARNING = "the same request id twice";
 
     @ActorType
     public static class Shelf {
@@ -52,35 +48,33 @@ class UsedRequestIdsTest {
         }
     }
 
-    private final PrintStream console = System.err;
-    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private final ActorTestKit kay =
             ActorTestKit.of(Shelf.class, TestBed.Tally.class).failurePolicy(FailurePolicy.UNDO).inOrder();
     private final Actors<Shelf> shelves = kay.actors(Shelf.class);
 
     @BeforeEach
-    void listen() {
+    void repeat() {
         kay.repeatTransactions();
-        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
     }
 
     @AfterEach
     void close() {
-        System.setErr(console);
         kay.close();
     }
 
-    private String log() {
-        return log.toString(StandardCharsets.UTF_8);
-    }
-
-    private void assertWarnsOfTwoEqualItems(Consumer<List<String>> order) {
+    private void assertRefusesTwoEqualItems(Consumer<List<String>> order) {
         order.accept(List.of("pear", "plum"));
         order.accept(List.of("pear", "plum"));
-        assertThat(log()).doesNotContain(WARNING);
+        kay.allowFailures();
+        long tallies = kay.count(TestBed.Tally.class);
 
-        order.accept(List.of("fig", "plum", "fig"));
-        assertThat(log()).containsOnlyOnce(WARNING).contains("UsedRequestIdsTest").doesNotContain("secret");
+        assertThat(catchThrowable(() -> order.accept(List.of("fig", "plum", "fig"))))
+                .hasStackTraceContaining("the same request id twice")
+                .message()
+                .doesNotContain("secret");
+        kay.run();
+        assertThat(shelves.of("fig").taken()).isZero();
+        assertThat(kay.count(TestBed.Tally.class)).isEqualTo(tallies);
     }
 
     private Consumer<List<String>> inLambda(Consumer<String> each) {
@@ -89,23 +83,23 @@ class UsedRequestIdsTest {
 
     @Test
     void inTheCallsOfALambda() {
-        assertWarnsOfTwoEqualItems(inLambda(item -> shelves.of(item).take("secret", 1)));
+        assertRefusesTwoEqualItems(inLambda(item -> shelves.of(item).take("secret", 1)));
     }
 
     @Test
     void inTheSendsOfALambda() {
-        assertWarnsOfTwoEqualItems(inLambda(item -> shelves.send(item, shelf -> shelf.take("secret", 1))));
+        assertRefusesTwoEqualItems(inLambda(item -> shelves.send(item, shelf -> shelf.take("secret", 1))));
     }
 
     @Test
     void inTheCreationsOfALambda() {
-        assertWarnsOfTwoEqualItems(
+        assertRefusesTwoEqualItems(
                 inLambda(item -> kay.actors(TestBed.Tally.class).create(Long.class, item, TestBed.Tally::bump)));
     }
 
     @Test
     void inTheCallsOfAHandler() {
-        assertWarnsOfTwoEqualItems(shelves.of("basket")::order);
+        assertRefusesTwoEqualItems(shelves.of("basket")::order);
     }
 
     @Test
@@ -119,6 +113,5 @@ class UsedRequestIdsTest {
         });
 
         assertThat(shelves.of("pear").taken()).isEqualTo(1);
-        assertThat(log()).doesNotContain(WARNING);
     }
 }

@@ -82,7 +82,8 @@
  *     {@code IllegalStateException}, and without effect</td></tr>
  * <tr><td>has changed an argument: a collection, an array, or a field of your class that is not {@code transient}</td>
  *     <td>fails likewise</td></tr>
- * <tr><td>is a lambda that has changed the size of a captured collection</td> <td>runs again, with a warning</td></tr>
+ * <tr><td>is a lambda that has changed the size of a captured collection or {@code StringBuilder}</td> <td>fails
+ *     likewise</td></tr>
  * </table>
  *
  * <p>The start warns of a parameter that is a stream, an iterator, or a servlet's request or response. kay does not see

@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import com.zaxxer.hikari.HikariDataSource;
 import jakarta.persistence.EntityManager;
@@ -170,9 +171,10 @@ class EntityTests {
     @Test
     void aRepetitionDoesNotFindTheChangesOfTheFirstRun() {
         bank.transactions().repeatEach(true);
-        List<Long> seen = new ArrayList<>();
+        long[] seen = {-1, -1};
+        AtomicInteger runs = new AtomicInteger();
 
-        bank.run(way, () -> seen.add(find().cents++));
+        bank.run(way, () -> seen[runs.getAndIncrement()] = find().cents++);
 
         assertThat(seen).containsExactly(0L, 0L);
     }

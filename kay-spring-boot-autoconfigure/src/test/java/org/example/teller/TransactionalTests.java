@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
@@ -319,16 +318,19 @@ class TransactionalTests {
     }
 
     @Test
-    void aLambdaThatEmptiesItsCollectionIsWarnedOfWhenItIsRepeated(CapturedOutput log) {
+    void aLambdaThatFillsOrEmptiesWhatItHasCapturedIsNotRepeated() {
         Queue<Long> amounts = new ArrayDeque<>(List.of(1L, 2L));
-        Runnable payNext = () -> ann.book(Objects.requireNonNullElse(amounts.poll(), 0L));
+        List<Long> balances = new ArrayList<>();
+        StringBuilder report = new StringBuilder();
 
-        transactions.run(payNext);
-        assertThat(log).doesNotContain("runs again");
+        transactions.run(() -> ann.book(amounts.remove()));
         transactions.repeatEach(true);
-        transactions.run(payNext);
+        for (Runnable lambda : List.<Runnable>of(() -> ann.book(amounts.remove()), () -> balances.add(ann.book(1)),
+                () -> report.append(ann.book(1)))) {
+            assertThatThrownBy(() -> transactions.run(lambda)).hasMessageContainingAll("has changed", "return it");
+        }
 
-        assertThat(log).contains("its first run has changed the ArrayDeque");
+        assertThat(transactions.get(() -> List.of(ann.book(1)))).containsExactly(2L);
     }
 
     @ParameterizedTest

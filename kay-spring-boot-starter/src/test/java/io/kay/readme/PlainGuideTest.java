@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -148,10 +149,11 @@ class PlainGuideTest {
             ReflectionTestUtils.invokeMethod(BeanUtils.instantiateClass(type), "annPaysOnce",
                     slice.getBean(ActorTestKit.class), slice.getBean(classes.loadClass("com.example.Payments")));
 
-            List<String> runs = new ArrayList<>();
-            slice.getBean(Transactions.class).run(() -> runs.add("bean"));
-            slice.getBean(ActorTestKit.class).transactions().run(() -> runs.add("kit"));
-            assertThat(runs).containsExactly("bean", "bean", "kit", "kit");
+            AtomicInteger runs = new AtomicInteger();
+            slice.getBean(Transactions.class).run(runs::incrementAndGet);
+            assertThat(runs).hasValue(2);
+            slice.getBean(ActorTestKit.class).transactions().run(runs::incrementAndGet);
+            assertThat(runs).hasValue(4);
         } finally {
             test.markApplicationContextDirty(null);
             Thread.currentThread().setContextClassLoader(before);

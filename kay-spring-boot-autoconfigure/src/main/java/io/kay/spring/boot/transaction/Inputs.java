@@ -34,17 +34,15 @@ import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 import org.springframework.util.ReflectionUtils;
 
-import io.kay.guard.PlaceWarnings;
-
 /** Tells whether a second run of a transaction would start from what the first was given. The caller's thread only. */
 @FunctionalInterface
 interface Inputs {
 
     /** Those of a nested method or lambda, which the outer one makes anew in each run. */
-    Inputs NESTED = _ -> {};
+    Inputs NESTED = () -> {};
 
     /** Is called before each repetition, and throws if that must not take place. */
-    void requireRepeatable(PlaceWarnings warnings);
+    void requireRepeatable();
 
     /** The kind of a class whose objects are used up by reading or writing them; null for any other. */
     static @Nullable Class<?> usedUpAs(Class<?> type) {
@@ -56,7 +54,7 @@ interface Inputs {
         @Nullable
         Object[] given = arguments.clone();
         long[] before = Stream.of(given).mapToLong(argument -> new Walk(bean).hash(argument)).toArray();
-        return _ -> {
+        return () -> {
             for (int i = 0; i < given.length; i++) {
                 Walk walk = new Walk(bean);
                 boolean changed = walk.hash(given[i]) != before[i];
@@ -70,28 +68,35 @@ interface Inputs {
         };
     }
 
-    /** A lambda may share any object with other threads. So only sizes are compared, and a change is only logged. */
+    /** A lambda may share any object with other threads. So only what it fills or empties counts. */
     static Inputs ofLambda(Object code) {
         List<Object> captured = Walk.captured(code);
         int[] before = captured.stream().mapToInt(Inputs::size).toArray();
-        return warnings -> {
+        return () -> {
             for (int i = 0; i < before.length; i++) {
                 Class<?> type = captured.get(i).getClass();
                 Class<?> kind = usedUpAs(type);
                 if (kind != null) {
                     throw usedUp("A transaction", kind, "that its lambda uses");
                 } else if (size(captured.get(i)) != before[i]) {
-                    warnings.warn("captured", () -> "A lambda of Transactions runs again, but its first run has changed"
-                            + " the " + type.getSimpleName() + " that it uses. Make that collection or a copy of it"
-                            + " within the lambda, and return it");
+                    throw refusal("A transaction", "its first run has changed the " + type.getSimpleName() + " that its"
+                            + " lambda uses. Make that or a copy of it within the lambda, and return it");
                 }
             }
         };
     }
 
+    /** Only the size counts, as a run that overwrites an element or an entry does so again. */
     private static int size(Object value) {
-        return !value.getClass().getName().startsWith("java.") ? 0
-                : value instanceof Collection<?> all ? all.size() : value instanceof Map<?, ?> map ? map.size() : 0;
+        if (!value.getClass().getName().startsWith("java.")) {
+            return 0;
+        }
+        return switch (value) {
+            case Collection<?> all -> all.size();
+            case Map<?, ?> map -> map.size();
+            case StringBuilder text -> text.length();
+            default -> 0;
+        };
     }
 
     private static RuntimeException usedUp(String name, Class<?> kind, String where) {

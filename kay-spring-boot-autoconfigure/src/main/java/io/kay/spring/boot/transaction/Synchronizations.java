@@ -187,7 +187,7 @@ final class Synchronizations implements OpenTransaction.Listener {
 
     @Override
     public void beforeRepetition() {
-        inputs.requireRepeatable(attempt.warnings());
+        inputs.requireRepeatable();
     }
 
     /**

@@ -3,6 +3,7 @@ package org.example.teller;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.aopalliance.intercept.MethodInterceptor;
@@ -28,7 +29,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportResource;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import io.kay.ActorSystem;
@@ -61,7 +61,7 @@ record Bank(ConfigurableApplicationContext context, AtomicInteger intercepted) {
     @EnableCaching(order = 0)
     @ImportAutoConfiguration({KayAutoConfiguration.class, KayTransactionAutoConfiguration.class,
             DataSourceTransactionManagerAutoConfiguration.class, TransactionAutoConfiguration.class})
-    @Import({Teller.class, Injected.class, Rates.class, ConcurrentMapCacheManager.class})
+    @Import({Teller.class, Injected.class, Balances.class, ConcurrentMapCacheManager.class})
     static class Application {}
 
     @ImportAutoConfiguration(DataSourceAutoConfiguration.class)
@@ -74,20 +74,19 @@ record Bank(ConfigurableApplicationContext context, AtomicInteger intercepted) {
     record Injected(@Qualifier("kay") PlatformTransactionManager kays, Optional<PlatformTransactionManager> usual,
             Optional<TransactionTemplate> template) {}
 
-    static class Rates {
+    static class Balances {
 
-        @Cacheable("rates")
-        int buying() { return 1; }
+        @Cacheable(cacheNames = "balances", key = "#p0")
+        long balance(UUID key, Account account) { return account.balance(); }
 
-        @CachePut("rates")
-        int selling() { return 1; }
+        @Cacheable(cacheNames = "balances", key = "#p0", sync = true)
+        long balanceOnce(UUID key, Account account) { return account.balance(); }
 
-        @Cacheable("others")
-        @Transactional("kay")
-        int inItsOwnTransaction() { return 1; }
+        @CachePut(cacheNames = "balances", key = "#p0")
+        long book(UUID key, Account account, long cents) { return account.book(cents); }
 
-        @CacheEvict("rates")
-        void forget() {}
+        @CacheEvict(cacheNames = "balances", key = "#p0")
+        void forget(UUID key) {}
     }
 
     /** Gives the application as if no test had used it. */

@@ -335,24 +335,27 @@ class TransactionalTests {
 
     @ParameterizedTest
     @EnumSource
-    void aCacheIsWarnedOfOnlyIfItIsFilledWithin(Way way, CapturedOutput log) {
-        Bank.Rates rates = context.getBean(Bank.Rates.class);
-        Runnable read = way == Way.LAMBDA ? rates::buying : rates::selling;
+    void aCacheGetsOnlyWhatIsCommitted(Way way) {
+        Bank.Balances cached = context.getBean(Bank.Balances.class);
+        transactions.repeatEach(true);
 
-        read.run();
-        rates.inItsOwnTransaction();
+        assertThatThrownBy(() -> bank.run(way, () -> {
+            ann.book(1000);
+            assertThat(cached.balanceOnce(number, ann)).isEqualTo(1000);
+            cached.forget(number);
+            assertThat(cached.balance(number, ann)).isEqualTo(1000);
+            refusedTransfer();
+        })).hasMessage("Too little");
+        assertThat(cached.balance(number, ann)).isZero();
+
+        bank.run(way, () -> assertThat(cached.book(number, ann, 7)).isEqualTo(cached.balance(number, bob)));
+        assertThat(cached.balance(number, bob)).as("from the cache").isEqualTo(7);
+
         bank.run(way, () -> {
-            rates.forget();
-            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                @Override
-                public void afterCommit() { read.run(); }
-            });
+            cached.forget(number);
+            fork(() -> cached.balance(number, bob));
         });
-        assertThat(log).doesNotContain("uses a cache");
-        bank.run(way, read);
-        bank.run(way, read);
-
-        assertThat(log).containsOnlyOnce("ing uses a cache within the transaction of " + way.origin);
+        assertThat(cached.balance(number, ann)).as("evicted again at the commit").isEqualTo(7);
     }
 
     /** {@code StructuredTaskScope} is a preview, which only reflection can use without a compiler option. */

@@ -98,7 +98,7 @@ public final class KayTransactionAutoConfiguration {
                         new MethodTransactions(own.getTransactionAttributeSource(), own, obtainApplicationContext()));
             } else if (bean instanceof BeanFactoryCacheOperationSourceAdvisor advisor
                     && advisor.getAdviceBeanName() == null && advisor.getAdvice() instanceof CacheInterceptor own) {
-                advisor.setAdvice(new CacheWarning(own));
+                advisor.setAdvice(new TransactionalCaching(own, obtainApplicationContext()));
             }
             return bean;
         }

@@ -15,11 +15,13 @@ import static org.springframework.transaction.support.TransactionSynchronization
 import static org.springframework.transaction.support.TransactionSynchronizationManager.setCurrentTransactionReadOnly;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
@@ -54,6 +56,7 @@ final class Synchronizations implements OpenTransaction.Listener {
     private final Inputs inputs;
     private final @Nullable String foreign = ForeignTransactions.current();
     private final List<TransactionSynchronization> kept = new ArrayList<>();
+    private final IdentityHashMap<Cache, PendingCache> caches = new IdentityHashMap<>(0);
     private int bindings;
     private boolean ended;
 
@@ -126,6 +129,10 @@ final class Synchronizations implements OpenTransaction.Listener {
         return origin;
     }
 
+    Cache pending(Cache cache) {
+        return caches.computeIfAbsent(cache, PendingCache::new);
+    }
+
     boolean hasEnded() {
         return ended;
     }
@@ -190,13 +197,21 @@ final class Synchronizations implements OpenTransaction.Listener {
         inputs.requireRepeatable();
     }
 
+    @Override
+    public void ended(OpenTransaction.End end) {
+        ended = true;
+        try {
+            caches.values().forEach(cache -> cache.end(end));
+        } finally {
+            complete(end);
+        }
+    }
+
     /**
      * A run that is repeated is no rollback of the transaction, so its events are dropped. Other callbacks must release
      * their resources, and hear that the outcome is not known.
      */
-    @Override
-    public void ended(OpenTransaction.End end) {
-        ended = true;
+    private void complete(OpenTransaction.End end) {
         if (end == OpenTransaction.End.REPEATED) {
             kept.removeIf(callback -> callback.getClass().getPackageName().equals(OF_EVENTS));
         }

@@ -1,0 +1,57 @@
+package io.kay.spring.boot.transaction;
+
+import java.util.Collection;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Stands before Spring's interceptor for caches. Within a transaction of kay, a copy of that interceptor works on
+ * {@link PendingCache}s. Any thread.
+ */
+final class TransactionalCaching implements MethodInterceptor {
+
+    private final CacheInterceptor usual;
+    /** Made late, as Spring's interceptor finds its caches only when all beans exist. */
+    private final Supplier<CacheInterceptor> pending;
+
+    @SuppressWarnings("serial") // it is never serialized
+    private static final class Pending extends CacheInterceptor {
+
+        @Override
+        protected Collection<? extends Cache> getCaches(CacheOperationInvocationContext<CacheOperation> context,
+                CacheResolver resolver) {
+            Synchronizations run = Objects.requireNonNull(Synchronizations.current());
+            return super.getCaches(context, resolver).stream().map(run::pending).toList();
+        }
+    }
+
+    TransactionalCaching(CacheInterceptor usual, BeanFactory beans) {
+        this.usual = usual;
+        this.pending = SingletonSupplier.of(() -> {
+            var copy = new Pending();
+            copy.configure(usual::getErrorHandler, usual::getKeyGenerator, usual::getCacheResolver, null);
+            copy.setCacheOperationSource(usual.getCacheOperationSource());
+            copy.setBeanFactory(beans);
+            copy.afterSingletonsInstantiated();
+            return copy;
+        });
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // the interface lacks the annotation, but a method may return null
+    public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+        Synchronizations run = Synchronizations.current();
+        return (run == null || run.hasEnded() ? usual : pending.get()).invoke(invocation);
+    }
+}

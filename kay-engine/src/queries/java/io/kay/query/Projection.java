@@ -155,7 +155,7 @@ public final class Projection<R> {
     }
 
     /** Null unless the field has addresses, and the result has records, classes or interfaces in their place. */
-    private @Nullable Conversion reference(String name, ValueType type, boolean optional) {
+    private @Nullable Conversion reference(String name, ValueType type) {
         boolean many = type instanceof ValueType.Sequence;
         ValueType result = elementOf(type);
         ValueType declared = Composites.isOne(result) ? declared(name) : DeclaredTypes.UNKNOWN;
@@ -181,8 +181,7 @@ public final class Projection<R> {
         fields.addAll(addresses.fields());
         referents.put(added, new Referent<>(target, byKey, addresses,
                 new Projection<>(target, "", result,
-                        Stream.concat(enclosing.stream(), Stream.of(result.type())).toList()),
-                byKey && !many ? UnsetValue.ofAddress(schema, name) : null, optional));
+                        Stream.concat(enclosing.stream(), Stream.of(result.type())).toList())));
         Conversion fetched = row -> ((Row<?>) Objects.requireNonNull(row)).get(added);
         return type instanceof ValueType.Sequence list ? fetched.then(Conversion.toSequence(list,
                 each -> list.element() instanceof ValueType.Option option ? option.wrap(each) : each)::of) : fetched;
@@ -204,16 +203,16 @@ public final class Projection<R> {
     private Conversion conversion(String name, ValueType result, @Nullable FieldPath collection) {
         ValueType type = DeclaredTypes.ofResult(result);
         return type instanceof ValueType.Option option
-                ? ofPresent(name, DeclaredTypes.ofResult(option.element()), collection, true).into(option)
-                : ofPresent(name, type, collection, false);
+                ? ofPresent(name, DeclaredTypes.ofResult(option.element()), collection).into(option)
+                : ofPresent(name, type, collection);
     }
 
-    private Conversion ofPresent(String name, ValueType type, @Nullable FieldPath collection, boolean optional) {
+    private Conversion ofPresent(String name, ValueType type, @Nullable FieldPath collection) {
         if (type.type() == KeyAddress.class) {
             Class<?> actor = DeclaredTypes.actorOf(type);
             return conversion(name, DeclaredTypes.keyOf(actor), collection).then(key -> new KeyAddress<>(actor, key));
         }
-        Conversion other = collection == null ? reference(name, type, optional) : null;
+        Conversion other = collection == null ? reference(name, type) : null;
         other = other == null ? ofParts(name, type, collection) : other;
         if (other != null) {
             return other;

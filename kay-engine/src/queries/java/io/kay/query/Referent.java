@@ -33,25 +33,13 @@ final class Referent<R> {
     private final Projection<Object> identity;
     private final Projection<R> shown;
 
-    /** Null if each address that is present refers to somebody. */
-    private final @Nullable UnsetValue unset;
-
-    /**
-     * Whether the result declares that there may be nobody. A row cannot tell an unset address from one that was set to
-     * the key zero, so this decides which of the two is meant.
-     */
-    private final boolean optional;
-
-    Referent(QuerySchema target, boolean byKey, Projection<Object> addresses, Projection<R> shown,
-            @Nullable UnsetValue unset, boolean optional) {
+    Referent(QuerySchema target, boolean byKey, Projection<Object> addresses, Projection<R> shown) {
         this.target = target;
         this.key = byKey ? target.definition.key() : null;
         this.addresses = addresses;
         this.identity = key == null ? Projection.of(target, QuerySchema.INSTANCE_ID, ValueTypes.of(Id.class))
                 : Projection.of(target, key.name(), ValueTypes.of(key.type()));
         this.shown = shown;
-        this.unset = unset;
-        this.optional = optional;
     }
 
     /** For each row what its field refers to: a result or null, or a list of those that exist. */
@@ -73,10 +61,6 @@ final class Referent<R> {
                 List<R> existing = identities(value).filter(found::containsKey)
                         .map(each -> Objects.requireNonNull(found.get(each)))
                         .toList();
-                if (unset != null && !existing.isEmpty() && unset.isIn(rows.get(results.size()))) {
-                    unset.warnOfInstance(target.type(), optional ? "nobody" : "that instance");
-                    existing = optional ? List.of() : existing;
-                }
                 results.add(value instanceof Collection ? existing : existing.isEmpty() ? null : existing.getFirst());
             }
             return results;

@@ -44,8 +44,8 @@ class ListsGuideTest {
                         public List<?> get() {
                             try (var system = new io.kay.engine.ActorSystemBuilder().actorType(Article.class).actorType(Author.class).start()) {
                                 system.actors(Author.class).of("u1").rename("Ann");
-                                IntStream.rangeClosed(1, 10_001).forEach(n -> system.actors(Article.class).send("a" + n,
-                                        it -> it.publish("u" + n % 10, java.time.Instant.ofEpochSecond(n), List.of(n == 11 ? "rare" : "news"))));
+                                IntStream.rangeClosed(1, 10_001).forEach(n -> system.actors(Article.class).of("a" + n)
+                                        .publish("u" + n % 10, java.time.Instant.ofEpochSecond(n), List.of(n == 11 ? "rare" : "news")));
                                 More all = io.kay.repository.KayRepositories.create(system, More.class);
                                 return IntStream.range(0, 25).mapToObj(_ -> List.of(all.findTop20ByOrderByPublishedDesc().getFirst(),
                                         all.findTop20ByAuthorOrderByPublishedDesc("u1").getLast(), all.findByTagsContaining("rare"),

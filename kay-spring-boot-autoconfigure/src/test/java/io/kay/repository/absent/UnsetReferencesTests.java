@@ -9,11 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
@@ -26,7 +23,6 @@ import io.kay.test.ActorTestKit;
 import io.kay.text.QueryText;
 
 /** A reference that was never set leads to nobody, even if an instance has the key zero. */
-@ExtendWith(OutputCaptureExtension.class)
 class UnsetReferencesTests {
 
     @ActorType
@@ -69,36 +65,25 @@ class UnsetReferencesTests {
     private final Query<Ship> ships = Query.from(kit.actors(Ship.class));
 
     @Test
-    void aNewInstanceRefersToNobody(CapturedOutput log) {
+    void aNewInstanceRefersOnlyToWhatItsInitializerNames() {
         kit.actors(Dock.class).of(0L).open();
         kit.actors(Ship.class).of("Argo").launch();
 
         assertThat(ships.list(Shown.class).join())
-                .containsExactly(new Shown(null, null, Optional.empty(), List.of(), null));
-        assertThat(log).contains("Ship.unmarked has the key", "Mark the field @Nullable");
+                .containsExactly(new Shown(new Berth(0), null, Optional.empty(), List.of(), null));
     }
 
     @ParameterizedTest
     @CsvSource({"0", "1"})
-    void anOptionalResultShowsTheKeyZeroUnlessTheFieldIsUnmarked(long number) {
+    void theKeyZeroIsAKeyLikeAnyOther(long number) {
         kit.actors(Dock.class).of(number).open();
         kit.actors(Ship.class)
                 .of("Argo")
                 .moor(new KeyAddress<>(Dock.class, number), kit.actors(Dock.class).find(number).join().orElseThrow());
         Berth berth = new Berth(number);
 
-        assertThat(ships.list(Shown.class).join()).containsExactly(new Shown(number == 0 ? null : berth, berth,
+        assertThat(ships.list(Shown.class).join()).containsExactly(new Shown(berth, berth,
                 Optional.of(berth), List.of(berth), new Stops(List.of(berth))));
-    }
-
-    @Test
-    void aResultThatExpectsSomebodyGetsTheKeyZeroAndAWarning(CapturedOutput log) {
-        record Moored(Berth unmarked) {}
-        kit.actors(Dock.class).of(0L).open();
-        kit.actors(Ship.class).of("Argo").moor(new KeyAddress<>(Dock.class, 0L), Id.none());
-
-        assertThat(ships.list(Moored.class).join()).containsExactly(new Moored(new Berth(0)));
-        assertThat(log).contains("a result shows that instance");
     }
 
     @Test

@@ -26,6 +26,7 @@ final class ActorParts {
 
     private final Mirrors mirrors;
     private final Set<String> inherited = new HashSet<>();
+    private final Set<String> ofEitherStyle = new HashSet<>();
     private final Set<String> unset = new HashSet<>();
     /** For each class that is a value in state, the name of an actor type that stores it. */
     private final Map<String, String> holders = new HashMap<>();
@@ -53,6 +54,16 @@ final class ActorParts {
     boolean contains(@Nullable Element element) {
         return element instanceof TypeElement type
                 && (inherited.contains(type.getQualifiedName().toString()) || isPlainOrKeyed(type));
+    }
+
+    /** Notes an actor type, which may have accessors, and its supertypes. */
+    void addOfEitherStyle(TypeElement actor) {
+        mirrors.hierarchy(actor).forEach(type -> ofEitherStyle.add(type.getQualifiedName().toString()));
+    }
+
+    /** Whether a class is an actor type, plain or with accessors, or its supertype. */
+    boolean hasEitherStyle(TypeElement type) {
+        return ofEitherStyle.contains(type.getQualifiedName().toString());
     }
 
     boolean isPlainOrKeyed(TypeElement type) {

@@ -24,17 +24,15 @@ final class ActorReader {
     private final Diagnostics diagnostics;
     private final CommonChecks checks;
     private final Sources sources;
-    private final SharedFieldCheck sharedFieldCheck;
     private final HandlerReader handlers;
     private final PropertyReader properties;
     private final KeyReader keys;
 
-    ActorReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, SharedFieldCheck sharedFieldCheck) {
+    ActorReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
         this.mirrors = mirrors;
         this.diagnostics = diagnostics;
         this.checks = new CommonChecks(mirrors, diagnostics);
         this.sources = sources;
-        this.sharedFieldCheck = sharedFieldCheck;
         this.handlers = new HandlerReader(mirrors, diagnostics, sources);
         this.properties = new PropertyReader(mirrors, diagnostics, sources);
         this.keys = new KeyReader(mirrors, diagnostics, sources);
@@ -140,8 +138,6 @@ final class ActorReader {
                     diagnostics.error(sources.reportable(field, type), Names.display(declaring) + "." + name
                             + ": a field that is not final would be shared by all instances; declare state: abstract "
                             + fieldType + " " + name + "() and abstract void " + name + "(" + fieldType + " value)");
-                } else if (sources.contains(declaring)) {
-                    sharedFieldCheck.check(declaring, field);
                 }
             }
         }

@@ -4,25 +4,41 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 
 import com.sun.source.tree.IdentifierTree;
+import com.sun.source.util.TreePath;
 
 /**
- * Warns of a handler whose last use of a parameter is to change it. Such a change can only be meant for the caller, but
+ * Refuses a handler whose last use of a parameter is to change it. Such a change can only be meant for the caller, but
  * the handler has a copy.
  */
 record ChangedParameterCheck(SourceIndex source, ActorParts parts, Findings findings) {
 
     void check() {
         for (Element parameter : source.used()) {
-            // A handler that its own class calls gets the very object from there.
             if (parameter.getEnclosingElement() instanceof ExecutableElement method
                     && method.getParameters().contains(parameter) && parts.isHandler(method)
-                    && source.uses(method).stream().noneMatch(call -> call.getLeaf() instanceof IdentifierTree)
+                    && source.uses(method).stream().noneMatch(ChangedParameterCheck::isOwnCall)
                     && source.values(parameter).isEmpty()) {
                 new ValueChanges(source).lastChange(parameter)
-                        .ifPresent(change -> findings.advise(change, parameter, ActorParts.path(parameter)
-                                + " is changed, but a handler gets a copy, so its caller sees no change; return the"
-                                + " result instead"));
+                        .filter(change -> !wipesSecret(change))
+                        .ifPresent(change -> findings.refuse(change, parameter, ActorParts.path(parameter)
+                                + " is changed, but a handler gets a copy, so its caller sees no change; let "
+                                + method.getSimpleName() + " end with `return " + parameter.getSimpleName()
+                                + ";`, and use that answer"));
             }
         }
+    }
+
+    /** A handler that its own class calls gets the very object from there. */
+    private static boolean isOwnCall(TreePath method) {
+        return method.getLeaf() instanceof IdentifierTree || method.getLeaf().toString().matches("(this|super)\\W.*");
+    }
+
+    /** Clearing a password after its use is meant for the copy too. */
+    private boolean wipesSecret(TreePath change) {
+        return source.callee(change).equals("java.util.Arrays.fill")
+                && source.type(SourceIndex.arguments(change).getFirst())
+                        .filter(type -> type.toString().matches(".*(byte|char)\\[]"))
+                        .isPresent()
+                && SourceIndex.arguments(change).getLast().getLeaf().toString().matches("(\\(\\w+\\))?(0|'.*')");
     }
 }

@@ -36,7 +36,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 
 /**
- * Warns of a collection that goes into state although its class matters. kay stores only the elements: the next call
+ * Refuses a collection that goes into state although its class matters. kay stores only the elements: the next call
  * sees a map that is sorted by its keys, or a list or set in the order of insertion.
  */
 record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
@@ -47,7 +47,14 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
     /** The methods whose result behaves as one of their arguments does. */
     private static final Pattern WRAPPERS = Pattern.compile("java\\.util\\.(Collections\\.(synchronized|unmodifiable"
             + "|checked|new)\\w+|stream\\.(Stream\\.collect|Collectors\\.(toCollection|toMap|groupingBy)))");
-    private static final String SORT = "sort where you read it";
+    /** What follows a collection in an expression whose result does not show its order. */
+    private static final Pattern IN_ANY_ORDER = Pattern.compile("(keySet |values |entrySet )?((contains|remove|retain)"
+            + "\\w*|size|isEmpty|clear|stream ((filter|map\\w*|flatMap\\w*|boxed|distinct) )*"
+            + "(\\w+Match|count|sum|average|min|max|sorted)) .*");
+    /** The calls that copy their argument into an order of their own. */
+    private static final Pattern REORDERS = Pattern.compile("java\\.util\\.((Hash|Tree|Enum)(Set|Map)\\.<init>"
+            + "|(Set|Map|EnumSet)\\.copyOf|Collections\\.(min|max|disjoint)|\\w+\\.(contains|remove|retain)All)");
+    private static final String SORT = "sort where you read it, as by `stream().sorted()`";
 
     /** What a collection would lose, and how to do without. */
     private record Loss(String what, String wayOut) {}
@@ -91,7 +98,7 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
                 type.filter(each -> is(each, Collection.class) || is(each, Map.class))
                         .filter(each -> view || !new StateValues(mirrors, user).isConverted(each))
                         .flatMap(each -> ofClass(each, origin).or(() -> view ? ofView(each, field) : ofOrder(each)))
-                        .ifPresent(loss -> findings.advise(value, user, Members.path(field)
+                        .ifPresent(loss -> findings.refuse(value, user, Members.path(field)
                                 + ": kay stores only the elements, and drops " + loss.what + "; " + loss.wayOut));
             }
         }
@@ -128,28 +135,52 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
         } else if (name(type).matches("(Concurrent|CopyOnWrite).*|KeySetView") && isChangedInOwnLoop(field)) {
             return loss("the iterators of " + name(type) + ", which allow changes", "loop over a copy");
         } else if (field.getModifiers().contains(Modifier.PRIVATE)
-                && source.uses(field).stream().noneMatch(CollectionClassCheck::showsOrder)) {
+                && source.uses(field).stream().noneMatch(this::showsOrder)) {
             return Optional.empty();
         } else if (is(type, LinkedHashMap.class)) {
             return loss("the insertion order of LinkedHashMap, as a stored map is sorted by its keys",
-                    "use a List of records, or a TreeMap if that order will do");
+                    "use a List of records, or write `new TreeMap<>()` if that order will do");
         }
-        return is(type, Map.class) ? Optional.empty() : ofOrder(type);
+        // A set that is only assigned keeps the order in which it came.
+        return is(type, Map.class) || !mayGrow(field) ? Optional.empty() : ofOrder(type);
     }
 
     private Optional<Loss> ofOrder(TypeMirror type) {
         return Stream.of(SortedSet.class, SortedMap.class, EnumSet.class, EnumMap.class, PriorityQueue.class)
                 .anyMatch(sorted -> is(type, sorted))
                         ? loss("the order of " + name(type) + ", as new elements go to the end",
-                                "create a Linked" + (is(type, Map.class) ? "HashMap"
+                                "write `new Linked" + (is(type, Map.class) ? "HashMap"
                                         : is(type, Set.class) ? "HashSet"
                                                 : "List")
-                                        + " instead, and " + SORT)
+                                        + "<>()`, and " + SORT)
                         : Optional.empty();
     }
 
-    private static boolean showsOrder(TreePath use) {
-        return !UNORDERED.matcher(SourceIndex.selected(use)).matches()
+    private boolean mayGrow(Element field) {
+        return !field.getModifiers().contains(Modifier.PRIVATE) || source.uses(field).stream().anyMatch(use -> {
+            String callee = source.callee(use.getParentPath());
+            return switch (use.getParentPath().getLeaf().getKind()) {
+                case MEMBER_SELECT, MEMBER_REFERENCE -> SourceIndex.selected(use).startsWith("add");
+                case METHOD_INVOCATION, NEW_CLASS ->
+                    !callee.startsWith("java.") || callee.equals("java.util.Collections.addAll");
+                case RETURN -> SourceIndex.around(use, Tree.Kind.METHOD, Tree.Kind.LAMBDA_EXPRESSION)
+                        .filter(method -> parts.isHandler(source.element(method))
+                                && source.uses(source.element(method)).isEmpty())
+                        .isEmpty();
+                case PLUS, ENHANCED_FOR_LOOP -> false;
+                default -> true;
+            };
+        });
+    }
+
+    private boolean showsOrder(TreePath use) {
+        StringBuilder calls = new StringBuilder();
+        for (TreePath at = use; at.getParentPath().getLeaf() instanceof MemberSelectTree;
+                at = at.getParentPath().getParentPath()) {
+            calls.append(SourceIndex.selected(at)).append(' ');
+        }
+        return !UNORDERED.matcher(SourceIndex.selected(use)).matches() && !IN_ANY_ORDER.matcher(calls).matches()
+                && !REORDERS.matcher(source.callee(use.getParentPath())).matches()
                 && !(use.getParentPath().getLeaf() instanceof BinaryTree test && test.getKind() != Tree.Kind.PLUS);
     }
 

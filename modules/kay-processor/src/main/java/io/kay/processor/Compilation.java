@@ -80,10 +80,9 @@ final class Compilation {
         this.keyPlacement = new KeyPlacement(mirrors, diagnostics);
         this.traitCheck = new TraitCheck(mirrors, diagnostics, sources);
         this.findings = new Findings(mirrors, sources, environment);
-        SharedFieldCheck sharedFields = new SharedFieldCheck(mirrors, sources, findings);
-        this.plainChecks = new PlainChecks(mirrors, sources, findings, sharedFields);
-        this.actorReader = new ActorReader(mirrors, diagnostics, sources, sharedFields);
-        this.plainReader = new PlainReader(mirrors, diagnostics, sources, sharedFields);
+        this.plainChecks = new PlainChecks(mirrors, sources, findings);
+        this.actorReader = new ActorReader(mirrors, diagnostics, sources);
+        this.plainReader = new PlainReader(mirrors, diagnostics, sources);
         this.textLimits = new TextLimitWriter(mirrors, environment);
         this.pageFiles = new PageFiles(mirrors, diagnostics, messageReader, environment);
         this.pageProgram = new PageProgramWriter(mirrors, diagnostics, environment);
@@ -135,7 +134,7 @@ final class Compilation {
             if (isPlainOrBase) {
                 plainChecks.checkDeclarations(type);
             }
-            plainChecks.checkBirths(type);
+            plainChecks.checkFields(type);
             if (isPlainOrBase || mirrors.has(type, Names.ACTOR_TRAIT) || mirrors.has(type, Names.ACTOR_TYPE)) {
                 new BeanAnnotationCheck(mirrors, findings).check(type);
                 new EntityAnnotationCheck(mirrors, sources, findings).check(type);

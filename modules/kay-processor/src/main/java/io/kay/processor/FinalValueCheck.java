@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,31 +13,27 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeMirror;
 
-import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.tree.UnaryTree;
 import com.sun.source.util.TreePath;
 
 /**
- * Warns of a final field of a plain class whose value was meant for one instance: a mutable object, or a value that is
+ * Refuses a final field of an actor type whose value was meant for one instance: a mutable object, or a value that is
  * drawn anew for each object. The constructor runs once for many instances, and nothing stores a final field.
  */
-record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, SharedFieldCheck sharedFields,
-        Findings findings) {
+record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
 
-    /** The usual names of methods that give another value at each call. */
-    private static final Pattern VARYING = Pattern.compile(".*\\.(now|(random|next|generate|getAnd)([A-Z]\\w*)?"
-            + "|\\w+AndGet|new(Id|Uuid|UUID))|java\\.lang\\.System\\.(currentTimeMillis|nanoTime)"
-            + "|java\\.time\\.(Clock|InstantSource)\\.(instant|millis)");
+    /** The methods that give a collection which cannot change. */
+    private static final Pattern FIXED = Pattern.compile(".*(Immutable\\w*\\.[\\w.]+|Stream\\.toList"
+            + "|\\.(List|Set|Map)\\.(of\\w*|copyOf)|Collections\\.(empty|unmodifiable|singleton)\\w*)");
 
     void check() {
         for (Element element : source.assigned()) {
             if (element instanceof VariableElement field && field.getKind() == ElementKind.FIELD
                     && field.getModifiers().contains(Modifier.FINAL) && !field.getModifiers().contains(Modifier.STATIC)
-                    && parts.contains(Members.declaring(field)) && sharedFields.mutable(field).isEmpty()) {
+                    && parts.hasEitherStyle(Members.declaring(field))) {
                 source.values(field).forEach(value -> check(field, value));
             }
         }
@@ -46,57 +41,31 @@ record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Sh
 
     private void check(VariableElement field, TreePath value) {
         TypeElement actor = Members.declaring(field);
+        boolean isPlain = parts.contains(actor);
         MutableTypes types = new MutableTypes(mirrors, actor);
-        List<TreePath> inputs = new ArrayList<>();
-        collectInputs(value, inputs, new HashSet<>());
-        boolean given = inputs.stream()
+        ValueInputs inputs = new ValueInputs(mirrors, source);
+        List<TreePath> all = inputs.of(value);
+        boolean given = all.stream()
                 .anyMatch(input -> source.element(input) instanceof VariableElement variable
                         && variable.getEnclosingElement() instanceof ExecutableElement owner
                         && owner.getKind() == ElementKind.CONSTRUCTOR && owner.getParameters().contains(variable));
-        inputs.stream()
-                .filter(input -> types.isData(field.asType()) && varies(input))
-                .findFirst()
+        Optional<TreePath> varying = all.stream().filter(inputs::varies).findFirst();
+        String declared = mirrors.display(field.asType()) + " " + field.getSimpleName();
+        varying.filter(_ -> types.isData(field.asType()))
                 .map(input -> Members.path(field) + ": " + name(input) + " runs once for many instances, and again at"
-                        + " each start; remove final and set the field in a @Spawn method, or add static")
-                .or(() -> mutable(value, given, types, new HashSet<>())
-                        .map(type -> SharedFieldCheck.sharedObject(field, type, mirrors)))
-                .ifPresent(text -> findings.advise(value, field, text));
-    }
-
-    /** Collects all that is evaluated for a value. Lambdas run later, and static fields are the same for all. */
-    private void collectInputs(TreePath value, List<TreePath> inputs, Set<Element> seen) {
-        SourceIndex.inside(value).filter(part -> function(part).equals(function(value))).forEach(part -> {
-            inputs.add(part);
-            Element named = part.getLeaf() instanceof MemberReferenceTree ? null : source.element(part);
-            if (named != null && !isStaticField(named) && seen.add(named)) {
-                source.values(named).forEach(other -> collectInputs(other, inputs, seen));
-            }
-        });
-    }
-
-    private static Optional<Tree> function(TreePath path) {
-        return SourceIndex.around(path, Tree.Kind.LAMBDA_EXPRESSION, Tree.Kind.METHOD).map(TreePath::getLeaf);
-    }
-
-    private static boolean isStaticField(Element element) {
-        return element.getKind().isField() && element.getModifiers().contains(Modifier.STATIC);
-    }
-
-    private boolean varies(TreePath input) {
-        return switch (input.getLeaf()) {
-            case UnaryTree count when count.getKind().name().endsWith("CREMENT") ->
-                source.element(new TreePath(input, count.getExpression())) instanceof VariableElement counter
-                        && isStaticField(counter);
-            case NewClassTree creation ->
-                creation.getArguments().isEmpty() && source.callee(input).equals("java.util.Date.<init>");
-            default -> VARYING.matcher(source.callee(input)).matches() && !isSetting(input);
-        };
-    }
-
-    /** A record of settings may have a component such as {@code nextDelay}. */
-    private boolean isSetting(TreePath call) {
-        return source.element(call) instanceof ExecutableElement method
-                && mirrors.elements().recordComponentFor(method) != null;
+                        + " each start; write `" + (isPlain ? "private " + declared : "abstract " + declared + "()")
+                        + ";` and set it in a @Spawn method. If it is meant for all, write `static final " + declared
+                        + "`")
+                // Without a fixed seed, nobody can tell whether a generator is shared.
+                .or(() -> source.origins(value)
+                        .stream()
+                        .filter(origin -> varying.isEmpty() && isSeeded(origin))
+                        .findFirst()
+                        .map(_ -> Members.path(field) + ": each partition gets a generator with this seed, and again at"
+                                + " each start, so its numbers repeat; " + CopiedRandomCheck.OWN_GENERATOR))
+                .or(() -> mutable(value, field, given, new HashSet<>()).filter(_ -> !isOnlyRead(field))
+                        .map(type -> SharedFieldCheck.sharedObject(field, type, isPlain, mirrors)))
+                .ifPresent(text -> findings.refuse(value, field, text));
     }
 
     private String name(TreePath input) {
@@ -109,23 +78,27 @@ record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Sh
     /**
      * The mutable object that an expression makes, perhaps inside a record.
      *
-     * @param given whether it uses the constructor's arguments. It is then a service, unless it creates plain data
+     * @param given whether it uses the constructor's arguments. It is then a service or a copy of settings, unless it
+     *        creates plain data, or a collection that handlers change
      */
-    private Optional<TypeMirror> mutable(TreePath value, boolean given, MutableTypes types, Set<Element> seen) {
+    private Optional<TypeMirror> mutable(TreePath value, VariableElement field, boolean given, Set<Element> seen) {
+        MutableTypes types = new MutableTypes(mirrors, Members.declaring(field));
         for (TreePath origin : source.origins(value, seen)) {
             String callee = source.callee(origin);
             boolean creates = origin.getLeaf() instanceof NewClassTree || origin.getLeaf() instanceof NewArrayTree;
             boolean singleton = callee.endsWith(".getInstance") && !callee.startsWith("java.");
             Optional<TypeMirror> found = source.type(origin)
-                    .filter(type -> given ? creates && types.isData(type) && !types.isCollection(type)
-                            : creates || (!callee.isEmpty() && !singleton))
-                    .filter(type -> types.isMutable(type) || isSeeded(origin));
-            if (found.isEmpty() && (callee.equals("java.util.Optional.of")
+                    .filter(_ -> creates || (!callee.isEmpty() && !singleton && !callee.contains(".requireNonNull")))
+                    .filter(type -> !given
+                            || (types.isCollection(type) ? isChanged(field) : creates && types.isData(type)))
+                    .filter(type -> types.isMutable(type)
+                            || (types.isCollection(type) && !FIXED.matcher(callee).matches()));
+            if (found.isEmpty() && (callee.matches("java\\.util\\.(Optional|List|Set|Map)\\.of")
                     || (source.element(origin) instanceof ExecutableElement constructor
                             && mirrors.elements().isCanonicalConstructor(constructor)))) {
                 found = SourceIndex.arguments(origin)
                         .stream()
-                        .flatMap(argument -> mutable(argument, given, types, seen).stream())
+                        .flatMap(argument -> mutable(argument, field, given, seen).stream())
                         .findFirst();
             }
             if (found.isPresent()) {
@@ -135,9 +108,30 @@ record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Sh
         return Optional.empty();
     }
 
-    /** Without a seed, nobody can tell whether a generator is shared. */
     private boolean isSeeded(TreePath creation) {
         return source.callee(creation).matches("java\\.util\\.(Splittable)?Random\\.<init>")
                 && !SourceIndex.arguments(creation).isEmpty();
+    }
+
+    private boolean isChanged(VariableElement field) {
+        return usesAfterConstruction(field).stream().anyMatch(use -> new ValueChanges(source).change(use).isPresent());
+    }
+
+    /** Whether a field is a table or a format, which does the same for all instances as it would for one. */
+    private boolean isOnlyRead(VariableElement field) {
+        List<TreePath> uses = usesAfterConstruction(field);
+        ValueReads reads = new ValueReads(source, new MutableTypes(mirrors, Members.declaring(field)));
+        return field.getModifiers().contains(Modifier.PRIVATE) && !uses.isEmpty()
+                && uses.stream().allMatch(reads::onlyReads);
+    }
+
+    private List<TreePath> usesAfterConstruction(VariableElement field) {
+        return source.uses(field)
+                .stream()
+                .filter(use -> SourceIndex.around(use, Tree.Kind.METHOD, Tree.Kind.LAMBDA_EXPRESSION)
+                        .filter(function -> !(source.element(function) instanceof ExecutableElement method
+                                && method.getKind() == ElementKind.CONSTRUCTOR))
+                        .isPresent())
+                .toList();
     }
 }

@@ -66,6 +66,14 @@ record MutableTypes(Mirrors mirrors, TypeElement actor) {
                         || VALUES.matcher(mirrors.element(type).getQualifiedName()).matches()));
     }
 
+    /** Whether the elements of an array or a collection cannot change. */
+    boolean holdsOnlyValues(TypeMirror container) {
+        return (container instanceof ArrayType array ? Stream.of(array.getComponentType())
+                : container instanceof DeclaredType generic ? generic.getTypeArguments().stream()
+                        : Stream.<TypeMirror>empty())
+                .noneMatch(element -> isMutable(element) || isCollection(element));
+    }
+
     /** Whether a type consists of values only, and so refers to no service. */
     boolean isData(TypeMirror type) {
         return isData(type, new HashSet<>());

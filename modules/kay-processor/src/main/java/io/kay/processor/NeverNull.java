@@ -46,7 +46,8 @@ record NeverNull(Mirrors mirrors, ActorParts parts) {
     /** The way to let a declaration be absent. */
     String wayOut(Element declaration) {
         if (isView(declaration)) {
-            return "use isEmpty() and clear(), or keep a boolean beside it";
+            return "write `" + declaration.getSimpleName() + ".isEmpty()` and `" + declaration.getSimpleName()
+                    + ".clear()`, or keep a boolean beside it";
         } else if (isOptional(declaration)) {
             return "use isEmpty() and Optional.empty()";
         }

@@ -13,8 +13,6 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Name;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
-import javax.lang.model.type.TypeKind;
-import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 import com.sun.source.tree.AssertTree;
@@ -27,6 +25,7 @@ import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.SwitchTree;
 import com.sun.source.tree.ThrowTree;
@@ -34,7 +33,10 @@ import com.sun.source.tree.Tree;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePath;
 
-/** Warns of a test for null of state or of a handler's parameter that can be null in an object, but never is in kay. */
+/**
+ * Finds a test for null of what can be null in an object, but never is in kay. It is refused for a field that begins
+ * empty instead. For a parameter or a component it is only idle, as a call that brings null there fails.
+ */
 record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) {
 
     /** The methods that test their first argument. */
@@ -44,10 +46,10 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
     /** The usual names of methods that throw unless their argument is as it should be. */
     private static final Pattern GUARDS =
             Pattern.compile(".*\\.((require(?!NonNullElse)|check|assert|ensure|validate)\\w*|isTrue|notNull|state)");
-    /** The source of the values with which state begins. */
-    private static final Pattern BLANK = Pattern.compile("0(\\.0)?[LF]?|\"\"|false|Boolean\\.FALSE"
-            + "|(BigDecimal|Duration)\\.ZERO|Instant\\.EPOCH|new [\\w.]*(List|Set|Map)(<.*>)?\\(\\)"
-            + "|(List|Set|Map)\\.of\\(\\)|(Collections|Optional)\\.empty\\w*\\(\\)");
+    /** The source of an empty collection, and of what is computed from one. */
+    private static final Pattern BLANK = Pattern.compile("0(\\.0)?[LF]?|\"\"|false|BigDecimal\\.ZERO"
+            + "|new [\\w.]*(List|Set|Map)(<.*>)?\\(\\)|\\w*(List|Set|Map)::(new|of)|new [\\w.]+\\[0]"
+            + "|(List|Set|Map)\\.of\\(\\)|(Collections|Optional|Stream)\\.empty\\w*\\(\\)");
 
     /** A field or parameter, and the tested part of it: itself, or a component of its record at any depth. */
     private record Place(Element root, Element part, String path) {}
@@ -149,41 +151,18 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
     }
 
     private void judge(TreePath test, TreePath value, Place place) {
-        String reason;
+        String tested = place.path + " is tested for null, but ";
+        String wayOut = "; " + neverNull.wayOut(place.part);
         if (place.root.getKind() == ElementKind.PARAMETER) {
-            if (throwsIfNull(test) || isReplacedBefore(test, place.root)) {
-                return;
+            if (!throwsIfNull(test) && !isReplacedBefore(test, place.root)) {
+                findings.advise(test, place.root, tested + "a call with null fails before the handler runs" + wayOut);
             }
-            reason = "a call with null fails before the handler runs";
-        } else if (place.part.equals(place.root)) {
-            if (!parts.mayBeUnset(place.root) || treatsBlankAlike(test, value, place.root)) {
-                return;
-            }
-            reason = "in kay it begins as " + beginning(place.root.asType());
-        } else {
-            reason = "kay stores no null there";
+        } else if (!place.part.equals(place.root)) {
+            findings.advise(test, place.root, tested + "a call that stores null there fails" + wayOut);
+        } else if (parts.mayBeUnset(place.root) && !treatsEmptyAlike(test, value, place.root)) {
+            findings.refuse(test, place.root,
+                    tested + "in kay it begins as an empty " + mirrors.display(place.root.asType()) + wayOut);
         }
-        findings.advise(test, place.root,
-                place.path + " is tested for null, but " + reason + "; " + neverNull.wayOut(place.part));
-    }
-
-    private String beginning(TypeMirror type) {
-        if (type.getKind() != TypeKind.DECLARED) {
-            return "an empty array";
-        }
-        TypeElement element = mirrors.element(type);
-        if (mirrors.isRecord(element)) {
-            return "a record of zero and empty values, if its constructor takes these";
-        }
-        return element.getKind() == ElementKind.ENUM ? "the first constant"
-                : switch (element.getSimpleName().toString()) {
-                    case "Instant", "LocalDate" -> "the start of 1970";
-                    case "String" -> "\"\"";
-                    case "Boolean" -> "false";
-                    case "Id" -> "Id.none()";
-                    case String name when name.matches(".*(List|Set|Map)|Collection|Optional") -> "an empty " + name;
-                    default -> "zero";
-                };
     }
 
     private boolean isReplacedBefore(TreePath test, Element parameter) {
@@ -242,47 +221,67 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
     }
 
     /**
-     * Whether the code does the same for null as for the value with which the field begins in kay. That holds for
-     * {@code x == null || x.isEmpty()}, {@code x == null ? 0 : x} and {@code if (x == null) x = new ArrayList<>()}.
+     * Whether the code does the same for null as for the empty collection with which the field begins in kay. That holds
+     * for {@code x == null || x.isEmpty()}, {@code x == null ? 0 : x.size()} and {@code if (x == null) x = new HashSet<>()}.
      */
-    private boolean treatsBlankAlike(TreePath test, TreePath value, Element field) {
+    private boolean treatsEmptyAlike(TreePath test, TreePath value, Element field) {
         String x = value.getLeaf().toString();
-        if (source.callee(test).matches(".*\\.(requireNonNullElse|toString)")) {
+        if (source.callee(test).matches(".*\\.requireNonNullElse(Get)?")) {
             return isBlank(SourceIndex.arguments(test).getLast().getLeaf());
-        } else if (SourceIndex.selected(test).equals("orElse")) {
+        } else if (source.callee(test).equals("java.util.stream.Stream.ofNullable")) {
+            return SourceIndex.selected(test).equals("flatMap");
+        } else if (SourceIndex.selected(test).matches("orElse(Get)?")) {
             return SourceIndex.arguments(test.getParentPath().getParentPath())
                     .stream()
                     .anyMatch(other -> isBlank(other.getLeaf()));
         }
         Condition condition = condition(test);
         String quoted = Pattern.quote(x);
-        String sameForBlank = condition.ifNull ? "\\|\\| (#\\.is(Empty|Blank)\\(\\)|!#|#(\\.size\\(\\))? == 0)"
-                : "&& (!#\\.is(Empty|Blank)\\(\\)|#|#(\\.size\\(\\))? > 0|#\\.contains\\w*\\(.*\\))";
+        String size = "#\\.(size\\(\\)|length)";
+        String finds = "#\\.(contains\\w*|remove|stream\\(\\)\\.anyMatch)\\(.*\\)|#\\.isPresent\\(\\)";
+        String sameForEmpty = condition.ifNull
+                ? "\\|\\| (#\\.isEmpty\\(\\)|" + size + " (== 0|<=? .*)|\\w+ >= " + size + "|!(" + finds + "))"
+                : "&& (!#\\.isEmpty\\(\\)|" + size + " (!= 0|>=? .*)|\\w+ < " + size + "|" + finds + ")";
         String whole = condition.whole.getLeaf().toString();
-        if (whole.matches(".*" + sameForBlank.replace("#", quoted) + "($|\\)| [&|]).*")) {
+        if (whole.matches("(?s).*" + sameForEmpty.replace("#", quoted) + "($|\\)| [&|]).*")) {
             return true;
         }
         TreePath user = condition.whole.getParentPath();
         if (user.getLeaf() instanceof ConditionalExpressionTree choice) {
-            String present = (condition.ifNull ? choice.getFalseExpression() : choice.getTrueExpression()).toString();
             return isBlank(condition.ifNull ? choice.getTrueExpression() : choice.getFalseExpression())
-                    && (present.matches(quoted + "(\\.length(\\(\\))?)?")
-                            || (parts.isView(field) && present.contains(x)));
-        } else if (user.getLeaf() instanceof IfTree choice && choice.getElseStatement() == null) {
-            Tree only = choice.getThenStatement() instanceof BlockTree block && block.getStatements().size() == 1
-                    ? block.getStatements().getFirst()
-                    : choice.getThenStatement();
-            if (!condition.ifNull) {
-                return parts.isView(field) && (only instanceof EnhancedForLoopTree loop
-                        ? loop.getExpression().toString().startsWith(x)
-                        : only.toString().matches("(?s)" + quoted + "\\.(forEach|remove|clear).*"));
-            }
-            return only instanceof ExpressionStatementTree statement
-                    && statement.getExpression() instanceof AssignmentTree assignment
-                    && field.equals(source.element(new TreePath(user, assignment.getVariable())))
-                    && isBlank(assignment.getExpression());
+                    && (condition.ifNull ? choice.getFalseExpression() : choice.getTrueExpression()).toString()
+                            .contains(x);
         }
-        return false;
+        if (!(user.getLeaf() instanceof IfTree choice) || choice.getElseStatement() != null) {
+            return false;
+        }
+        List<? extends Tree> then = choice.getThenStatement() instanceof BlockTree block ? block.getStatements()
+                : List.of(choice.getThenStatement());
+        if (!condition.ifNull) {
+            return then.stream().allMatch(statement -> doesNothingIfEmpty(statement, quoted));
+        } else if (then.size() == 1 && then.getFirst() instanceof ReturnTree exit
+                && user.getParentPath().getLeaf() instanceof BlockTree body) {
+            List<? extends Tree> rest =
+                    body.getStatements().subList(body.getStatements().indexOf(choice) + 1, body.getStatements().size());
+            return exit.getExpression() == null ? rest.stream().allMatch(next -> doesNothingIfEmpty(next, quoted))
+                    : isBlank(exit.getExpression()) && rest.stream().noneMatch(next -> adds(next, quoted));
+        }
+        return then.size() == 1 && then.getFirst() instanceof ExpressionStatementTree statement
+                && statement.getExpression() instanceof AssignmentTree assignment
+                && field.equals(source.element(new TreePath(user, assignment.getVariable())))
+                && isBlank(assignment.getExpression());
+    }
+
+    private static boolean doesNothingIfEmpty(Tree statement, String collection) {
+        return statement instanceof EnhancedForLoopTree loop
+                ? loop.getExpression().toString().matches("(?s)" + collection + "\\b.*")
+                : statement.toString()
+                        .matches("(?s)#\\.(forEach|remove|retain|clear|sort|stream|values|ifPresent).*|.*\\.(add|put)All\\(#\\);"
+                                .replace("#", collection));
+    }
+
+    private static boolean adds(Tree statement, String collection) {
+        return statement.toString().matches("(?s).*" + collection + "\\.(add|put|compute|merge).*");
     }
 
     private static boolean isBlank(Tree value) {

@@ -41,7 +41,12 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
     void check() {
         for (Element member : source.assigned()) {
             if (parts.isState(member) || (parts.isHandler(member) && !isNullableByItsField(member))) {
-                source.values(member).forEach(value -> check(value, member, member, new HashSet<>()));
+                source.values(member)
+                        .stream()
+                        // An initializer that is null counts as none.
+                        .filter(value -> value.getLeaf().getKind() != Tree.Kind.NULL_LITERAL
+                                || !(value.getParentPath().getLeaf() instanceof VariableTree))
+                        .forEach(value -> check(value, member, member, new HashSet<>()));
             }
         }
     }
@@ -54,7 +59,7 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
     /** Checks a value for a part of a field or answer: the member itself, or a component of its record. */
     private void check(TreePath value, Element member, Element part, Set<Element> seen) {
         cause(value, new HashSet<>()).filter(_ -> neverNull.holds(part))
-                .ifPresent(cause -> findings.advise(value, member, Members.path(member) + effect(value, member, part)
+                .ifPresent(cause -> findings.advise(value, member, Members.path(member) + effect(member, part)
                         + " (" + cause + "); " + neverNull.wayOut(part)));
         for (TreePath origin : source.origins(value, seen)) {
             // A constructor that the user has written may replace null.
@@ -70,14 +75,10 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
         }
     }
 
-    private static String effect(TreePath value, Element member, Element part) {
+    private static String effect(Element member, Element part) {
         String inside = part.equals(member) ? "" : " in " + Members.path(part);
-        if (member.getKind() == ElementKind.METHOD) {
-            return " can answer null" + inside + ", which fails the call";
-        }
-        return value.getParentPath().getLeaf() instanceof VariableTree
-                ? " is initialized with null, but in kay it begins as zero, empty or the first constant"
-                : " can be assigned null" + inside + ", which fails the call";
+        return (member.getKind() == ElementKind.METHOD ? " can answer null" : " can be assigned null") + inside
+                + ", which fails the call";
     }
 
     /** Says why an expression can be null; empty if that is not plain. */

@@ -11,15 +11,13 @@ final class PlainChecks {
     private final Mirrors mirrors;
     private final Sources sources;
     private final Findings findings;
-    private final SharedFieldCheck sharedFields;
     private final ActorParts parts;
     private final NeverNull neverNull;
 
-    PlainChecks(Mirrors mirrors, Sources sources, Findings findings, SharedFieldCheck sharedFields) {
+    PlainChecks(Mirrors mirrors, Sources sources, Findings findings) {
         this.mirrors = mirrors;
         this.sources = sources;
         this.findings = findings;
-        this.sharedFields = sharedFields;
         this.parts = new ActorParts(mirrors);
         this.neverNull = new NeverNull(mirrors, parts);
     }
@@ -33,12 +31,13 @@ final class PlainChecks {
     void checkDeclarations(TypeElement actor) {
         parts.add(actor);
         new NullableMarkCheck(mirrors, parts, findings).check(actor);
-        sharedFields.checkWithoutCode(actor);
     }
 
-    /** Checks that the state of an actor type in either style, or of a base class, has values before it is read. */
-    void checkBirths(TypeElement type) {
+    /** Checks the fields of an actor type in either style, or of a base class. */
+    void checkFields(TypeElement type) {
         if (mirrors.has(type, Names.ACTOR_TYPE) || appliesTo(type)) {
+            parts.addOfEitherStyle(type);
+            new SharedFieldCheck(mirrors, sources, findings).check(type);
             new UnsetStateCheck(mirrors, sources, parts, findings).check(type);
         }
     }
@@ -48,7 +47,8 @@ final class PlainChecks {
         SourceIndex source = new SourceIndex(trees, type);
         new NullTestCheck(mirrors, source, parts, neverNull, findings).check(type);
         new NullValueCheck(mirrors, source, parts, neverNull, findings).check();
-        new FinalValueCheck(mirrors, source, parts, sharedFields, findings).check();
+        new FinalValueCheck(mirrors, source, parts, findings).check();
+        new CopiedRandomCheck(mirrors, source, parts, findings).check(type);
         new CollectionClassCheck(mirrors, source, parts, findings).check();
         new ChangedParameterCheck(source, parts, findings).check();
         MigrationParameterCheck.check(mirrors, source, type, findings);

@@ -1,7 +1,6 @@
 package io.kay.processor;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +25,7 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.WildcardTypeName;
 
 /** Reads the fields and public methods of a plain actor class. Their types are checked later, in the class that is generated around it. */
-record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, SharedFieldCheck sharedFields) {
+record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
 
     /** A field becomes an accessor of its name, and a parameter a component. */
     private static final Set<String> RESERVED =
@@ -53,7 +52,7 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
         }
         mirrors.hierarchy(type)
                 .forEach(declaring -> ElementFilter.fieldsIn(declaring.getEnclosedElements())
-                        .forEach(field -> checkShared(field, declaring, type)));
+                        .forEach(field -> checkShared(field, type)));
 
         List<ExecutableElement> calls =
                 members.all().stream().filter(method -> isCall(mirrors, method, members)).toList();
@@ -185,30 +184,20 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources, Sh
     }
 
     /** Checks a field that is final or static, and so belongs to no instance. */
-    private void checkShared(VariableElement field, TypeElement declaring, TypeElement type) {
+    private void checkShared(VariableElement field, TypeElement type) {
         boolean isFinal = field.getModifiers().contains(Modifier.FINAL);
         if (field.getModifiers().contains(Modifier.STATIC)) {
             report(field, type,
                     isFinal ? "" : "all instances and all workers would share this field; remove static, or add final");
-        } else if (isFinal && looksLikeState(field, declaring)) {
+        } else if (isFinal && looksLikeState(field)) {
             report(field, type,
                     "all instances would share this field, and nothing would store it; remove final, or add static if it is a constant");
-        } else if (isFinal && sources.contains(declaring)) {
-            sharedFields.check(declaring, field);
         }
     }
 
-    /** A collection that the constructor is given holds beans or settings. */
-    private boolean looksLikeState(VariableElement field, TypeElement declaring) {
-        TypeMirror type = field.asType();
-        boolean collection =
-                mirrors.as(type, ClassName.get(Collection.class)).or(() -> mirrors.as(type, Names.MAP)).isPresent();
-        boolean given = ElementFilter.constructorsIn(declaring.getEnclosedElements())
-                .stream()
-                .flatMap(constructor -> constructor.getParameters().stream())
-                .anyMatch(parameter -> mirrors.types().isSameType(parameter.asType(), type));
-        return (collection && !given && !Findings.isWaived(field)) || mirrors.is(type, Names.WORLD)
-                || mirrors.is(type, Names.ALARM) || !PlainModel.annotations(field, FieldCode.ANNOTATIONS).isEmpty();
+    private boolean looksLikeState(VariableElement field) {
+        return mirrors.is(field.asType(), Names.WORLD) || mirrors.is(field.asType(), Names.ALARM)
+                || !PlainModel.annotations(field, FieldCode.ANNOTATIONS).isEmpty();
     }
 
     /** Whether a method of a plain class gets a record, and can be called through references. */

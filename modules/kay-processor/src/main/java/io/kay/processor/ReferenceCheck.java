@@ -9,16 +9,19 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 
+import com.sun.source.tree.BinaryTree;
 import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 /**
- * Warns of code that uses the reference from {@code of} or {@code existing} as JPA's users do a loaded entity. A reference
- * is only an address: making it reads nothing, and each answer is a copy.
+ * Finds code that uses the reference from {@code of} or {@code existing} as JPA's users do a loaded entity. A reference
+ * is only an address: making it reads nothing, and each answer is a copy. What would go unnoticed is refused.
  */
 record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
 
@@ -26,10 +29,18 @@ record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Fin
     private static final Pattern MAPS_REQUESTS =
             Pattern.compile("org\\.springframework\\.web\\.bind\\.annotation\\.\\w+Mapping");
 
+    private static final String ONLY_A_CALL = ", but only a call finds or creates the instance; call a handler, or"
+            + " write `repository.existsById(key)`";
+
     void check(TreePath type) {
         SourceIndex.walk(type, path -> {
             if (makesReference(path)) {
                 checkUsed(path);
+            } else if (path.getLeaf() instanceof MemberReferenceTree && isForEffect(path)
+                    && source.element(path) instanceof ExecutableElement method && MAKES_REFERENCE
+                            .matcher(Members.declaring(method).getQualifiedName() + "." + method.getSimpleName())
+                            .matches()) {
+                findings.refuse(path, method, subject(path) + " drops each reference" + ONLY_A_CALL);
             } else if (path.getLeaf() instanceof MethodInvocationTree
                     && source.element(path) instanceof ExecutableElement handler && parts.isHandler(handler)
                     && SourceIndex.receiver(path).filter(this::isReference).isPresent()) {
@@ -49,7 +60,7 @@ record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Fin
     }
 
     /** Any other object of an actor class may be an ordinary one, as in a unit test. */
-    private boolean isReference(TreePath path) {
+    boolean isReference(TreePath path) {
         List<TreePath> origins = source.origins(path);
         return !origins.isEmpty() && origins.stream().allMatch(this::makesReference);
     }
@@ -59,11 +70,40 @@ record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Fin
     }
 
     private void checkUsed(TreePath reference) {
-        if (reference.getParentPath().getLeaf() instanceof ExpressionStatementTree) {
-            actorOf(reference).ifPresent(actor -> warn(reference, actor, "drops a reference to a "
-                    + Names.display(actor)
-                    + ", but only a call finds or creates the instance; call a handler, or a repository's existsById"));
+        List<TreePath> uses = variableOf(reference).map(source::uses).orElse(List.of(reference));
+        String mistake = uses.stream().allMatch(this::isDropped) ? " drops a reference to a "
+                : uses.stream().anyMatch(this::isTestedForNull) ? " tests for null a reference to a " : "";
+        if (!mistake.isEmpty() && !isForTest(reference)) {
+            actorOf(reference).ifPresent(actor -> findings.refuse(reference, actor,
+                    subject(reference) + mistake + Names.display(actor) + ONLY_A_CALL));
         }
+    }
+
+    private boolean isDropped(TreePath reference) {
+        TreePath user = reference.getParentPath();
+        return user.getLeaf() instanceof ExpressionStatementTree
+                || (user.getLeaf() instanceof LambdaExpressionTree && isForEffect(user));
+    }
+
+    /** Whether nobody gets the result of a lambda or a method reference. */
+    private boolean isForEffect(TreePath function) {
+        return source.callee(function.getParentPath()).matches("java\\..*\\.(forEach|ifPresent)");
+    }
+
+    private boolean isTestedForNull(TreePath reference) {
+        return reference.getParentPath().getLeaf() instanceof BinaryTree test
+                ? test.getKind() != Tree.Kind.PLUS && (test.getLeftOperand().getKind() == Tree.Kind.NULL_LITERAL
+                        || test.getRightOperand().getKind() == Tree.Kind.NULL_LITERAL)
+                : source.callee(reference.getParentPath())
+                        .matches("java\\.util\\.(Optional\\.ofNullable|Objects\\.(isNull|nonNull))");
+    }
+
+    /** A test may make a reference only to stub or verify that call, or to see that it throws. */
+    private boolean isForTest(TreePath reference) {
+        return SourceIndex.receiver(reference).filter(mock -> source.callee(mock).startsWith("org.mockito.")).isPresent()
+                || SourceIndex.around(reference, Tree.Kind.LAMBDA_EXPRESSION)
+                        .filter(lambda -> source.callee(lambda.getParentPath()).matches("org\\.(assertj|junit|testng)\\..*"))
+                        .isPresent();
     }
 
     private void checkUnchanged(TreePath answer, ExecutableElement handler) {
@@ -71,8 +111,10 @@ record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Fin
         changes.change(answer)
                 .or(() -> variableOf(answer).flatMap(changes::lastChange))
                 .filter(change -> change.getParentPath().getLeaf() instanceof ExpressionStatementTree)
-                .ifPresent(change -> warn(change, handler, "changes the answer of " + Members.path(handler)
-                        + ", which is a copy, so the instance stays as it was; make the change in a handler"));
+                .ifPresent(change -> findings.refuse(change, handler, subject(change) + " changes the answer of "
+                        + Members.path(handler) + ", which is a copy, so the instance stays as it was; move `"
+                        + change.getLeaf().toString().lines().findFirst().orElseThrow() + "` into a handler of "
+                        + Names.display(Members.declaring(handler))));
     }
 
     /** The local variable that is declared with an answer, or that takes its elements in a loop. */
@@ -94,17 +136,15 @@ record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Fin
     }
 
     private void warnOfResponse(TreePath reference) {
-        actorOf(reference).ifPresent(actor -> warn(reference, actor, "responds with a reference to a "
-                + Names.display(actor) + ", so each getter is a call of its own, and a missing instance gives status"
-                + " 500; return a record that one handler builds"));
+        actorOf(reference).ifPresent(actor -> findings.advise(reference, actor, subject(reference)
+                + " responds with a reference to a " + Names.display(actor) + ", so each getter is a call of its own,"
+                + " and a missing instance gives status 500; return a record that one handler builds"));
     }
 
-    /** The start repeats a warning without its line, so the text names the method. */
-    private void warn(TreePath code, Element member, String predicate) {
-        String subject = SourceIndex.around(code, Tree.Kind.METHOD)
+    private String subject(TreePath code) {
+        return SourceIndex.around(code, Tree.Kind.METHOD)
                 .map(source::element)
                 .map(Members::path)
                 .orElse("An initializer");
-        findings.advise(code, member, subject + " " + predicate);
     }
 }

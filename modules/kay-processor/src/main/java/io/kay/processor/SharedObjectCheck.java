@@ -13,20 +13,29 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.CaseTree;
+import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.IfTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TryTree;
 import com.sun.source.util.TreePath;
 
 /**
- * Warns of a method that puts one mutable object into two places of the state. kay stores a copy in each, so from the
- * next call on, a change in one place is missing in the other. A move from one place to another gets no warning.
+ * Refuses a method that puts one mutable object into two places of the state. kay stores a copy in each, so from the
+ * next call on, a change in one place is missing in the other. A move from one place to another is right, and
+ * so is an object that the class only ever replaces.
  */
 final class SharedObjectCheck {
 
@@ -38,6 +47,7 @@ final class SharedObjectCheck {
     private static final Set<Tree.Kind> JUMPS =
             Set.of(Tree.Kind.RETURN, Tree.Kind.THROW, Tree.Kind.BREAK, Tree.Kind.CONTINUE, Tree.Kind.YIELD);
 
+    private final Mirrors mirrors;
     private final SourceIndex source;
     private final ActorParts parts;
     private final Findings findings;
@@ -49,6 +59,7 @@ final class SharedObjectCheck {
     private record Store(TreePath code, Element field, TreePath value) {}
 
     SharedObjectCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
+        this.mirrors = mirrors;
         this.source = source;
         this.parts = parts;
         this.findings = findings;
@@ -70,18 +81,57 @@ final class SharedObjectCheck {
         for (int i = 0; i < stores.size(); i++) {
             Store store = stores.get(i);
             Stream.concat(stores.subList(0, i).stream().filter(earlier -> share(earlier, store)).map(Store::field),
-                    keepers(store, body)).findFirst().ifPresent(other -> warn(method, store, other));
+                    keepers(store, body)).findFirst().ifPresent(other -> refuse(method, store, other));
         }
     }
 
-    private void warn(Element method, Store store, Element other) {
-        if (!Findings.isWaived(other)) {
-            findings.advise(store.code, store.field, Members.path(method) + " puts an object into "
+    private void refuse(Element method, Store store, Element other) {
+        if (!findings.waives(other) && mayBeChanged(store, other)) {
+            findings.refuse(store.code, store.field, Members.path(method) + " puts an object into "
                     + store.field.getSimpleName() + " that " + other.getSimpleName()
                     + (other.equals(store.field) ? " already holds" : " holds too")
                     + ", but kay stores a copy in each place, so a later change reaches only one; keep the object in"
-                    + " one place, and its key or index in the other");
+                    + " one place and its key or index in the other, or store a copy");
         }
+    }
+
+    /** Whether the class may change an object of the kind that a store shares. A collection is there to be changed. */
+    private boolean mayBeChanged(Store store, Element other) {
+        StateValues values = new StateValues(mirrors, store.field);
+        MutableTypes types = new MutableTypes(mirrors, Members.declaring(store.field));
+        List<TypeMirror> shared = held(store).stream().flatMap(object -> source.type(object).stream()).toList();
+        Set<Element> classes = new HashSet<>();
+        shared.forEach(type -> classes.addAll(values.in(type)));
+        if (Stream.of(store.field, other).anyMatch(field -> !field.getModifiers().contains(Modifier.PRIVATE))
+                || shared.stream().anyMatch(type -> values.in(type).isEmpty()
+                        || type.getKind() == TypeKind.ARRAY || (types.isCollection(type) && types.isMutable(type)))) {
+            return true;
+        }
+        return methods.values()
+                .stream()
+                .flatMap(List::stream)
+                .filter(code -> code.getLeaf() instanceof ExpressionTree && source.type(code)
+                        .filter(type -> type.getKind() == TypeKind.DECLARED && classes.contains(mirrors.element(type)))
+                        .isPresent())
+                .anyMatch(object -> source.element(object) instanceof TypeElement
+                        ? object.getParentPath().getLeaf() instanceof MemberReferenceTree && mayChange(object)
+                        : mayChange(object) && !source.origins(object)
+                                .stream()
+                                .allMatch(origin -> origin.getLeaf() instanceof NewClassTree));
+    }
+
+    private boolean mayChange(TreePath object) {
+        TreePath user = object.getParentPath();
+        if (new ValueChanges(source).change(object).isPresent()) {
+            return true;
+        }
+        if (!(source.element(user) instanceof ExecutableElement method)) {
+            return false;
+        }
+        return user.getLeaf() instanceof MemberSelectTree || user.getLeaf() instanceof MemberReferenceTree
+                ? method.getKind() == ElementKind.METHOD && !ValueReads.isReader(method)
+                : user.getLeaf() instanceof MethodInvocationTree && !methods.containsKey(method)
+                        && !source.callee(user).matches("(java|org\\.slf4j)\\..*");
     }
 
     private Optional<Store> direct(TreePath code) {
@@ -131,7 +181,7 @@ final class SharedObjectCheck {
         }
         Set<Element> variables = new HashSet<>();
         held(first).forEach(object -> origins.variable(object).ifPresent(variables::add));
-        // The method that makes both stores gets the warning itself.
+        // The method that makes both stores gets the error itself.
         boolean inOneCall = first.code.getLeaf().equals(second.code.getLeaf())
                 && first.value.getLeaf().equals(second.value.getLeaf());
         return !inOneCall
@@ -157,7 +207,7 @@ final class SharedObjectCheck {
         return place.replaceFirst("^this\\.", "");
     }
 
-    private static boolean mayBothRun(TreePath first, TreePath second) {
+    static boolean mayBothRun(TreePath first, TreePath second) {
         Set<Tree> aroundSecond = new HashSet<>();
         second.forEach(aroundSecond::add);
         for (TreePath inner = first; !aroundSecond.contains(inner.getLeaf()); inner = inner.getParentPath()) {

@@ -123,8 +123,7 @@ record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findi
                 case FLOAT -> "0f";
                 case DOUBLE -> "0.0";
             };
-            case Shape.Enumeration constants ->
-                constants.type().simpleName() + "." + constants.constants().stream().findFirst().orElse("…");
+            case Shape.Enumeration constants -> type + "." + constants.constants().stream().findFirst().orElse("…");
             case Shape.Value _ -> switch (type) {
                 case "Duration" -> "Duration.ZERO";
                 case "UUID" -> "new UUID(0, 0)";
@@ -134,8 +133,7 @@ record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findi
             case Shape.Sequence sequence when sequence.isArray() -> "new " + type.replaceFirst("\\[]", "[0]");
             case Shape.Sequence _,Shape.Mapping _,Shape.Growing _ ->
                 type.matches("(List|Set|Map)<.*") ? type.replaceFirst("<.*", ".of()") : "…";
-            case Shape.Composite whole when whole.isRecord() -> "new " + whole.simpleName()
-                    + (type.contains("<") ? "<>(" : "(")
+            case Shape.Composite whole when whole.isRecord() -> "new " + type.replaceFirst("<.*", "<>") + "("
                     + (whole.isKeyAddress() ? type.replaceAll(".*[<.](\\w+)>", "$1.class, ") : "")
                     + PlainModel.join(whole.components(), ", ", component -> zero(component.shape())) + ")";
             case Shape.Composite _ -> "…";

@@ -1,20 +1,27 @@
 package io.kay.processor;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
 
 import com.sun.source.tree.ArrayAccessTree;
 import com.sun.source.tree.CompoundAssignmentTree;
+import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 /** Finds the expressions that change a value in place. */
@@ -35,16 +42,51 @@ record ValueChanges(SourceIndex source) {
         Tree last = uses.getLast().getLeaf();
         return uses.stream()
                 .flatMap(use -> change(use).stream())
-                .filter(change -> SourceIndex.inside(change).anyMatch(part -> part.getLeaf().equals(last)))
+                .filter(change -> contains(change, last) && isResultUnused(change) && !isReadInNextRound(variable, change))
                 .findFirst();
+    }
+
+    private static boolean contains(TreePath whole, Tree part) {
+        return SourceIndex.inside(whole).anyMatch(inner -> inner.getLeaf().equals(part));
+    }
+
+    /** Whoever uses the result, as of {@code remove(0)}, has another reason for a change. */
+    private static boolean isResultUnused(TreePath change) {
+        Tree user = change.getParentPath().getLeaf();
+        return user instanceof ExpressionStatementTree || user instanceof LambdaExpressionTree
+                || change.getLeaf() instanceof MemberReferenceTree;
+    }
+
+    /** A loop may use a variable as its scratch pad, and read in one round what it has written in the last. */
+    private boolean isReadInNextRound(Element variable, TreePath change) {
+        return Stream.iterate(change, Objects::nonNull, TreePath::getParentPath)
+                .filter(loop -> loop.getLeaf().getKind().name().matches(".*_LOOP|LAMBDA_EXPRESSION"))
+                .filter(loop -> SourceIndex.inside(loop)
+                        .noneMatch(part -> part.getLeaf() instanceof VariableTree && variable.equals(source.element(part))))
+                .anyMatch(loop -> source.uses(variable)
+                        .stream()
+                        .anyMatch(use -> contains(loop, use.getLeaf()) && !contains(change, use.getLeaf())
+                                && change(use).isEmpty() && !SourceIndex.selected(use).matches("length|size")));
     }
 
     private boolean mayKeep(TreePath use) {
         TreePath user = use.getParentPath();
         return switch (user.getLeaf().getKind()) {
-            case MEMBER_SELECT, MEMBER_REFERENCE, ARRAY_ACCESS, ENHANCED_FOR_LOOP, EQUAL_TO, NOT_EQUAL_TO -> false;
+            case MEMBER_SELECT, ARRAY_ACCESS -> {
+                // A part that may change is as good as the whole.
+                TreePath part = source.element(user) instanceof ExecutableElement ? user.getParentPath() : user;
+                yield source.type(part).filter(ValueChanges::mayHaveParts).isPresent() && !SourceIndex.isAssigned(part)
+                        && !(part.getParentPath().getLeaf() instanceof ExpressionStatementTree) && mayKeep(part);
+            }
+            case MEMBER_REFERENCE, ENHANCED_FOR_LOOP, EQUAL_TO, NOT_EQUAL_TO, PLUS -> false;
             default -> change(use).isEmpty() && !source.callee(user).matches("java\\.util\\..*\\.(\\w+All|copyOf)");
         };
+    }
+
+    private static boolean mayHaveParts(TypeMirror type) {
+        return type.getKind() == TypeKind.ARRAY || (type instanceof DeclaredType declared
+                && declared.asElement().getKind() != ElementKind.ENUM
+                && !declared.asElement().toString().matches("java\\.(lang|math|time)\\..*|java\\.util\\.UUID"));
     }
 
     /** The expression that changes a value, or a part of it. */

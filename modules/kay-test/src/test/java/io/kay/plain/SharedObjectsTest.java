@@ -1,12 +1,7 @@
 package io.kay.plain;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.SoftAssertions.assertSoftly;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-/** The compiler warns where one object goes into two places of the state, and not where it moves or is copied. */
+/** The build fails where one object goes into two places of the state, and not where it moves or is copied. */
 @FromTier(Tier.CI)
 class SharedObjectsTest {
 
@@ -88,21 +83,29 @@ class SharedObjectsTest {
     @TempDir private Path directory;
 
     @Test
-    void eachLineWithACommentGetsOneWarningAndNoOtherLineAny() throws IOException {
-        String output = Compiler.JAVAC.compile(directory.resolve("out"), List.of(), GAME);
+    void eachLineWithACommentGetsOneErrorAndNoOtherLineAny() throws IOException {
+        MarkedLines.assertFindings(directory, GAME);
+    }
 
-        assertThat(output).doesNotContain("error", "exception");
-        List<String> lines = Files.readAllLines(directory.resolve("out-sources/app/Game.java"));
-        assertSoftly(softly -> {
-            for (int i = 0; i < lines.size(); i++) {
-                String mark = "Game.java:" + (i + 1) + ": warning";
-                List<String> warnings = output.lines().filter(line -> line.contains(mark)).toList();
-                String[] parts = lines.get(i).split("// ");
-                softly.assertThat(warnings).as(lines.get(i)).hasSize(parts.length - 1);
-                if (parts.length > 1) {
-                    warnings.forEach(warning -> softly.assertThat(warning).containsSubsequence(parts[1].split(" … ")));
+    @Test
+    void anObjectThatIsOnlyReplacedMayLieInTwoPlaces() throws IOException {
+        String order = """
+                @ActorType public class Order {
+                    public static class Address {
+                        private String city;
+                        public String getCity() { return city; }
+                        public void setCity(String city) { this.city = city; }
+                    }
+                    private Address billing, shipping;
+                    public void both(Address one) { billing = one; shipping = one; } MARK
+                    public void move(String city) { var next = new Address(); next.setCity(city); shipping = next; }
+                    public String city() { return billing.getCity(); }
+                    CHANGE
                 }
-            }
-        });
+                """;
+
+        MarkedLines.assertFindings(directory, order.replace("MARK", "").replace("CHANGE", ""));
+        MarkedLines.assertFindings(directory, order.replace("MARK", "// shipping … billing holds")
+                .replace("CHANGE", "public void rename() { billing.setCity(null); }"));
     }
 }

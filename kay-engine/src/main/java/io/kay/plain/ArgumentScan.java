@@ -1,35 +1,16 @@
 package io.kay.plain;
 
-import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
-import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
-import java.lang.classfile.instruction.BranchInstruction;
-import java.lang.classfile.instruction.ConstantInstruction;
-import java.lang.classfile.instruction.ConvertInstruction;
-import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.classfile.instruction.LabelTarget;
-import java.lang.classfile.instruction.LoadInstruction;
-import java.lang.classfile.instruction.LookupSwitchInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
-import java.lang.classfile.instruction.NewMultiArrayInstruction;
-import java.lang.classfile.instruction.NewObjectInstruction;
-import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
-import java.lang.classfile.instruction.NewReferenceArrayInstruction;
-import java.lang.classfile.instruction.NopInstruction;
-import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
-import java.lang.classfile.instruction.StackInstruction;
-import java.lang.classfile.instruction.StoreInstruction;
-import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
@@ -37,16 +18,13 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Modifier;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -133,84 +111,37 @@ final class ArgumentScan {
         if (results.size() > MOST_METHODS) {
             throw new Finding("it goes through more methods than kay follows");
         } else if (result == null) {
-            result = new Flow(method).run(arguments);
+            result = new Flow(method).resultFor(arguments);
             results.put(call, result);
         }
         return result;
     }
 
-    /** Follows the branches of one method until nothing changes. */
-    private final class Flow {
+    /** Follows the parts of the message through one method. */
+    private final class Flow extends MethodFlow<Value> {
 
         private final Found method;
-        private final CodeAttribute body;
-        private final List<Instruction> code = new ArrayList<>();
-        private final Map<Label, Integer> labels = new HashMap<>();
-        private final Map<Integer, List<Value>> before = new HashMap<>();
-        private final Deque<Integer> unvisited = new ArrayDeque<>();
-        /** The local variables, followed by the stack. */
-        private List<Value> slots = List.of();
         private Value result = Value.OTHER;
 
         Flow(Found method) {
+            super((CodeAttribute) method.model().code().orElseThrow(() -> new Finding(method.shown() + " is native")),
+                    Value.OTHER);
             this.method = method;
-            this.body = (CodeAttribute) method.model().code().orElseThrow(() -> finding("is native"));
-            for (CodeElement element : body) {
-                if (element instanceof LabelTarget target) {
-                    labels.put(target.label(), code.size());
-                } else if (element instanceof Instruction instruction) {
-                    code.add(instruction);
-                }
-            }
         }
 
-        Value run(List<Value> arguments) {
-            slots = new ArrayList<>(arguments);
-            pushOthers(body.maxLocals() - slots.size());
-            flowTo(0, slots);
-            while (!unvisited.isEmpty()) {
-                int at = unvisited.pop();
-                slots = new ArrayList<>(Objects.requireNonNull(before.get(at)));
-                for (ExceptionCatch handler : body.exceptionHandlers()) {
-                    if (number(handler.tryStart()) <= at && at < number(handler.tryEnd())) {
-                        List<Value> caught = new ArrayList<>(slots.subList(0, body.maxLocals()));
-                        caught.add(Value.OTHER);
-                        flowTo(number(handler.handler()), caught);
-                    }
-                }
-                if (step(code.get(at))) {
-                    flowTo(at + 1, slots);
-                }
-            }
+        Value resultFor(List<Value> arguments) {
+            run(0, arguments);
             return result;
         }
 
-        private int number(Label label) {
-            return labels.getOrDefault(label, code.size());
+        @Override
+        Value merge(Value one, Value another) {
+            return one.or(another);
         }
 
-        private void flowTo(int instruction, List<Value> values) {
-            List<Value> known = before.get(instruction);
-            List<Value> merged = new ArrayList<>(values);
-            for (int i = 0; known != null && i < merged.size(); i++) {
-                merged.set(i, merged.get(i).or(known.get(i)));
-            }
-            if (!merged.equals(known)) {
-                before.put(instruction, merged);
-                unvisited.push(instruction);
-            }
-        }
-
-        /** Applies an instruction to the slots, and returns whether the next one can follow it. */
-        private boolean step(Instruction instruction) {
+        @Override
+        void step(int at, Instruction instruction) {
             switch (instruction) {
-                case LoadInstruction load ->
-                    slots.addAll(Collections.nCopies(load.typeKind().slotSize(), slots.get(load.slot())));
-                case StoreInstruction store -> {
-                    for (int i = store.typeKind().slotSize() - 1; i >= 0; i--) {
-                        slots.set(store.slot() + i, slots.removeLast());
-                    }
-                }
                 case FieldInstruction field -> access(field);
                 case ArrayLoadInstruction load -> {
                     boolean mayChange = pop(2) == Value.DEEP && load.typeKind() == TypeKind.REFERENCE;
@@ -224,48 +155,13 @@ final class ArgumentScan {
                 case InvokeDynamicInstruction dynamic -> link(dynamic);
                 case TypeCheckInstruction cast when cast.opcode() == Opcode.CHECKCAST ->
                     push(slots, cast.type().asSymbol(), pop(1));
-                case StackInstruction _ -> MethodScan.rearrange(slots, instruction.opcode());
-                case ConstantInstruction constant -> replace(0, constant.typeKind());
-                case OperatorInstruction operator ->
-                    replace(MethodScan.operandSlots(operator), MethodScan.result(operator));
-                case ConvertInstruction convert -> replace(convert.fromType().slotSize(), convert.toType());
-                case NewObjectInstruction _ -> pushOthers(1);
-                case TypeCheckInstruction _,NewPrimitiveArrayInstruction _,NewReferenceArrayInstruction _ ->
-                    replace(1, TypeKind.REFERENCE);
-                case NewMultiArrayInstruction arrays -> replace(arrays.dimensions(), TypeKind.REFERENCE);
                 case MonitorInstruction _ -> refuse(pop(1), "synchronizes on it");
-                case IncrementInstruction _,NopInstruction _ -> {}
-                default -> {
-                    return jump(instruction);
-                }
-            }
-            return true;
-        }
-
-        private boolean jump(Instruction instruction) {
-            String name = instruction.opcode().name();
-            List<Label> targets = new ArrayList<>();
-            switch (instruction) {
-                case BranchInstruction branch -> {
-                    replace(name.startsWith("IF_") ? 2 : name.startsWith("IF") ? 1 : 0, TypeKind.VOID);
-                    targets.add(branch.target());
-                }
-                case TableSwitchInstruction table -> {
-                    replace(1, TypeKind.VOID);
-                    table.cases().forEach(each -> targets.add(each.target()));
-                    targets.add(table.defaultTarget());
-                }
-                case LookupSwitchInstruction lookup -> {
-                    replace(1, TypeKind.VOID);
-                    lookup.cases().forEach(each -> targets.add(each.target()));
-                    targets.add(lookup.defaultTarget());
-                }
                 case ReturnInstruction end -> result = result.or(pop(end.typeKind().slotSize()));
                 case ThrowInstruction _ -> refuse(pop(1), "throws it");
-                default -> throw finding("has the instruction " + name);
+                default -> {
+                    var _ = apply(instruction);
+                }
             }
-            targets.forEach(target -> flowTo(number(target), slots));
-            return name.startsWith("IF");
         }
 
         private void access(FieldInstruction field) {
@@ -281,7 +177,7 @@ final class ArgumentScan {
         }
 
         private void invoke(InvokeInstruction call) {
-            List<Value> arguments = take(slotsOf(call.typeSymbol()) + (call.opcode() == Opcode.INVOKESTATIC ? 0 : 1));
+            List<Value> arguments = take(slotsOf(call));
             push(slots, call.typeSymbol().returnType(),
                     call(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol(),
                             call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE,
@@ -337,29 +233,9 @@ final class ArgumentScan {
             }
         }
 
-        private static int slotsOf(MethodTypeDesc type) {
-            return type.parameterList().stream().mapToInt(each -> TypeKind.from(each).slotSize()).sum();
-        }
-
-        private List<Value> take(int count) {
-            List<Value> top = slots.subList(slots.size() - count, slots.size());
-            List<Value> taken = new ArrayList<>(top);
-            top.clear();
-            return taken;
-        }
-
         /** Returns what any of the removed slots may hold. */
         private Value pop(int count) {
             return take(count).stream().reduce(Value::or).orElse(Value.OTHER);
-        }
-
-        private void replace(int count, TypeKind result) {
-            var _ = pop(count);
-            pushOthers(result.slotSize());
-        }
-
-        private void pushOthers(int count) {
-            slots.addAll(Collections.nCopies(count, Value.OTHER));
         }
 
         private void refuse(Value value, String deed) {

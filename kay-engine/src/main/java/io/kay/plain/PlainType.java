@@ -4,6 +4,7 @@ import java.lang.IllegalArgumentException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,6 +44,10 @@ public final class PlainType<A> {
     private final ActorTypeDefinition<A> actors;
     private final @Nullable GeneratedKey generated;
     private final Reference prototype;
+    /** The names of the methods that a reference overrides. */
+    private final Set<String> onReference = new HashSet<>();
+    /** The simple names of the messages whose methods are not void. */
+    private final Set<String> withResults = new HashSet<>();
 
     private PlainType(ActorTypeDefinition<A> actors) {
         if (!(actors instanceof PlainDefinition plain)) {
@@ -55,6 +60,13 @@ public final class PlainType<A> {
         this.actors = actors;
         this.generated = Creation.declaredBy(actors).orElse(null);
         this.prototype = withoutConstructor(plain.referenceClass());
+        for (Method method : plain.referenceClass().getDeclaredMethods()) {
+            String name = method.getName();
+            onReference.add(name);
+            if (method.getReturnType() != void.class) {
+                withResults.add(Character.toUpperCase(name.charAt(0)) + name.substring(1));
+            }
+        }
     }
 
     @SuppressWarnings("unchecked") // it was made for this class
@@ -109,30 +121,41 @@ public final class PlainType<A> {
 
     /** The message or birth of the one call that a lambda makes. */
     Object record(@Nullable Object to, Consumer<? super A> lambda) {
-        Recorder recorder = new Recorder();
+        Recorder recorder = new Recorder(LambdaCheck.of(lambda.getClass(), false));
         lambda.accept(reference(to, recorder::add));
         return recorder.only();
     }
 
     @SuppressWarnings("unchecked") // the lambda has returned the result of its call
     <R> Question<A, R> question(Function<? super A, R> lambda) {
-        Recorder recorder = new Recorder();
+        Recorder recorder = new Recorder(LambdaCheck.of(lambda.getClass(), true));
         R result;
         try {
             result = lambda.apply(reference(null, recorder::add));
         } catch (NullPointerException e) {
-            throw recorder.message == null ? e : usesResult(e);
+            throw recorder.message == null ? e : misused("unboxes the result of " + name(recorder.only().getClass()), e);
         }
         Message<A> question = message(recorder.only());
         if (!Objects.equals(result, recorder.blank)) {
-            throw usesResult(null);
+            throw misused("returns another value than the result of " + name(question.getClass()), null);
         }
         return (Question<A, R>) question;
     }
 
-    private IllegalArgumentException usesResult(@Nullable Throwable cause) {
-        return new IllegalArgumentException("The lambda for " + type.getSimpleName()
-                + " only names a call, whose answer comes later; return the call's result unchanged", cause);
+    /** @param deed what a lambda does, such as "uses the result of Sheep.energy" */
+    IllegalArgumentException misused(String deed, @Nullable Throwable cause) {
+        String actor = type.getSimpleName();
+        return new IllegalArgumentException("The lambda " + deed + "; it runs at once on a stand-in without state, only"
+                + " to name one call that comes later. Move its code into a public method of " + actor
+                + ", and pass a lambda that only calls that, such as " + actor + "::update", cause);
+    }
+
+    boolean hasOnReference(String method) {
+        return onReference.contains(method);
+    }
+
+    boolean hasResult(Class<?> message) {
+        return withResults.contains(message.getSimpleName());
     }
 
     @SuppressWarnings("unchecked") // a reference of this type has made it
@@ -246,7 +269,11 @@ public final class PlainType<A> {
 
     String name(Class<?> message) {
         String record = message.getSimpleName();
-        return type.getSimpleName() + "." + Character.toLowerCase(record.charAt(0)) + record.substring(1);
+        return member(Character.toLowerCase(record.charAt(0)) + record.substring(1));
+    }
+
+    String member(String name) {
+        return type.getSimpleName() + "." + name;
     }
 
     /** The route to one instance. It equals those with the same key or the same id, as entities do. */
@@ -312,13 +339,24 @@ public final class PlainType<A> {
 
     private final class Recorder {
 
+        private final LambdaCheck check;
         private @Nullable Object message;
         private @Nullable Object blank;
+        /** It counts even if the lambda catches it. */
+        private @Nullable IllegalArgumentException refusal;
+
+        Recorder(LambdaCheck check) {
+            this.check = check;
+        }
 
         @Nullable
         Object add(Object called, @Nullable Object result) {
-            if (message != null) {
-                throw twoCalls(message.getClass(), called.getClass());
+            if (refusal == null) {
+                refusal = message != null ? twoCalls(message.getClass(), called.getClass())
+                        : check.refusal(PlainType.this, called.getClass());
+            }
+            if (refusal != null) {
+                throw refusal;
             }
             message = called;
             blank = result;
@@ -326,7 +364,9 @@ public final class PlainType<A> {
         }
 
         Object only() {
-            if (message == null) {
+            if (refusal != null) {
+                throw refusal;
+            } else if (message == null) {
                 throw noCall();
             }
             return message;

@@ -81,11 +81,11 @@ final class Draft<A> extends CallWriter<A> {
     }
 
     /** Returns the parameter for a lambda. {@link #close} must follow. */
-    A open(int how, long to) {
+    A open(Class<?> lambda, int how, long to) {
         addressing = how;
         number = to;
         length = UNWRITTEN;
-        return open();
+        return open(lambda);
     }
 
     /** HotSpot should inline it into the reference, for the reasons that {@link Outbox#find} gives. */
@@ -100,6 +100,7 @@ final class Draft<A> extends CallWriter<A> {
                 : sent.size() > CAPACITY) {
             return false;
         }
+        requireRightLambda(message.getClass());
         length = sent.untyped().write(message, payload, 0);
         tag = sent.tag();
         return true;
@@ -108,6 +109,11 @@ final class Draft<A> extends CallWriter<A> {
     @Override
     protected @Nullable Class<?> written() {
         return length == UNWRITTEN ? null : messages.of(tag).codec().type();
+    }
+
+    @Override
+    protected void unwrite() {
+        length = UNWRITTEN;
     }
 
     @Override

@@ -151,7 +151,7 @@ public final class TurnWorld extends CallingWorld {
         }
         Draft<A> draft = draft(type);
         try {
-            lambda.accept(draft.open(addressing, number));
+            lambda.accept(draft.open(lambda.getClass(), addressing, number));
         } finally {
             draft.close();
         }
@@ -168,7 +168,7 @@ public final class TurnWorld extends CallingWorld {
         Draft<A> draft = draft(type);
         draft.requireNoKey();
         try {
-            lambda.accept(draft.open(Draft.TO_NEWBORN, 0));
+            lambda.accept(draft.open(lambda.getClass(), Draft.TO_NEWBORN, 0));
         } finally {
             draft.close();
         }

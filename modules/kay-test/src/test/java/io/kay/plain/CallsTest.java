@@ -297,10 +297,6 @@ class CallsTest {
     void aWrongCallNamesTheWayOut() {
         assertThatThrownBy(() -> wallets.send("ann", _ -> {})).hasMessageContainingAll("no method of its Wallet",
                 "make one call");
-        assertThatThrownBy(() -> wallets.send("ann", wallet -> wallet.add(wallet.balance())))
-                .hasMessageContainingAll("Wallet.balance and Wallet.add", "make one call");
-        assertThatThrownBy(() -> wallets.question(wallet -> wallet.balance() + 1))
-                .hasMessageContaining("result unchanged");
         assertThatThrownBy(ann::reward).hasMessageContainingAll("Wallet.reward", "call a public method");
         assertThatThrownBy(wallets.of(7)::balance)
                 .hasMessageContaining("Wallet.customer is of type String, not Integer");

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -107,7 +108,7 @@ class SendsByLambdaTest {
             List<Plot> kept = new ArrayList<>();
             List<Runnable> mistakes = List.of(() -> world.send(Plot.class, 1, plot -> {
                 plot.visit(1);
-                plot.sum();
+                Optional.of(plot).ifPresent(Plot::sum); // the processor refuses a second call that it can see
             }), () -> world.send(Plot.class, 1, plot -> {
                 plot.visit(1);
                 throw new IllegalArgumentException("its own");

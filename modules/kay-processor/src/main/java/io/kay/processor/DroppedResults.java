@@ -28,6 +28,14 @@ record DroppedResults(Mirrors mirrors) {
                         + " is dropped; " + mirrors.value(annotation, "value").getValue());
     }
 
+    /** Whether a method returns a publisher, and so does nothing unless somebody subscribes to that. */
+    boolean isLazy(ExecutableElement method) {
+        return method.getReturnType().getKind() == TypeKind.DECLARED
+                && mirrors.hierarchy(mirrors.element(method.getReturnType()))
+                        .stream()
+                        .anyMatch(type -> type.getSimpleName().contentEquals("Publisher"));
+    }
+
     /** Whether a lambda of this type drops what its expression results in. */
     boolean isVoid(@Nullable TypeMirror function) {
         return function != null && function.getKind() == TypeKind.DECLARED

@@ -59,7 +59,7 @@ final class MethodBodyCheck implements TaskListener {
         }
         TreePath path = trees.getPath(type);
         if (path != null && !EngineClasses.isRuntime(type, mirrors.elements(), sources)) {
-            new DroppedResultScanner(trees, dropped, this::warn).scan(path, null);
+            new DroppedResultScanner(trees, dropped, findings).scan(path, null);
             if (warnsOfUnrepeatable) {
                 new UnrepeatableCallScanner(trees, scopedTypes, asynchronousCalls).check(path, this::warn);
             }

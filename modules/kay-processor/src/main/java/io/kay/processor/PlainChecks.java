@@ -13,6 +13,7 @@ final class PlainChecks {
     private final Findings findings;
     private final ActorParts parts;
     private final NeverNull neverNull;
+    private final RepeatedEffectCheck repeatedEffects;
 
     PlainChecks(Mirrors mirrors, Sources sources, Findings findings) {
         this.mirrors = mirrors;
@@ -20,6 +21,7 @@ final class PlainChecks {
         this.findings = findings;
         this.parts = new ActorParts(mirrors);
         this.neverNull = new NeverNull(mirrors, parts);
+        this.repeatedEffects = new RepeatedEffectCheck(mirrors, parts, findings);
     }
 
     /** Whether a class is a plain one, or shows by its key that plain classes in other builds will extend it. */
@@ -56,5 +58,7 @@ final class PlainChecks {
         new SharedObjectCheck(mirrors, source, parts, findings).check(type);
         new ReferenceCheck(mirrors, source, parts, findings).check(type);
         new RepeatedHandlerCheck(mirrors, source, parts, asynchronous, findings, warnsOfUnrepeatable).check(type);
+        repeatedEffects.check(source, type, asynchronous);
+        new CallLambdaCheck(mirrors, source, findings).check(type);
     }
 }

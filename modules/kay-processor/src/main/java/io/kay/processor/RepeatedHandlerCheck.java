@@ -1,7 +1,6 @@
 package io.kay.processor;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -10,29 +9,24 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.type.TypeKind;
-import javax.lang.model.util.ElementFilter;
 
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
 
 /**
- * Warns of what goes wrong because a handler that calls runs several times: a call that differs from run to run, an
- * effect that kay cannot undo, and a retry that takes the end of a run for a failure.
+ * Finds what goes wrong with the calls of a handler that runs several times: one that differs from run to run, and a
+ * retry that takes the end of a run for a failure. {@link RepeatedEffectCheck} looks at the handler's other effects.
  *
- * @param warnsOfValues false if the build has switched off the warnings of clocks and random numbers
+ * <p>A transaction whose calls differ begins anew, and fails the third time. With a clock that is all, and a date hardly
+ * ever differs, so it gets advice. But of random numbers only those count that came twice, which skews the odds.
+ *
+ * @param warnsOfValues false if the build has switched off the advice on clocks
  */
 record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, AsynchronousCalls asynchronous,
         Findings findings, boolean warnsOfValues) {
 
     private static final Pattern CLOCK = Pattern.compile("java\\.time\\.InstantSource");
     private static final Pattern RANDOM = Pattern.compile("java\\.util\\.random\\.RandomGenerator");
-    /** The types through which an application reaches databases, brokers, servers and listeners. */
-    private static final Pattern OUTSIDE = Pattern.compile("org\\.springframework\\.("
-            + "(jdbc|r2dbc|data|kafka|amqp|jms|pulsar|messaging|web|transaction)\\..*(Operations|Template|Client)"
-            + "|jdbc\\..*\\.SimpleJdbc\\w+|data\\.repository\\.Repository|mail\\.MailSender|cloud\\..*\\.StreamBridge"
-            + "|context\\.ApplicationEventPublisher|messaging\\.MessageChannel)"
-            + "|javax\\.sql\\.DataSource|java\\.net\\.http\\.HttpClient|jakarta\\.persistence\\.EntityManager"
-            + "|org\\.jooq\\.DSLContext|org\\.apache\\.kafka\\.clients\\.producer\\.Producer");
     private static final Pattern RETRYING = Pattern.compile("org\\.springframework\\..*\\.RetryOperations");
     private static final Set<String> RETRY_MARKS = Set.of("Retryable", "Retry", "CircuitBreaker");
 
@@ -58,17 +52,22 @@ record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts part
         }
         String repeats = Members.path(handler) + " calls another instance, so it runs several times";
         String name = UnrepeatableCallScanner.name(method);
-        if (warnsOfValues && flow.reachesCall(use)) {
-            alternative(use).ifPresent(remedy -> findings.advise(use, handler, repeats + ", and must make the same calls"
-                    + " each time. But one depends on " + name + "; " + remedy));
+        if (flow.reachesCall(use)) {
+            alternative(use).ifPresent(remedy -> {
+                String text = repeats + ", and must make the same calls each time. But one depends on " + name + "; "
+                        + remedy;
+                if (UnrepeatableCallScanner.isRandom(method) || uses(use, RANDOM)) {
+                    findings.refuse(use, handler, text);
+                } else if (warnsOfValues) {
+                    findings.advise(use, handler, text);
+                }
+            });
         }
-        Optional<Element> bean = HandlerFlow.receiver(use).flatMap(this::shared);
-        bean.flatMap(field -> outside(field, method))
-                .ifPresent(what -> findings.advise(use, handler, repeats + ", and each run uses " + what + ", which kay"
-                        + " cannot undo; publish an event with World.publish, and use the bean in its @KayListener"));
         if (flow.enclosesCall(use)) {
-            bean.flatMap(field -> retry(field, method))
-                    .ifPresent(retry -> findings.advise(use, handler, repeats + ". " + retry + " takes the end of a run"
+            HandlerFlow.receiver(use)
+                    .flatMap(this::shared)
+                    .flatMap(field -> retry(field, method))
+                    .ifPresent(retry -> findings.refuse(use, handler, repeats + ". " + retry + " takes the end of a run"
                             + " for a failure, and may hold up the worker; make the call outside " + name));
         }
     }
@@ -79,15 +78,19 @@ record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts part
                 || method.getSimpleName().contentEquals("getZone")) {
             return Optional.empty();
         }
-        List<Element> beans = Stream.concat(HandlerFlow.receiver(use).stream(), SourceIndex.arguments(use).stream())
-                .flatMap(input -> shared(input).stream())
-                .toList();
-        if (beans.stream().anyMatch(bean -> isA(bean, CLOCK))) {
+        if (uses(use, CLOCK)) {
             return Optional.of("use World.now() instead of the Clock");
-        } else if (beans.stream().anyMatch(bean -> isA(bean, RANDOM))) {
+        } else if (uses(use, RANDOM)) {
             return Optional.of("seed a generator with bits of World.newUuid(), or take a secret as a parameter");
         }
         return UnrepeatableCallScanner.alternative(method);
+    }
+
+    /** Whether the receiver or an argument of an invocation is a bean of some type. */
+    private boolean uses(TreePath invocation, Pattern type) {
+        return Stream.concat(HandlerFlow.receiver(invocation).stream(), SourceIndex.arguments(invocation).stream())
+                .flatMap(input -> shared(input).stream())
+                .anyMatch(bean -> isA(bean, type));
     }
 
     /** The bean or static field that an expression names, perhaps through a local variable. */
@@ -100,22 +103,6 @@ record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts part
                 .findFirst();
     }
 
-    /**
-     * Describes a bean that reaches the outside. The code of the application's own beans is out of sight, so a method
-     * counts if it returns nothing and its class holds such a bean.
-     */
-    private Optional<String> outside(Element bean, ExecutableElement method) {
-        if (isA(bean, OUTSIDE)) {
-            return Optional.of(describe(bean));
-        }
-        return mirrors.hierarchy(mirrors.element(bean.asType()))
-                .stream()
-                .flatMap(type -> ElementFilter.fieldsIn(type.getEnclosedElements()).stream())
-                .filter(field -> method.getReturnType().getKind() == TypeKind.VOID && isA(field, OUTSIDE))
-                .findFirst()
-                .map(field -> describe(bean) + " with " + describe(field));
-    }
-
     private Optional<String> retry(Element bean, ExecutableElement method) {
         return isA(bean, RETRYING) ? Optional.of(mirrors.element(bean.asType()).getSimpleName().toString())
                 : Stream.<Element>of(method, Members.declaring(method))
@@ -126,13 +113,7 @@ record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts part
                         .map(mark -> "@" + mark);
     }
 
-    private String describe(Element field) {
-        return "the " + mirrors.element(field.asType()).getSimpleName() + " " + field.getSimpleName();
-    }
-
     private boolean isA(Element field, Pattern names) {
-        return field.asType().getKind() == TypeKind.DECLARED && mirrors.hierarchy(mirrors.element(field.asType()))
-                .stream()
-                .anyMatch(type -> names.matcher(type.getQualifiedName()).matches());
+        return new SharedEffects(mirrors, source).isA(field.asType(), names);
     }
 }

@@ -30,12 +30,13 @@ import org.jspecify.annotations.Nullable;
  * into the handlers of one top-level class, and into the methods of that class which they reach.
  */
 final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
-    /** With the value {@code ignore}, nothing is reported. */
+    /** With the value {@code ignore}, the advice on clocks and random numbers is left out. Errors stay. */
     static final String OPTION = "kay.unrepeatable";
 
     /** If the sender drew the value, a retry would differ from its request and be refused as a conflict. */
     private static final String RANDOM =
             "seed a generator with bits of World.newUuid(), or keep a SeededRandom in a field";
+    private static final String UUID = "use World.newUuid()";
     private static final String SECRET = "let the sender put the secret into the message, the same one in each retry";
 
     private final Trees trees;
@@ -91,7 +92,7 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
                     "java.time.InstantSource.system", "java.util.Calendar.getInstance" ->
                 "use World.now()";
             case "java.util.Date.<init>", "java.util.GregorianCalendar.<init>" -> bare ? "use World.now()" : null;
-            case "java.util.UUID.randomUUID" -> "use World.newUuid()";
+            case "java.util.UUID.randomUUID" -> UUID;
             case "java.security.SecureRandom.<init>" -> SECRET;
             case "java.lang.Math.random", "java.lang.StrictMath.random",
                     "java.util.concurrent.ThreadLocalRandom.current", "java.util.random.RandomGenerator.getDefault" ->
@@ -100,6 +101,11 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
             case "java.util.Collections.shuffle" -> callee.getParameters().size() == 1 ? RANDOM : null;
             default -> null;
         });
+    }
+
+    /** Whether a method that has an {@link #alternative} draws a random value, and does not read the clock. */
+    static boolean isRandom(ExecutableElement callee) {
+        return alternative(callee).filter(Set.of(RANDOM, SECRET, UUID)::contains).isPresent();
     }
 
     private static String insteadOfNow(String type, boolean inDefaultZone) {

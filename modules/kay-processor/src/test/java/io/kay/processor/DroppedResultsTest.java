@@ -2,11 +2,14 @@ package io.kay.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+
 import org.junit.jupiter.api.Test;
 
-/** A result that nobody looks at is a mistake where nothing else comes of the call: a warning at its line. */
+/** A result that nobody looks at is a mistake where nothing else comes of the call. */
 class DroppedResultsTest extends RefusalTest {
 
+    private static final String OFF = ". @SuppressWarnings(\"kay\") silences this";
     private static final String SOURCE = """
             @ActorType abstract class Car implements Actor<Car> {
                 @Spawn void start(Start start) {}
@@ -25,7 +28,7 @@ class DroppedResultsTest extends RefusalTest {
         Compiler.Outcome outcome = compile(SOURCE.formatted("world.ask(id(), new Fast());"));
 
         assertThat(outcome.all())
-                .containsExactly("WARNING 6: the result of World.ask is dropped; use send if you need no answer");
+                .containsExactly("WARNING 6: the result of World.ask is dropped; use send if you need no answer" + OFF);
     }
 
     @Test
@@ -34,7 +37,7 @@ class DroppedResultsTest extends RefusalTest {
                 compile(SOURCE.formatted("List.of(id()).forEach(each -> world.ask(each, new Fast()));"));
 
         assertThat(outcome.all())
-                .containsExactly("WARNING 6: the result of World.ask is dropped; use send if you need no answer");
+                .containsExactly("WARNING 6: the result of World.ask is dropped; use send if you need no answer" + OFF);
     }
 
     /** As the reactive system is. */
@@ -53,7 +56,25 @@ class DroppedResultsTest extends RefusalTest {
                 """);
 
         assertThat(outcome.all()).containsExactly(
-                "WARNING 8: the result of Reactive.ask is dropped; subscribe to it: nothing happens before");
+                "WARNING 8: the result of Reactive.ask is dropped; subscribe to it: nothing happens before" + OFF);
+    }
+
+    @Test
+    void aDroppedPublisherIsAnErrorAsItsMessageIsNeverSent() {
+        MarkedLines.assertFindings(compiler(), Map.of("org/mockito/Mockito.java", """
+                package org.mockito;
+                public class Mockito { public static <T> T verify(T mock) { return mock; } }""", "Reactive.java", """
+                @io.kay.annotation.CheckReturnValue("subscribe to it")
+                interface Reactive {
+                    interface Assertion { void run(); }
+                    java.util.concurrent.Flow.Publisher<String> send();
+                    static void use(Reactive reactive) {
+                        reactive.send(); // Reactive.send is dropped; subscribe to it. Return it, or add .subscribe
+                        Assertion fails = () -> reactive.send(); // advice: is dropped
+                        org.mockito.Mockito.verify(reactive).send();
+                        var _ = reactive.send();
+                    }
+                }"""));
     }
 
     @Test

@@ -1,0 +1,181 @@
+package io.kay.processor;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.util.TreePath;
+import org.jspecify.annotations.Nullable;
+
+import io.kay.processor.Deeds.Callee;
+import io.kay.processor.Deeds.Effect;
+
+/**
+ * Refuses the use of a bean or of static state in a handler that runs again: one that calls other instances, and one
+ * that a transaction calls. It follows a handler through all methods of this compilation. javac shows one class at a
+ * time, so a transaction is looked at again whenever a method that it lacked has been read.
+ */
+final class RepeatedEffectCheck {
+
+    private static final Pattern TAKES_TRANSACTION =
+            Pattern.compile("io\\.kay\\.transaction\\.Transactions(\\.Request)?\\.(run|get|read)");
+
+    /**
+     * Code that may begin a transaction.
+     *
+     * @param actor null unless it is a handler, which is a transaction only if it calls
+     */
+    private record Root(String name, Deeds deeds, @Nullable TypeElement actor) {}
+
+    private final Mirrors mirrors;
+    private final ActorParts parts;
+    private final Findings findings;
+    private final Map<Element, Deeds> methods = new HashMap<>();
+    private final Map<Element, Set<Root>> waiting = new HashMap<>();
+    private final Set<Tree> reported = new HashSet<>();
+
+    RepeatedEffectCheck(Mirrors mirrors, ActorParts parts, Findings findings) {
+        this.mirrors = mirrors;
+        this.parts = parts;
+        this.findings = findings;
+    }
+
+    void check(SourceIndex source, TreePath type, AsynchronousCalls asynchronous) {
+        Deeds.Reader reader = new Deeds.Reader(mirrors, source, parts, asynchronous, type);
+        Set<Root> roots = new LinkedHashSet<>();
+        SourceIndex.walk(type, path -> {
+            if (path.getLeaf() instanceof ClassTree && source.element(path) instanceof TypeElement actor
+                    && reader.isActor(actor)) {
+                handlers(actor).forEach(handler -> roots.add(new Root(name(actor, handler), invoking(handler), actor)));
+            } else if (path.getLeaf() instanceof MethodTree tree && tree.getBody() != null
+                    && source.element(path) instanceof ExecutableElement method) {
+                Deeds deeds = reader.read(path);
+                methods.put(method, deeds);
+                roots.addAll(Optional.ofNullable(waiting.remove(method)).orElse(Set.of()));
+                if (isTransactional(method)) {
+                    roots.add(new Root(Members.path(method), deeds, null));
+                }
+            } else if (TAKES_TRANSACTION.matcher(source.callee(path)).matches()
+                    || (source.callee(path).startsWith("io.kay.Actors.") && reader.createsKeyed(path))) {
+                String name = SourceIndex.around(path, Tree.Kind.METHOD)
+                        .map(source::element)
+                        .map(Members::path)
+                        .orElse("a lambda");
+                roots.add(new Root(name, reader.read(SourceIndex.arguments(path).getLast()), null));
+            }
+        });
+        roots.forEach(this::check);
+    }
+
+    private Stream<ExecutableElement> handlers(TypeElement actor) {
+        HandlerScopedTypes marked = new HandlerScopedTypes(mirrors);
+        return declaredMethods(actor).filter(method -> parts.isHandler(method) || marked.isHandler(method));
+    }
+
+    private Stream<ExecutableElement> declaredMethods(TypeElement actor) {
+        return mirrors.hierarchy(actor)
+                .stream()
+                .flatMap(type -> ElementFilter.methodsIn(type.getEnclosedElements()).stream());
+    }
+
+    private static Deeds invoking(ExecutableElement handler) {
+        Deeds deeds = new Deeds();
+        deeds.invoked.add(new Deeds.Invoked(handler, true));
+        return deeds;
+    }
+
+    private static String name(TypeElement actor, Element handler) {
+        return actor.getSimpleName() + "." + handler.getSimpleName();
+    }
+
+    /** The annotation of a method replaces that of its class. */
+    private static boolean isTransactional(ExecutableElement method) {
+        return Stream.<Element>of(method, Members.declaring(method))
+                .filter(_ -> !method.getModifiers().contains(Modifier.PRIVATE))
+                .flatMap(marked -> marked.getAnnotationMirrors().stream())
+                .filter(mark -> mark.getAnnotationType().asElement().getSimpleName().contentEquals("Transactional"))
+                .limit(1)
+                .flatMap(mark -> mark.getElementValues().values().stream())
+                .anyMatch(value -> "kay".equals(value.getValue()));
+    }
+
+    private void check(Root root) {
+        List<Deeds> all = reach(root.deeds, root.actor, root);
+        if (root.actor != null) {
+            if (all.stream().noneMatch(deeds -> deeds.calls)) {
+                return;
+            }
+            refuse(all, root.name + " calls another instance, so it runs several times");
+        }
+        for (Callee callee : all.stream().flatMap(deeds -> deeds.callees.stream()).distinct().toList()) {
+            handlers(callee.actor()).filter(handler -> isNamed(handler, callee.name()))
+                    .forEach(handler -> refuse(reach(invoking(handler), callee.actor(), root), root.name + " calls "
+                            + name(callee.actor(), handler) + " in a transaction, so that runs again after a conflict"));
+        }
+    }
+
+    private boolean isNamed(ExecutableElement handler, Element name) {
+        return handler.equals(name) || (name instanceof TypeElement message && !handler.getParameters().isEmpty()
+                && mirrors.isClass(handler.getParameters().getFirst().asType(), message));
+    }
+
+    /** Some code, and the methods that it invokes as far as they have been read. The root waits for the others. */
+    private List<Deeds> reach(Deeds start, @Nullable TypeElement actor, Root root) {
+        Set<Deeds> reached = new LinkedHashSet<>(Set.of(start));
+        Deque<Deeds> open = new ArrayDeque<>(reached);
+        while (!open.isEmpty()) {
+            for (Deeds.Invoked invoked : open.pop().invoked) {
+                ExecutableElement method =
+                        actor != null && invoked.isOnThis() ? override(invoked.method(), actor) : invoked.method();
+                Deeds deeds = methods.get(method);
+                if (deeds == null) {
+                    waiting.computeIfAbsent(method, _ -> new LinkedHashSet<>()).add(root);
+                } else if (reached.add(deeds)) {
+                    open.add(deeds);
+                }
+            }
+        }
+        return new ArrayList<>(reached);
+    }
+
+    private ExecutableElement override(ExecutableElement method, TypeElement actor) {
+        return declaredMethods(actor)
+                .filter(other -> other.getSimpleName().equals(method.getSimpleName())
+                        && mirrors.elements().overrides(other, method, actor))
+                .findFirst()
+                .orElse(method);
+    }
+
+    private void refuse(List<Deeds> all, String reason) {
+        for (Effect effect : all.stream().flatMap(deeds -> deeds.effects.stream()).toList()) {
+            VariableElement field = effect.field();
+            String declared = mirrors.display(field.asType()) + " " + field.getSimpleName();
+            if (reported.add(effect.code().getLeaf())) {
+                findings.refuse(effect.code(), field, reason + ", and each run uses the " + declared + ", which kay"
+                        + " cannot undo; write world.publish(new Done(...)) with a record of yours, and use "
+                        + field.getSimpleName() + " in a @KayListener of that record. If it only computes or reads,"
+                        + " declare it as @SuppressWarnings(\"kay\") "
+                        + PlainModel.join(List.copyOf(field.getModifiers()), "", modifier -> modifier + " ")
+                        + declared);
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.kay.processor;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
+import javax.lang.model.util.ElementFilter;
+
+import com.sun.source.tree.ArrayAccessTree;
+import com.sun.source.tree.CompoundAssignmentTree;
+import com.sun.source.tree.UnaryTree;
+import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreePath;
+
+/**
+ * Tells which uses of a bean or a static field may have an effect that kay cannot undo. The code of a bean is out of
+ * sight, so each use counts, unless its type is known to be harmless. Most static fields are constants, so their uses
+ * count only if there is a sign of an effect.
+ */
+record SharedEffects(Mirrors mirrors, SourceIndex source) {
+
+    /** These only compute, read or observe. What kay's own beans send joins the transaction. */
+    private static final Pattern HARMLESS = Pattern.compile("io\\.kay\\.(Actors|ActorSystem|reactive\\.\\w+System)"
+            + "|java\\.(time\\..*|util\\.(random\\.RandomGenerator|regex\\.Pattern|logging\\.Logger|Comparator"
+            + "|ResourceBundle)|lang\\.(System\\.Logger|Class)|nio\\.(charset\\.Charset|file\\.Path)|security\\.Key)"
+            + "|org\\.(slf4j|apache\\.(commons\\.logging|logging\\.log4j)|jboss\\.logging)\\.Log(ger)?"
+            + "|io\\.(micrometer|opentelemetry)\\..*|(com\\.fasterxml|tools)\\.jackson\\.databind\\.Object\\w+"
+            + "|jakarta\\.validation\\.Validator|org\\.springframework\\.(security\\..*\\.PasswordEncoder"
+            + "|context\\.MessageSource|core\\.(env\\.PropertyResolver|convert\\.ConversionService)"
+            + "|util\\.unit\\.DataSize)");
+    /** The types through which an application reaches databases, brokers, servers and listeners. */
+    private static final Pattern OUTSIDE = Pattern.compile("org\\.springframework\\.("
+            + "(jdbc|r2dbc|data|kafka|amqp|jms|pulsar|messaging|web|transaction)\\..*(Operations|Template|Client)"
+            + "|jdbc\\..*\\.SimpleJdbc\\w+|data\\.repository\\.Repository|mail\\.MailSender|cloud\\..*\\.StreamBridge"
+            + "|context\\.ApplicationEventPublisher|messaging\\.MessageChannel)"
+            + "|javax\\.sql\\.DataSource|java\\.net\\.http\\.HttpClient|jakarta\\.persistence\\.EntityManager"
+            + "|org\\.jooq\\.DSLContext|org\\.apache\\.kafka\\.clients\\.producer\\.Producer"
+            + "|java\\.util\\.concurrent\\.Executor");
+    private static final Pattern CONTAINERS = Pattern.compile("java\\.(util\\.(Collection|Map|Optional"
+            + "|concurrent\\.atomic\\.\\w+)|lang\\.StringBu(ilder|ffer))");
+    /** The methods of containers that have another effect if they run twice. A {@code put} into a cache has not. */
+    private static final Pattern ACCUMULATES = Pattern.compile("java\\.(?!.*Set\\.).*(Queue\\.put|\\.((add|offer|poll"
+            + "|getAnd(?!Set))\\w*|push|pop|take|remove(First|Last)|merge|compute|append|\\w+AndGet|(in|de)crement"
+            + "|accumulate))");
+    /** javac shows these as fields. */
+    private static final Set<String> KEYWORDS = Set.of("this", "super", "class");
+    private static final Pattern SERVICES = Pattern.compile("Component|Service|Repository");
+
+    /** Whether a field belongs to no instance, and may refer to something that can change. */
+    boolean mayHaveEffects(VariableElement field) {
+        return field.getKind() == ElementKind.FIELD && field.getConstantValue() == null
+                && !KEYWORDS.contains(field.getSimpleName().toString()) && HandlerFlow.isShared(field);
+    }
+
+    /** @param use where the code names the field, or a local variable with its value */
+    boolean hasEffect(VariableElement field, TreePath use) {
+        TypeMirror type = field.asType();
+        if (isCounted(use)) {
+            return true;
+        } else if (type.getKind() == TypeKind.DECLARED && isA(type, CONTAINERS)
+                && ACCUMULATES.matcher(invoked(use)).matches()) {
+            return true;
+        } else if (isHarmless(type, new HashSet<>())) {
+            return false;
+        } else if (isInjected(field) || isA(type, OUTSIDE)) {
+            return true;
+        }
+        return !invoked(use).isEmpty() && !invoked(use).startsWith("java.")
+                && (!field.getModifiers().contains(Modifier.FINAL) || holdsOutside(type)
+                        || (source.element(use.getParentPath()) instanceof ExecutableElement method
+                                && method.getReturnType().getKind() == TypeKind.VOID));
+    }
+
+    private static boolean isCounted(TreePath use) {
+        return switch (use.getParentPath().getLeaf()) {
+            case ArrayAccessTree element when element.getExpression().equals(use.getLeaf()) ->
+                isCounted(use.getParentPath());
+            case CompoundAssignmentTree change -> change.getVariable().equals(use.getLeaf());
+            case UnaryTree change -> change.getKind().name().endsWith("CREMENT");
+            default -> false;
+        };
+    }
+
+    /** The method that is called on an expression, named by the expression's type; empty if there is none. */
+    private String invoked(TreePath use) {
+        return SourceIndex.selected(use).isEmpty()
+                || !(source.element(use.getParentPath()) instanceof ExecutableElement) ? ""
+                        : source.type(use)
+                                .map(type -> mirrors.types().erasure(type) + "." + SourceIndex.selected(use))
+                                .orElse("");
+    }
+
+    /** A field that has no initializer beside it gets its value from the constructor. */
+    private boolean isInjected(VariableElement field) {
+        return !field.getModifiers().contains(Modifier.STATIC) && source.values(field)
+                .stream()
+                .noneMatch(value -> value.getParentPath().getLeaf() instanceof VariableTree);
+    }
+
+    private boolean isHarmless(TypeMirror type, Set<Element> seen) {
+        if (type instanceof ArrayType array) {
+            return isHarmless(array.getComponentType(), seen);
+        } else if (type instanceof WildcardType wildcard) {
+            return wildcard.getExtendsBound() != null && isHarmless(wildcard.getExtendsBound(), seen);
+        } else if (type.getKind() != TypeKind.DECLARED) {
+            return type.getKind() != TypeKind.TYPEVAR;
+        }
+        TypeElement element = mirrors.element(type);
+        List<String> marks = element.getAnnotationMirrors()
+                .stream()
+                .map(mark -> mark.getAnnotationType().asElement().getSimpleName().toString())
+                .toList();
+        if (new MutableTypes(mirrors, element).isValue(type) || marks.contains("ConfigurationProperties")
+                || (isA(type, HARMLESS) && !isA(type, OUTSIDE))) {
+            return true;
+        } else if (element.getQualifiedName().toString().startsWith("java.")) {
+            return isA(type, CONTAINERS)
+                    && ((DeclaredType) type).getTypeArguments().stream().allMatch(each -> isHarmless(each, seen));
+        }
+        return mirrors.isRecord(element) && marks.stream().noneMatch(SERVICES.asMatchPredicate())
+                && (!seen.add(element)
+                        || element.getRecordComponents().stream().allMatch(part -> isHarmless(part.asType(), seen)));
+    }
+
+    private boolean holdsOutside(TypeMirror type) {
+        return type.getKind() == TypeKind.DECLARED && mirrors.hierarchy(mirrors.element(type))
+                .stream()
+                .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
+                .anyMatch(field -> isA(field.asType(), OUTSIDE));
+    }
+
+    boolean isA(TypeMirror type, Pattern names) {
+        return type.getKind() == TypeKind.DECLARED && mirrors.hierarchy(mirrors.element(type))
+                .stream()
+                .anyMatch(each -> names.matcher(each.getQualifiedName()).matches());
+    }
+}

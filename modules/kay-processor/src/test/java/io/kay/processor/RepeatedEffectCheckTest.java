@@ -1,0 +1,154 @@
+package io.kay.processor;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A handler that runs again may use no bean that has an effect. */
+class RepeatedEffectCheckTest {
+
+    private static final String HEADER = "package p; import io.kay.*; import io.kay.annotation.*; import java.util.*;"
+            + " import java.util.concurrent.*; import java.util.concurrent.atomic.*; ";
+    private static final String PARTS = """
+            interface Gateway { long charge(long cents); }
+            @interface Transactional { String value() default ""; }
+            @ActorType class Product { @Key private long sku; public void sell() {} }
+            class Stock {
+                static void take(World world) { world.of(Product.class, 1L).sell(); }
+                static void bill(Gateway gateway) { gateway.charge(1); }
+            }""";
+
+    @TempDir Path temp = Path.of("set by JUnit");
+
+    /** javac reads the classes in the order of their files. */
+    private void assertFindings(List<String> files) {
+        Map<String, String> sources = new LinkedHashMap<>();
+        files.forEach(file -> sources.put("p/File" + sources.size() + ".java", HEADER + file));
+        MarkedLines.assertFindings(new Compiler(temp), sources);
+    }
+
+    @Test
+    void eachWayToABeanIsRefusedInAHandlerThatCalls() {
+        assertFindings(List.of(PARTS,
+                """
+                        @ActorType class Order {
+                            private static final AtomicLong NUMBERS = new AtomicLong();
+                            private static final Map<Long, Long> CACHE = new ConcurrentHashMap<>();
+                            private final Gateway gateway; private final List<Gateway> all; private final Executor pool;
+                            private World world; @Key private long key; private long paid;
+                            Order(Gateway g, List<Gateway> a, Executor p) { gateway = g; all = a; pool = p; }
+                            private void sell() { world.of(Product.class, 1L).sell(); }
+                            public void before() { paid = gateway.charge(1); sell(); } // declare it as @SuppressWarnings("kay") private final Gateway gateway
+                            public void after() { sell(); this.gateway.charge(1); } // Order.after calls another instance
+                            public void helped() { sell(); charge(); }
+                            private void charge() { gateway.charge(2); } // Order.helped calls
+                            public void local() { var it = gateway; sell(); it.charge(1); } // uses the Gateway gateway
+                            public void lambda() { sell(); List.of(1L).forEach(each -> gateway.charge(each)); } // Gateway
+                            public void named() { sell(); List.of(1L).forEach(gateway::charge); } // Gateway
+                            public void passed() { Stock.take(world); Stock.bill(gateway); } // Gateway
+                            public void several() { sell(); all.getFirst().charge(1); } // List<Gateway> all
+                            public void pooled() { sell(); pool.execute(() -> {}); } // Executor pool
+                            public void thread() { sell(); var it = gateway; Thread.startVirtualThread(() -> it.charge(1)); } // Gateway
+                            public void counted() { sell(); paid = NUMBERS.incrementAndGet(); } // AtomicLong NUMBERS
+                            public void argument() { sell(); world.send(Order.class, 2L, o -> o.note(gateway.charge(1))); } // Gateway
+
+                            public void note(long cents) { paid = cents; }
+                            public void alone() { gateway.charge(1); NUMBERS.incrementAndGet(); }
+                            public void sends() { sell(); world.send(Order.class, 2L, Order::alone); }
+                            public void sendsToo() { sell(); world.send(Order.class, 2L, o -> o.alone()); }
+                            public void sendsOnly() { gateway.charge(1); world.send(Order.class, 2L, Order::sends); }
+                            public void offloads() { sell(); var it = gateway; world.offload(() -> it.charge(1)); }
+                            public void caches() { sell(); paid = CACHE.computeIfAbsent(1L, n -> n) + NUMBERS.get(); }
+                            @SuppressWarnings("kay") public void waived() { sell(); gateway.charge(0); }
+                        }"""));
+    }
+
+    @Test
+    void settingsLoggersClocksValuesAndWaivedBeansAreFreeButAWaivedClassIsNot() {
+        assertFindings(List.of(PARTS, """
+                record Fees(long fixed, List<String> exempt, java.time.Duration grace) { long twice() { return 2; } }
+                record Payments(Gateway gateway) {}
+                @interface ConfigurationProperties {}
+                @ConfigurationProperties class Limits { long most() { return 1; } }
+                @SuppressWarnings("kay") @ActorType class Order {
+                    private final Fees fees; private final Limits limits; private final System.Logger log;
+                    private final java.time.Clock clock; private final String name; private final Set<String> regions;
+                    private final Actors<Product> products; private final Payments payments;
+                    @SuppressWarnings("kay") private final Gateway prices;
+                    private World world; @Key private long key; private long paid;
+                    Order(Fees f, Limits l, System.Logger g, java.time.Clock c, String n, Set<String> r,
+                            Actors<Product> a, Payments p, Gateway q) {
+                        fees = f; limits = l; log = g; clock = c; name = n; regions = r; products = a; payments = p;
+                        prices = q;
+                    }
+                    public void free() {
+                        world.of(Product.class, 1L).sell();
+                        paid = fees.twice() + limits.most() + clock.millis() + regions.size() + prices.charge(1);
+                        log.log(System.Logger.Level.INFO, name);
+                        products.send(2L, Product::sell);
+                        payments.gateway().charge(1); // uses the Payments payments
+                    }
+                }"""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void superclassesAndCalleesAreFollowedInAnyOrder(boolean reversed) {
+        List<String> files = List.of(PARTS,
+                """
+                        abstract class Billed {
+                            protected final Gateway gateway; protected World world;
+                            Billed(Gateway gateway) { this.gateway = gateway; }
+                            protected void bill() { gateway.charge(1); } // Order.checkOut calls another instance
+                            protected abstract void hook();
+                            public void close() { hook(); Stock.take(world); }
+                        }""", """
+                        @ActorType class Order extends Billed {
+                            @Key private long key;
+                            Order(Gateway gateway) { super(gateway); }
+                            public void checkOut() { bill(); world.of(Card.class, 1L).charge(); }
+                            @Override protected void hook() { gateway.charge(2); } // Order.close calls
+                        }""",
+                """
+                        @ActorType class Card {
+                            private final Gateway gateway; @Key private long key;
+                            Card(Gateway gateway) { this.gateway = gateway; }
+                            public void charge() { gateway.charge(1); } // Order.checkOut calls Card.charge in a transaction
+                            public void byMethod() { gateway.charge(2); } // Till.pay calls Card.byMethod
+                            public void byLambda() { gateway.charge(3); } // Till.run calls Card.byLambda
+                            public void outside() { gateway.charge(4); }
+                        }""", """
+                        class Till {
+                            Actors<Card> cards; Gateway gateway;
+                            @Transactional("kay") void pay() { cards.of(1L).byMethod(); cards.send(1L, Card::outside); }
+                            void run(io.kay.transaction.Transactions all) { all.run(() -> cards.of(1L).byLambda()); }
+                            @Transactional void sql() { cards.of(1L).outside(); }
+                        }""");
+        assertFindings(reversed ? files.reversed() : files);
+    }
+
+    @Test
+    void handlersOfRecordsAreCheckedToo() {
+        assertFindings(List.of(PARTS, """
+                @ActorType abstract class Card implements Actor<Card> {
+                    private final Gateway gateway;
+                    Card(Gateway gateway) { this.gateway = gateway; }
+                    @Spawn void open(Open open) {}
+                    @Receive void pay(Pay pay, World world) {
+                        gateway.charge(world.call(pay.other(), new Charge())); // Card.pay calls another instance
+                    }
+                    @Receive long charge(Charge charge) { return gateway.charge(1); } // calls Card.charge in a
+                    @Receive long quote(Quote quote) { return gateway.charge(0); }
+                    record Open() implements Spawning<Card> {}
+                    record Pay(Id<Card> other) implements Message<Card> {}
+                    record Charge() implements Question<Card, Long> {}
+                    record Quote() implements Question<Card, Long> {}
+                }"""));
+    }
+}

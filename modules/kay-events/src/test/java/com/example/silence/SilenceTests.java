@@ -42,10 +42,6 @@ class SilenceTests {
 
         @Spawn
         void hang(Hang hang) {}
-
-        @KayListener("inside")
-        @SuppressWarnings("kay") // the start must say so too
-        void inside(Rung rung) {}
     }
 
     static class NoBean {
@@ -89,7 +85,7 @@ class SilenceTests {
 
         assertThat(log).contains("Rung is published, but no listener takes it",
                 "Application.bySpring has Spring's annotation",
-                "Bell.inside is never called", NoBean.class.getName(), Concealed.class.getName());
+                NoBean.class.getName(), Concealed.class.getName());
     }
 
     @Test

@@ -92,19 +92,19 @@ record EntityRules(MappedMember at, AnnotationMirror annotation) {
                     .map(column -> column.strip().replaceFirst("\\s.*", ""))
                     .toList());
             case "nullable=false", "optional=false" -> unless(
-                    at.refusesNull() || at.has("NotNull") || at.has("NotBlank") || at.has("NotEmpty"),
-                    "write @NotNull of Bean Validation beside it");
+                    at.refusesNull() || at.isValidatedBy("NotNull", "NotBlank", "NotEmpty"), constraint("@NotNull"));
             case "updatable=false" -> unless(at.isKey() || at.isSetOnlyAtBirth(),
                     "assign the field only in a @Spawn method");
             case "insertable=false" -> Optional.of("remove it, and assign the value in the handler");
             default -> switch (attribute) {
-                case "length" -> unless(!at.is(String.class) || at.has("MaxLength") || at.has("Size")
-                        || at.has("Length") || at.has("Lob") || !value.matches("\\d{1,4}|[12]\\d{4}"),
+                // A column beyond the range of @MaxLength only makes room for long texts.
+                case "length" -> unless(!at.is(String.class) || at.has("MaxLength") || at.has("Lob")
+                        || at.isValidatedBy("Size", "Length") || !value.matches("\\d{1,4}|[12]\\d{4}"),
                         "write @MaxLength(" + value + ") beside it");
-                case "precision", "scale" -> unless(!at.is(BigDecimal.class) || at.has("Digits"),
-                        "round by setScale in the handler, and write @Digits(integer = "
+                case "precision", "scale" -> unless(!at.is(BigDecimal.class) || at.isValidatedBy("Digits"),
+                        "round by setScale in the handler, and " + constraint("@Digits(integer = "
                                 + (number("precision", 38) - number("scale", 0)) + ", fraction = " + number("scale", 0)
-                                + ") beside it");
+                                + ")"));
                 case "columnDefinition" -> unless(!value.matches("(?is).*\\b(unique|check|generated)\\b.*"),
                         "remove its rule, and write @Unique or " + REFUSE);
                 case "timeToLive", "expireAfter", "expireAfterSeconds" -> expiry();
@@ -142,6 +142,11 @@ record EntityRules(MappedMember at, AnnotationMirror annotation) {
         }
         return unless(!cascades && texts("mappedBy").isEmpty(), "nothing cascades and nothing fills the field, so"
                 + " remove it, and call the other instance in the handler");
+    }
+
+    private String constraint(String annotation) {
+        return "write " + annotation + " of Bean Validation beside it"
+                + (at.isOfActor() ? "" : ", and @Valid on the state that holds the value");
     }
 
     private Optional<String> expiry() {

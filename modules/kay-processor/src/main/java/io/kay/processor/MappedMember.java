@@ -38,6 +38,15 @@ record MappedMember(Mirrors mirrors, TypeElement actor, TypeElement owner, Eleme
                 .anyMatch(each -> annotations(each, annotation).findAny().isPresent());
     }
 
+    /** Whether one of some constraints of Bean Validation stands here. Those of a value count under {@code @Valid}. */
+    boolean isValidatedBy(String... constraints) {
+        return Stream.of(constraints).anyMatch(this::has) && (isOfActor() || states(actor).anyMatch(state -> {
+            TypeMirror type = new Members(mirrors, actor).valueType(state);
+            return new StateValues(mirrors, actor).in(type).contains(owner)
+                    && (annotations(state, "Valid").findAny().isPresent() || type.toString().contains(".Valid "));
+        }));
+    }
+
     boolean actorHas(String annotation) {
         return mirrors.hierarchy(actor).stream().anyMatch(type -> annotations(type, annotation).findAny().isPresent());
     }

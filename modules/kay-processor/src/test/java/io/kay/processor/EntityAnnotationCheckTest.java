@@ -31,7 +31,7 @@ class EntityAnnotationCheckTest {
                 #OneToMany #ManyToOne #Enumerated #UniqueConstraint #Index #MappedSuperclass javax.persistence.Version
                 org.hibernate.annotations.NaturalId org.hibernate.annotations.SoftDelete
                 org.hibernate.annotations.TenantId org.springframework.data.annotation.CreatedDate
-                other.Nullable other.NotNull other.Digits""".replace("#", "jakarta.persistence.").split("\\s", -1));
+                other.Nullable other.NotNull other.Digits other.Valid""".replace("#", "jakarta.persistence.").split("\\s", -1));
         files.putAll(annotations("String name() default \"\"; UniqueConstraint[] uniqueConstraints() default {};"
                 + " Index[] indexes() default {};", "jakarta.persistence.Table"));
         Compiler.Outcome outcome = new Compiler(temp).withoutProcessor().compile(files);
@@ -52,7 +52,7 @@ class EntityAnnotationCheckTest {
                 @Column(unique = true) @interface Login {}
                 @SuppressWarnings("kay") @Entity @ActorType class Cart extends Base {
                     record Line(@Column(length = 9) String sku) {}          // ERROR Cart.Line.sku … @MaxLength(9)
-                    static class Note { @Column(nullable = false) String text; }       // ERROR Cart.Note.text … @NotNull
+                    static class Note { @Column(nullable = false) @other.NotNull String text; } // ERROR Note.text … @Valid
                     @Id private long number;                                // ERROR @Key … ("kay") on Cart.number
                     @GeneratedValue private long serial;                    // ERROR @GeneratedKey
                     @Column(unique = true) private String mail = "";        // ERROR Cart.mail: @Column … @Unique
@@ -99,6 +99,8 @@ class EntityAnnotationCheckTest {
                         static Card fromStored(String text) { return new Card(text); }
                     }
                     static class Line { @Column(nullable = false) int count; @Transient transient int cached; }
+                    static class Note { @Column(nullable = false) @other.NotNull String text; }
+                    @other.Valid @other.Nullable private Note note;
                     @Entity @SoftDelete static class Product { @Id @GeneratedValue long number; }
                     @Id @GeneratedValue @Key @GeneratedKey @Column(unique = true, updatable = false) private long number;
                     @Column(unique = true, nullable = false, length = 40) @Unique @MaxLength(40) private String mail = "";

@@ -34,7 +34,7 @@ class InheritedParametersTest {
 
     @Test
     void aRepeatedPaymentIsMadeOnceAndALongTextIsRefused() {
-        try (ActorTestKit kit = ActorTestKit.of(Till.class)) {
+        try (ActorTestKit kit = ActorTestKit.of(Till.class).inOrder()) {
             Till till = kit.actors(Till.class).of(1L);
 
             assertThat(till.pay("first", "EUR", 5)).isEqualTo(5);

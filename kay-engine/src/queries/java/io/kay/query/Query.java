@@ -70,10 +70,13 @@ import io.kay.state.StateField;
  * its transaction. Any other query reads what is committed, and first makes the locks of its transaction exclusive
  * unless that only reads. Either blocks, and returns a future that is complete.
  *
+ * <p>A query that reads what is committed throws an {@link IllegalStateException} if its transaction has changed,
+ * spawned or sent to an instance of that type, unless it {@linkplain #mayBeStale may be stale}.
+ *
  * <p>kay logs once for each place in your code:
  *
  * <ul>
- * <li>a query without locks, if its transaction has locked nothing yet, or has changed or sent to that type;
+ * <li>a query without locks, if its transaction has locked nothing yet;
  * <li>a locking query that is only read committed: beyond 256 keys, ids and values in one transaction, for a type
  *     without the policy {@code undo}, or for a paused instance;
  * <li>a query in a handler, and a repository's {@code Mono}, {@code Flux} or {@code Stream} that is read outside its

@@ -20,6 +20,7 @@ import io.kay.query.Condition;
 import io.kay.query.QuerySource.InTransaction;
 import io.kay.query.QuerySource.Scope;
 import io.kay.route.RegisteredType;
+import io.kay.stale.StaleReads;
 import io.kay.turn.transaction.lambda.TransactionReads;
 import io.kay.turn.transaction.lambda.TransactionReads.NotLocked;
 
@@ -45,30 +46,40 @@ final class JoinedQuery {
     /** Runs it with the locks of some names, or with null as read committed. */
     <T> CompletableFuture<T> run(@Nullable List<? extends Lockable> names, TypeQueries.Reading<T> reading,
             String advice) {
+        String whyNotLocked = null;
         if (names != null) {
             try {
                 return locking(names, reading, advice);
             } catch (NotLocked reason) {
-                QueryWarning.NOT_LOCKED.log(queries.rows(), scope, reason.getMessage());
+                whyNotLocked = reason.getMessage();
             }
         }
-        guard(names == null);
+        guard(whyNotLocked);
         return committed(scope, reading, advice);
     }
 
-    private void guard(boolean warns) {
+    /** Precedes a query that is read committed, and throws if that would miss a change of its own transaction. */
+    private void guard(@Nullable String whyNotLocked) {
+        TransactionReads.Guard guard;
         try {
-            TransactionReads.Guard guard = reads.guard(type);
-            if (warns && guard.changes()) {
-                QueryWarning.MISSES_CHANGE.log(queries.rows(), scope, "");
-            } else if (warns && !guard.locks()) {
-                OpenTransaction open = OpenTransaction.current();
-                QueryWarning warning =
-                        open != null && open.isReadOnly() ? QueryWarning.UNGUARDED_READ : QueryWarning.UNGUARDED;
-                warning.log(queries.rows(), scope, "");
-            }
+            guard = reads.guard(type);
         } catch (NotLocked reason) {
             QueryWarning.NOT_LOCKED.log(queries.rows(), scope, reason.getMessage());
+            return;
+        }
+        if (guard.changes() && StaleReads.allowed(scope.staleness()).isZero()) {
+            throw new IllegalStateException(QueryWarning.nameOf(queries.rows(), scope) + " reads only what is committed,"
+                    + " and would miss what its own transaction has changed, spawned or sent to " + type.name() + ". "
+                    + (whyNotLocked == null ? "Query before that change, or by key, id or unique value"
+                            : "It cannot lock, because " + whyNotLocked)
+                    + ". If the change does not matter to it, say so by mayBeStale or @MayBeStale");
+        } else if (whyNotLocked != null) {
+            QueryWarning.NOT_LOCKED.log(queries.rows(), scope, whyNotLocked);
+        } else if (!guard.locks() && !guard.changes()) {
+            OpenTransaction open = OpenTransaction.current();
+            QueryWarning warning =
+                    open != null && open.isReadOnly() ? QueryWarning.UNGUARDED_READ : QueryWarning.UNGUARDED;
+            warning.log(queries.rows(), scope, "");
         }
     }
 

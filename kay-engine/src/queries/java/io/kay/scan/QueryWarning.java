@@ -14,10 +14,7 @@ enum QueryWarning {
             + " may see half of another transaction. If that is harmless, as for most lists, query without a"
             + " transaction; in a transactional class, give the method propagation = Propagation.SUPPORTS. To read at"
             + " one moment, call the instances, or query by key, id or unique value"),
-    MISSES_CHANGE("reads only what is committed, and may miss what its own transaction has changed, spawned or sent"
-            + " to that type. Query before that change, or by key, id or unique value after a call"),
-    NOT_LOCKED("reads only what is committed: it misses the changes of its transaction, and others can change its"
-            + " result, because "),
+    NOT_LOCKED("reads only what is committed, so others can change its result, because "),
     IN_HANDLER("takes no part in the transaction of its handler: it locks nothing, may miss the handler's changes, and"
             + " runs again when the handler does. Call the instance by world.of, or query in world.offload");
 
@@ -27,8 +24,12 @@ enum QueryWarning {
         this.text = text;
     }
 
+    static String nameOf(DomainRows rows, Scope scope) {
+        return scope.caller().isEmpty() ? "A query of " + rows.type().name() : "The query " + scope.caller();
+    }
+
     void log(DomainRows rows, Scope scope, @Nullable String reason) {
-        String query = scope.caller().isEmpty() ? "A query of " + rows.type().name() : "The query " + scope.caller();
+        String query = nameOf(rows, scope);
         rows.host().warnings.warn(name() + query + reason, () -> query + " " + text + reason);
     }
 }

@@ -74,7 +74,13 @@ class AnomaliesTests {
                 }
                 case "missed own change" -> transact(() -> {
                     book("a").set(5);
-                    return read("a") != 5;
+                    try {
+                        return read("a") != 5;
+                    } catch (IllegalStateException refusal) {
+                        assertThat(way).isIn(Way.OTHER, Way.GUARDED);
+                        assertThat(refusal).hasMessageContaining("would miss");
+                        return false;
+                    }
                 });
                 case "non-repeatable read" -> transact(() -> readBefore("a", bob -> bob.buy("a", 5)) != read("a"));
                 case "phantom" -> transact(() -> readBefore("c", bob -> bob.buy("c", 5)) != read("c"));

@@ -49,6 +49,7 @@ import io.kay.repository.transactions.Library.Series;
 import io.kay.repository.transactions.Library.Shelf;
 import io.kay.repository.transactions.Library.Shelves;
 import io.kay.repository.transactions.Library.Stock;
+import io.kay.stale.StaleReads;
 import io.kay.test.ActorTestKit;
 import io.kay.transaction.Transactions;
 
@@ -56,6 +57,8 @@ import io.kay.transaction.Transactions;
 @FromTier(Tier.CI)
 @ExtendWith(OutputCaptureExtension.class)
 class JoinedQueriesTests {
+
+    private static final Duration STALE = Duration.ofSeconds(5);
 
     @ActorType
     static class Loan {
@@ -146,8 +149,9 @@ class JoinedQueriesTests {
                 return true;
             });
 
-            assertThat(library.repository.count()).isEqualTo(2);
-            assertThat(library.repository.findByTitle("a")).map(Stock::stock).contains(1);
+            assertThat(StaleReads.allow(STALE, library.repository::count)).isEqualTo(2);
+            assertThat(StaleReads.allow(STALE, () -> library.repository.findByTitle("a"))).map(Stock::stock)
+                    .contains(1);
             assertThat(library.repository.findByCode("a")).map(Stock::stock).contains(2);
         }));
     }
@@ -162,22 +166,31 @@ class JoinedQueriesTests {
                     var _ = library.repository.count();
                     library.members.of("bob").check();
                     var _ = library.repository.findAll(Sort.unsorted(), Stock.class);
-                    library.members.of("bob").buy("a", 2);
-                    var _ = library.repository.findByTitle("a");
-                });
-                kay.transactions().run(() -> {
-                    library.members.of("bob").check();
-                    library.books.send("a", book -> book.set(3));
-                    var _ = library.repository.count();
                 });
             }
         }
 
         assertThat(log.getAll().lines().filter(line -> line.contains("Logged once for " + getClass().getName())))
                 .satisfiesExactly(line -> assertThat(line).contains("Books.count locks nothing"),
-                        line -> assertThat(line).contains("Books.count locks nothing"),
-                        line -> assertThat(line).contains("Books.findByTitle", "may miss"),
-                        line -> assertThat(line).contains("Books.count", "may miss"));
+                        line -> assertThat(line).contains("Books.count locks nothing"));
+    }
+
+    @Test
+    void aQueryThatWouldMissAChangeOfItsTransactionFails() {
+        Library.everywhere(library -> {
+            for (Runnable change : List.<Runnable>of(() -> library.members.of("bob").buy("a", 2),
+                    () -> library.books.of("c").set(1), () -> library.books.send("a", book -> book.set(3)))) {
+                assertThatThrownBy(() -> library.kay.transactions().run(() -> {
+                    change.run();
+                    var _ = library.repository.count();
+                })).hasMessageContainingAll("Books.count", "would miss", "mayBeStale");
+            }
+
+            assertThat(library.kay.transactions().get(() -> {
+                library.books.of("c").set(1);
+                return library.repository.query().mayBeStale(STALE).count().join();
+            })).isEqualTo(2);
+        });
     }
 
     @Test
@@ -202,7 +215,10 @@ class JoinedQueriesTests {
                 keys.forEach(_ -> library.books.of("a").set(2));
                 assertThat(library.repository.existsById("7")).isFalse();
                 assertThat(log).doesNotContain("Logged once");
-                assertThat(library.repository.findByCode("a")).map(Stock::stock).contains(1);
+                assertThatThrownBy(() -> library.repository.findByCode("a"))
+                        .hasMessageContainingAll("would miss", "lock at most 256");
+                assertThat(StaleReads.allow(STALE, () -> library.repository.findByCode("a"))).map(Stock::stock)
+                        .contains(1);
             });
         });
         assertThat(log).contains("lock at most 256");

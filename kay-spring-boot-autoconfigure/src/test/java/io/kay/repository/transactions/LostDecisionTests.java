@@ -137,7 +137,7 @@ class LostDecisionTests {
     private static long countGuarded(CrashingDomains.Domain domain, long guard) {
         Query<Lamp> all = Query.from(domain.engine().actors(Lamp.class));
         assertThat(all.withKeys(List.of(guard)).count().join()).isOne();
-        return all.in(Id.HERE).count().join();
+        return all.in(Id.HERE).mayBeStale(Duration.ofSeconds(1)).count().join();
     }
 
     private CrashingDomains twoDomains() throws IOException {

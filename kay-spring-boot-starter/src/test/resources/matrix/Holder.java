@@ -9,6 +9,8 @@ public class $Holder {
 
     public record View(String name, $Type item, List<$Marked> list) {}
 
+    public record Paged(String name, $Type item, $Type indexed, List<$Marked> list) {}
+
     public record State($Type item, $Type untouched, $Type added, $Marked renamed, List<$Marked> list,
             List<$Marked> present, Map<String, $Marked> map) {}
 
@@ -71,7 +73,7 @@ public class $Holder {
 
     @NoRepositoryBean
     public interface Repository extends KayRepository<$Holder, String> {
-        Window<View> findFirstBy(ScrollPosition position, Sort sort);
+        Window<Paged> findFirstBy(ScrollPosition position, Sort sort);
     }
 
     @RestController

@@ -40,6 +40,7 @@ public final class Projection<R> {
 
     private final QuerySchema schema;
     private final Set<String> fields = new LinkedHashSet<>();
+    private final Set<String> shown = new HashSet<>();
 
     /** The records that a result takes as they are stored. One that refuses its zeros makes the outermost null. */
     private final Set<String> readBack = new HashSet<>();
@@ -110,6 +111,11 @@ public final class Projection<R> {
     /** {@return the fields that a query must select} */
     public List<String> fields() {
         return selected;
+    }
+
+    /** {@return those {@link #fields} whose values are in the result} An address that is only followed is not. */
+    public Set<String> shown() {
+        return Set.copyOf(shown);
     }
 
     /**
@@ -224,6 +230,7 @@ public final class Projection<R> {
         }
         FieldPath field = named(name);
         fields.addAll(schema.selected(field.name()));
+        shown.addAll(schema.selected(field.name()));
         Conversion value = field.part() == FieldPath.Part.COLLECTION ? collection(field, type) : value(field, type);
         return row -> value.of(((Row<?>) Objects.requireNonNull(row)).get(field.name()));
     }

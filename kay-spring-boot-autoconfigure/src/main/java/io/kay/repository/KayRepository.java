@@ -64,8 +64,8 @@ import io.kay.query.Query;
  *
  * <p>A method that takes a {@code ScrollPosition} returns a {@code Window}, also in a {@code CompletableFuture} or a
  * {@code Mono}. {@code Top} or a {@code Limit} gives its size. The order comes from the method's name and from a
- * {@code Sort}, with ties in the order of ids, and its keys need not be in the projection. Beside a position, a
- * {@code Pageable} gives only the size and the order.
+ * {@code Sort}, with ties in the order of ids, and its keys must be in the projection only if a position becomes a
+ * token. Beside a position, a {@code Pageable} gives only the size and the order.
  * <ul>
  * <li>{@code ScrollPosition.keyset()} gives the first rows, and {@code window.positionAt(i)} the rows after row
  *     {@code i}.
@@ -78,8 +78,8 @@ import io.kay.query.Query;
  *     {@code Page}, rows may then repeat or be missed. Such a position has no token.
  * </ul>
  *
- * <p>Unlike in JPA, the keys of a position have an enum constant as its name, and have one more entry, {@code #order},
- * which identifies the order.
+ * <p>Unlike in JPA, the keys of a position have an enum constant as its name, and have more entries that begin
+ * with {@code #}. One of them identifies the order.
  *
  * <p>In the test kit, {@code join()} runs the steps that a query needs, and
  * {@code KayRepositories.create(kit.system(), Products.class)} makes a repository.

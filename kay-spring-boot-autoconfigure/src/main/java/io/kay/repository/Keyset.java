@@ -2,6 +2,7 @@ package io.kay.repository;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
 import io.kay.query.Row;
 import io.kay.scroll.InvalidPositionException;
+import io.kay.scroll.PositionMarks;
 import io.kay.state.FieldKind;
 
 /** An order without ties, and the translation between its rows and Spring Data's keyset positions. Immutable. */
@@ -33,8 +35,10 @@ final class Keyset {
     private final List<Ordering<?>> order;
     private final String id;
     private final String fingerprint;
+    /** A sort key that the result leaves out; null if it has them all. The id only breaks ties, and does not count. */
+    private final @Nullable String leftOut;
 
-    Keyset(QuerySchema schema, MethodNames names, List<Ordering<?>> sorted) {
+    Keyset(QuerySchema schema, MethodNames names, List<Ordering<?>> sorted, Collection<String> shown) {
         this.schema = schema;
         this.names = names;
         this.id = schema.has(QuerySchema.ID.name()) && schema.path(QuerySchema.ID.name()).equals(QuerySchema.ID)
@@ -48,6 +52,15 @@ final class Keyset {
                 .map(key -> key.field() + (key.descending() ? " desc" : ""))
                 .collect(Collectors.joining(", ", schema.type() + " by ", ""))
                 .hashCode());
+        this.leftOut = fields().stream()
+                .filter(field -> !field.equals(id) && !isIn(shown, schema.path(field)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isIn(Collection<String> shown, FieldPath field) {
+        return shown.contains(field.name())
+                || (field.part() == FieldPath.Part.SIZE && shown.contains(field.stored().name()));
     }
 
     List<String> fields() {
@@ -67,6 +80,9 @@ final class Keyset {
         Map<String, @Nullable Object> keys = new LinkedHashMap<>();
         fields().forEach(field -> keys.put(field, row.get(field)));
         keys.put(ORDER, fingerprint);
+        if (leftOut != null) {
+            keys.put(PositionMarks.LEFT_OUT, leftOut);
+        }
         return ScrollPosition.of(keys, direction);
     }
 
@@ -74,6 +90,9 @@ final class Keyset {
     List<@Nullable Object> after(KeysetScrollPosition position) {
         if (position.isInitial()) {
             return List.of();
+        }
+        if (leftOut != null && position.getKeys().containsKey(PositionMarks.FROM_TOKEN)) {
+            throw PositionMarks.leftOut(leftOut); // with forged tokens, a client could find its values by bisection
         }
         if (!fingerprint.equals(position.getKeys().getOrDefault(ORDER, fingerprint))) {
             throw new InvalidPositionException("The position belongs to another order or another list; keep the order"

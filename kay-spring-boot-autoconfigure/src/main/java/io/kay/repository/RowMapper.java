@@ -3,6 +3,7 @@ package io.kay.repository;
 import java.beans.PropertyDescriptor;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,8 +23,12 @@ import io.kay.query.QueryCursor;
 import io.kay.query.QuerySchema;
 import io.kay.query.Row;
 
-/** What a repository makes of rows, and which fields it needs for that. */
-record RowMapper(List<String> fields, Reader reader) {
+/**
+ * What a repository makes of rows, and which fields it needs for that.
+ *
+ * @param shown the fields whose values are in the result
+ */
+record RowMapper(List<String> fields, Collection<String> shown, Reader reader) {
 
     /** It may have to fetch what the rows refer to. */
     private interface Reader {
@@ -33,13 +38,13 @@ record RowMapper(List<String> fields, Reader reader) {
 
     static RowMapper of(QuerySchema schema, Class<?> type) {
         if (type == Id.class) {
-            return new RowMapper(List.of(),
+            return new RowMapper(List.of(), List.of(),
                     (_, rows) -> CompletableFuture.completedFuture(rows.stream().map(Row::id).toList()));
         } else if (type == Row.class) {
-            return new RowMapper(schema.stored(), (_, rows) -> CompletableFuture.completedFuture(rows));
+            return new RowMapper(schema.stored(), schema.stored(), (_, rows) -> CompletableFuture.completedFuture(rows));
         } else if (type.isRecord() || (!type.isInterface() && Projection.canMake(type))) {
             Projection<?> projection = Projection.of(schema, type);
-            return new RowMapper(projection.fields(), projection::readAll);
+            return new RowMapper(projection.fields(), projection.shown(), projection::readAll);
         } else if (type.isInterface()) {
             return ofGetters(schema, type);
         }
@@ -61,7 +66,7 @@ record RowMapper(List<String> fields, Reader reader) {
         getters.forEach(getter -> parts.put(getter.getName(),
                 Projection.of(schema, getter.getName(), ValueTypes.ofResult(getter.getReadMethod(), type))));
         return new RowMapper(parts.values().stream().flatMap(part -> part.fields().stream()).toList(),
-                (query, rows) -> {
+                parts.values().stream().flatMap(part -> part.shown().stream()).toList(), (query, rows) -> {
                     Map<String, CompletableFuture<List<Object>>> columns = new HashMap<>();
                     parts.forEach((name, part) -> columns.put(name, part.readAll(query, rows)));
                     return CompletableFuture.allOf(columns.values().toArray(CompletableFuture<?>[]::new))

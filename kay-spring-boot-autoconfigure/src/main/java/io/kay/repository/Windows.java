@@ -58,7 +58,7 @@ final class Windows<A> {
                         key.field());
             }
         }
-        Keyset keyset = new Keyset(query.schema(), names, query.order());
+        Keyset keyset = new Keyset(query.schema(), names, query.order(), mapper.shown());
         boolean backward = position.scrollsBackward();
         return query.select(Stream.concat(query.selected().stream(), keyset.fields().stream()).toList())
                 .listAfter(keyset.order(backward), keyset.after(position))

@@ -21,7 +21,7 @@ import io.kay.form.ValueTexts;
  * Writes the keyset positions of kay's repositories as texts that are safe in URLs, and reads them. Any thread.
  *
  * <p>A token is neither encrypted nor signed: a client can read the sort keys and the id in it, and can forge one that
- * starts elsewhere among the rows of the same query.
+ * starts elsewhere among the rows of the same query. So only an order by fields of the query's result has tokens.
  */
 public final class PositionTokens {
 
@@ -36,17 +36,22 @@ public final class PositionTokens {
      * {@return the token of a position}
      *
      * @param position a keyset position
+     * @throws InvalidPositionException if the result of its query leaves out a sort key
      * @throws IllegalArgumentException if it is an offset, or a sort key takes more than 65,535 bytes
      */
     public static String format(ScrollPosition position) {
         if (!(position instanceof KeysetScrollPosition keyset)) {
             throw new IllegalArgumentException(position + " has no token; start at ScrollPosition.keyset()");
         }
+        requireShown(keyset);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.writeByte(VERSION);
             out.writeBoolean(keyset.scrollsBackward());
             for (Map.Entry<String, ?> key : keyset.getKeys().entrySet()) {
+                if (key.getKey().equals(PositionMarks.FROM_TOKEN)) {
+                    continue;
+                }
                 Object value = key.getValue();
                 out.writeUTF(key.getKey());
                 out.writeBoolean(value != null);
@@ -60,6 +65,13 @@ public final class PositionTokens {
                     + " 65,535 bytes, which is too long for a token; order by a shorter field");
         }
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.toByteArray());
+    }
+
+    static void requireShown(ScrollPosition position) {
+        if (position instanceof KeysetScrollPosition keyset
+                && keyset.getKeys().get(PositionMarks.LEFT_OUT) instanceof String field) {
+            throw PositionMarks.leftOut(field);
+        }
     }
 
     /**
@@ -90,6 +102,9 @@ public final class PositionTokens {
         Map<String, @Nullable Object> keys = new LinkedHashMap<>();
         while (in.available() > 0) {
             keys.put(in.readUTF(), in.readBoolean() ? in.readUTF() : null);
+        }
+        if (!keys.isEmpty()) { // without keys it is the initial position
+            keys.put(PositionMarks.FROM_TOKEN, "");
         }
         return backward ? ScrollPosition.backward(keys) : ScrollPosition.forward(keys);
     }

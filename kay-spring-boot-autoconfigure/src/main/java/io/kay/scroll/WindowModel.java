@@ -25,6 +25,9 @@ public record WindowModel<T>(List<T> content, @Nullable String next) {
      */
     public static <T> WindowModel<T> of(Window<T> window) {
         if (window.isLast()) {
+            if (!window.isEmpty()) { // or a wrong order would first fail once the list has grown to a second window
+                PositionTokens.requireShown(window.positionAt(0));
+            }
             return new WindowModel<>(window.getContent(), null);
         }
         ScrollPosition first = window.positionAt(0);

@@ -10,7 +10,7 @@ import static org.mockito.Mockito.withSettings;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.example.window.Tickets.Numbered;
+import com.example.window.Tickets.Ranked;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.domain.KeysetScrollPosition;
@@ -48,9 +48,9 @@ class IndexedWindowsTests {
                 .findTop3ByOwnerOrderByRankDesc("owner 0", ScrollPosition.keyset())
                 .positionAt(2);
 
-        assertThat(tickets.findTop3ByOwnerOrderByRankDesc("owner 0", third).map(Numbered::number))
+        assertThat(tickets.findTop3ByOwnerOrderByRankDesc("owner 0", third).map(Ranked::number))
                 .containsExactly(500, 375, 250);
-        assertThat(tickets.findTop3ByOwnerOrderByRankDesc("owner 0", third.backward()).map(Numbered::number))
+        assertThat(tickets.findTop3ByOwnerOrderByRankDesc("owner 0", third.backward()).map(Ranked::number))
                 .containsExactly(875, 750);
         assertThat(explanations()).hasSize(3).containsOnly(new Explanation(true, 8, 8));
     }

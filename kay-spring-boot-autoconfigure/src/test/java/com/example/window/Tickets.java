@@ -1,5 +1,9 @@
 package com.example.window;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
 import org.springframework.data.domain.Limit;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.ScrollPosition;
@@ -15,7 +19,14 @@ interface Tickets extends KayRepository<Ticket, Id<Ticket>> {
 
     record Numbered(int number) {}
 
-    Window<Numbered> findTop3ByOwnerOrderByRankDesc(String owner, ScrollPosition position);
+    record Ranked(int number, long rank) {}
+
+    record Whole(Id<Ticket> id, int number, long rank, Ticket.State state, Ticket.Details details, List<String> tags,
+            Optional<Instant> due) {}
+
+    Window<Ranked> findTop3ByOwnerOrderByRankDesc(String owner, ScrollPosition position);
+
+    <R> Window<R> findTop1By(ScrollPosition position, Sort sort, Class<R> projection);
 
     Window<Id<Ticket>> findAll(ScrollPosition position, Sort sort, Limit limit);
 

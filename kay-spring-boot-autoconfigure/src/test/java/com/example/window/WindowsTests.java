@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 
 import com.example.window.Ticket.Details;
 import com.example.window.Tickets.Numbered;
+import com.example.window.Tickets.Ranked;
+import com.example.window.Tickets.Whole;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.domain.KeysetScrollPosition;
@@ -50,12 +53,13 @@ class WindowsTests {
         return born;
     }
 
-    private Window<Numbered> ofAnn(ScrollPosition position) {
+    private Window<Ranked> ofAnn(ScrollPosition position) {
         return tickets.findTop3ByOwnerOrderByRankDesc("ann", position);
     }
 
-    private static List<Integer> numbers(Window<Numbered> window) {
-        return window.map(Numbered::number).getContent();
+    private static List<Integer> numbers(Window<?> window) {
+        return window.map(row -> row instanceof Ranked ranked ? ranked.number() : ((Numbered) row).number())
+                .getContent();
     }
 
     private List<Integer> iterated(ScrollPosition start) {
@@ -73,7 +77,7 @@ class WindowsTests {
 
     @Test
     void aPositionExcludesItsRowInBothDirections() {
-        KeysetScrollPosition six = (KeysetScrollPosition) ofAnn(ScrollPosition.keyset()).positionAt(new Numbered(6));
+        KeysetScrollPosition six = (KeysetScrollPosition) ofAnn(ScrollPosition.keyset()).positionAt(new Ranked(6, 6));
         KeysetScrollPosition three = (KeysetScrollPosition) ofAnn(six).positionAt(2);
 
         assertThat(six.getKeys()).containsEntry("rank", 6L).containsEntry("id", ids.get(6));
@@ -124,7 +128,9 @@ class WindowsTests {
 
         assertThat(numbers(ofAnn(ScrollPosition.forward(Map.of("rank", 2, "id", Id.none())))))
                 .containsExactly(2, 1, 0);
-        assertThat(tickets.findAll(PositionTokens.parse(PositionTokens.format(closed)), Sort.by("state"), Limit.of(5)))
+        assertThat(tickets.findAll(closed, Sort.by("state"), Limit.of(5))).containsExactly(ids.get(4));
+        ScrollPosition parsed = PositionTokens.parse(PositionTokens.format(closed));
+        assertThat(tickets.findTop1By(parsed, Sort.by("state"), Whole.class).map(Whole::id))
                 .containsExactly(ids.get(4));
     }
 
@@ -161,15 +167,52 @@ class WindowsTests {
             kit.send(ids.get(i), new Ticket.Rank(Long.MAX_VALUE - i));
         }
         for (String field : List.of("rank", "due", "id", "number", "details.note", "details.price", "details.seen",
-                "details.span", "details.weight", "detailsLetter")) {
+                "details.span", "details.weight", "detailsLetter", "tagsSize")) {
             List<Id<Ticket>> seen = new ArrayList<>();
             for (String token = ""; token != null && seen.size() <= ids.size();) {
-                var one = WindowModel.of(tickets.findAll(PositionTokens.parse(token), Sort.by(field), Limit.of(1)));
-                seen.addAll(one.content());
+                var one = WindowModel.of(tickets.findTop1By(PositionTokens.parse(token), Sort.by(field), Whole.class));
+                seen.add(one.content().getFirst().id());
                 token = one.next();
             }
             assertThat(seen).as(field).isEqualTo(tickets.findAll(Sort.by(field), Id.class));
         }
+    }
+
+    interface NumberOnly {
+        int getNumber();
+    }
+
+    record Priced(BigDecimal detailsPrice) {}
+
+    @Test
+    void noTokenShowsAValueThatTheResultLeavesOut() {
+        for (Class<?> result : List.of(Numbered.class, NumberOnly.class, Id.class)) {
+            Window<?> first = tickets.findTop1By(ScrollPosition.keyset(), Sort.by("owner"), result);
+
+            assertLeftOut(() -> WindowModel.of(first), "owner");
+            assertLeftOut(() -> PositionTokens.format(first.positionAt(0)), "owner");
+        }
+        assertLeftOut(() -> WindowModel.of(tickets.findTop1By(ScrollPosition.keyset(),
+                Sort.by("details.price", "details.note"), Priced.class)), "details.note");
+        assertThat(WindowModel.of(tickets.findTop1By(ScrollPosition.keyset(), Sort.by("number"), NumberOnly.class))
+                .next()).isNotNull();
+    }
+
+    @Test
+    void anOrderInTheMethodsNameIsRefusedEvenIfAllRowsFitOneWindow() {
+        assertLeftOut(() -> WindowModel.of(tickets.findByOrderByRank(ScrollPosition.keyset(), Numbered.class)), "rank");
+    }
+
+    @Test
+    void aTokenFromElsewhereCannotProbeAValueThatTheResultLeavesOut() {
+        String token = PositionTokens.format(ScrollPosition.forward(Map.of("rank", 99, "id", Id.none())));
+
+        assertLeftOut(() -> tickets.findByOrderByRank(PositionTokens.parse(token), Numbered.class), "rank");
+    }
+
+    private static void assertLeftOut(ThrowingCallable call, String field) {
+        assertThatThrownBy(call).isInstanceOf(InvalidPositionException.class)
+                .hasMessageContaining("add '" + field + "' to the result");
     }
 
     @Test
@@ -196,7 +239,8 @@ class WindowsTests {
 
     @Test
     void aPositionThatDoesNotFitIsRefusedWithItsCause() {
-        ScrollPosition ascending = tickets.findAll(ScrollPosition.keyset(), Sort.by("rank"), Limit.of(1)).positionAt(0);
+        ScrollPosition ascending =
+                tickets.findTop1By(ScrollPosition.keyset(), Sort.by("rank"), Ranked.class).positionAt(0);
         Map<String, Object> withNull = new HashMap<>(Map.of("id", ids.getFirst()));
         withNull.put("rank", null);
 

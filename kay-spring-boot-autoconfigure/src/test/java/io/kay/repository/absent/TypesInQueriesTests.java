@@ -112,7 +112,7 @@ class TypesInQueriesTests {
 
         long countByLinkEndingWith(String end);
 
-        Window<Named> findTop1By(ScrollPosition position, Sort sort);
+        Window<Row<Bill>> findTop1By(ScrollPosition position, Sort sort);
     }
 
     @NoRepositoryBean
@@ -302,7 +302,8 @@ class TypesInQueriesTests {
     void aTokenCarriesEachType(String field) {
         String next = WindowModel.of(bills.findTop1By(ScrollPosition.keyset(), Sort.by(field))).next();
 
-        assertThat(bills.findTop1By(PositionTokens.parse(next), Sort.by(field))).containsExactly(new Named("10"));
+        assertThat(bills.findTop1By(PositionTokens.parse(next), Sort.by(field))).extracting(row -> row.get("number"))
+                .containsExactly("10");
     }
 
     @Test

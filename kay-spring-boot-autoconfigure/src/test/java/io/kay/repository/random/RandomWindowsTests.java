@@ -22,6 +22,7 @@ import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.query.FieldPath;
 import io.kay.query.Ordering;
+import io.kay.query.Row;
 import io.kay.repository.KayRepositories;
 import io.kay.repository.KayRepository;
 import io.kay.repository.random.Model.Entry;
@@ -38,7 +39,7 @@ class RandomWindowsTests {
     @NoRepositoryBean
     interface Things<A> extends KayRepository<A, String> {
 
-        Window<Id<A>> findAll(ScrollPosition position, Sort sort, Limit limit);
+        Window<Row<A>> findAll(ScrollPosition position, Sort sort, Limit limit);
     }
 
     @NoRepositoryBean
@@ -91,10 +92,10 @@ class RandomWindowsTests {
         List<Id<?>> seen = new ArrayList<>();
         String token = backward ? PositionTokens.format(ScrollPosition.keyset().backward()) : "";
         while (token != null && seen.size() < 1000) {
-            WindowModel<? extends Id<?>> window = WindowModel.of(machines.get(random.nextInt(machines.size()))
+            WindowModel<? extends Row<?>> window = WindowModel.of(machines.get(random.nextInt(machines.size()))
                     .findAll(PositionTokens.parse(token), sort, Limit.of(random.nextInt(1, 40))));
             assertThat(window.content()).isNotEmpty();
-            seen.addAll(backward ? 0 : seen.size(), window.content());
+            seen.addAll(backward ? 0 : seen.size(), window.content().stream().<Id<?>>map(Row::id).toList());
             token = window.next();
         }
         return seen;

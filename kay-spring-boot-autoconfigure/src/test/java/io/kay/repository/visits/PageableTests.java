@@ -48,7 +48,7 @@ class PageableTests {
         }
 
         @GetMapping("/windows")
-        CompletableFuture<WindowModel<Named>> window(@RequestParam(required = false) String after, Sort sort) {
+        CompletableFuture<WindowModel<Visits.Seen>> window(@RequestParam(required = false) String after, Sort sort) {
             return visits.findTop3By(PositionTokens.parse(after), sort).thenApply(WindowModel::of);
         }
     }
@@ -80,14 +80,19 @@ class PageableTests {
 
     private static void assertScrolls(String base) throws Exception {
         String first = get(base + "sort=seen");
-        assertThat(first)
+        assertThat(withoutTimes(first))
                 .startsWith("200 {\"content\":[{\"name\":\"before\"},{\"name\":\"first\"},{\"name\":\"last\"}]");
         String next = first.replaceAll(".*\"next\":\"([\\w-]+)\"}", "$1");
 
-        assertThat(get(base + "sort=seen&after=" + next))
+        assertThat(withoutTimes(get(base + "sort=seen&after=" + next)))
                 .isEqualTo("200 {\"content\":[{\"name\":\"af%er\"}],\"next\":null}");
         assertThat(get(base + "sort=seen,desc&after=" + next)).startsWith("400").contains("another order");
         assertThat(get(base + "sort=seen&after=" + next.substring(0, 30))).startsWith("400").contains("is damaged");
+        assertThat(get(base + "sort=price")).startsWith("400").contains("'price', which its result leaves out");
+    }
+
+    private static String withoutTimes(String json) {
+        return json.replaceAll(",\"seen\":\"[^\"]+\"", "");
     }
 
     private static String get(String uri) throws Exception {

@@ -16,6 +16,8 @@ interface Visits extends KayRepository<Visit, String> {
 
     record Named(String name) {}
 
+    record Seen(String name, Instant seen) {}
+
     List<Named> findAllById(Iterable<String> names);
 
     long countByIdIn(Set<String> names);
@@ -36,5 +38,5 @@ interface Visits extends KayRepository<Visit, String> {
 
     long countByAddressCity(String city);
 
-    CompletableFuture<Window<Named>> findTop3By(ScrollPosition position, Sort sort);
+    CompletableFuture<Window<Seen>> findTop3By(ScrollPosition position, Sort sort);
 }

@@ -116,6 +116,12 @@ public abstract class ActorTypeDefinition<A> {
         return false;
     }
 
+    /** Whether kay itself has the type. */
+    @Internal
+    public final boolean isBuiltIn() {
+        return type().getName().startsWith("io.kay.") && name().startsWith("Kay");
+    }
+
     /** The key of the instances; null if they have none. */
     @Internal
     public @Nullable KeyDefinition key() {

@@ -37,4 +37,13 @@ public @interface OnFailure {
      * @return true to hold the instance; false to let later messages go on
      */
     boolean keepOrder() default false;
+
+    /**
+     * Whether kay also retries a parked message after later calls have changed its instance. That suits handlers whose
+     * order does not matter, such as credits. Otherwise the retry could overwrite a newer value, so an overtaken message
+     * waits for {@link io.kay.parking.ParkedMessages#retry(String)}.
+     *
+     * @return true if the messages of the type may be handled in any order
+     */
+    boolean retryOvertaken() default false;
 }

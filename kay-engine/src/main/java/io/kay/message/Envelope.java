@@ -88,6 +88,8 @@ public final class Envelope {
 
     /** Flag: the answer needs no further commit. It means nothing in another process. */
     private static final byte CLEARED = 64;
+    /** Flag: kay itself retries the parked message, so it must not be handled if a later call has overtaken it. */
+    private static final byte GUARDED = (byte) 128;
 
     /** The asker of a question from outside. */
     public static final int ASKED_FROM_OUTSIDE = -1;
@@ -318,6 +320,21 @@ public final class Envelope {
         block.putByte(offset + FLAGS, (byte) (others | Math.min(attempts, MAX_ATTEMPTS) << ATTEMPTS_SHIFT));
     }
 
+    /** Whether a head belongs to an automatic retry that no later call may have overtaken. */
+    public static boolean isGuarded(long head) {
+        return ((LITTLE ? head >>> 56 : head) & (GUARDED & 0xFF)) != 0;
+    }
+
+    /** The same for the message at an offset. */
+    public static boolean isGuarded(Block block, int offset) {
+        return (block.getByte(offset + FLAGS) & GUARDED) != 0;
+    }
+
+    /** Marks an automatic retry that no later call may have overtaken. */
+    public static void markGuarded(Block block, int offset) {
+        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | GUARDED));
+    }
+
     /** Sets the recipient of a message. */
     public static void recipient(Block block, int offset, long recipient) {
         block.putLong(offset + RECIPIENT, recipient);
@@ -338,7 +355,8 @@ public final class Envelope {
     /** Makes a message from another domain one of this domain. */
     public static void adopt(Block block, int offset, short tag, long recipient) {
         block.putShort(offset + TAG, tag);
-        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) & (FROM_GUEST | TRANSIENT | ATTEMPTS)));
+        block.putByte(offset + FLAGS,
+                (byte) (block.getByte(offset + FLAGS) & (FROM_GUEST | TRANSIENT | ATTEMPTS | GUARDED)));
         block.putLong(offset + RECIPIENT, recipient);
     }
 

@@ -32,12 +32,14 @@ import java.util.function.Predicate;
  * messages are parked and as many wait in the recipient's inbox. Some messages are retried only by a call of
  * {@code retry}:
  * <ul>
+ * <li>those that a later call has overtaken, unless the type has {@link io.kay.failure.OnFailure#retryOvertaken}. Each
+ *     call, birth or alarm that changes the instance overtakes, and so does a handler that may have set a value again;
  * <li>those that were refused, or met a full list or request table;
  * <li>those that {@code kay.failures.park} or {@code kay.failures.stuck} has set aside;
  * <li>those whose type does not have the policy {@code undo} any more. If such a message throws again, that is a panic.
  * </ul>
  *
- * <p>A retry arrives as if its sender had sent it again, so it comes after messages that were sent later. A retry that
+ * <p>A retry on request arrives as if its sender had sent it again, so it comes after messages that were sent later. A retry that
  * finds its recipient dead is parked again. If the process ends during a retry, or the retry waits in its inbox for
  * more than ten minutes, a further failure may give the message a new id and count as its first.
  *

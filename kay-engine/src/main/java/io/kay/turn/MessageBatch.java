@@ -33,6 +33,7 @@ public final class MessageBatch {
     /** Where the births begin, if each message is the follower in a {@link BirthPair}. */
     private final int[] births = new int[MAX];
     private boolean pairs;
+    private boolean guarded;
     /** How many pairs are decoded at most. It shrinks while keys are new, as the rest of a batch is then decoded in vain. */
     private int pairsAhead = MAX;
     private int count;
@@ -68,6 +69,10 @@ public final class MessageBatch {
         count = 0;
         pairs = false;
         long head = Envelope.head(block, offset);
+        guarded = Envelope.isGuarded(head);
+        if (guarded) { // it is checked just before its handler, so it comes alone
+            return isMessage(Envelope.kind(head)) ? decodeOne(block, offset, head) : 0;
+        }
         if (!isMessage(Envelope.kind(head))) {
             return Envelope.kind(head) == Envelope.SPAWN && atMost > 1 && store.keys() != null
                     ? decodePairs(block, offset, Math.min(atMost / 2, pairsAhead))
@@ -112,7 +117,7 @@ public final class MessageBatch {
             long next = Envelope.head(block, at);
             if (next != head) { // rare: messages of one kind often come together
                 byte kind = Envelope.kind(next);
-                if (!isMessage(kind)) {
+                if (!isMessage(kind) || Envelope.isGuarded(next)) {
                     break;
                 }
                 head = next;
@@ -151,7 +156,8 @@ public final class MessageBatch {
         while (found < most && at < block.end() && BirthPair.isAt(block, at)) {
             int follower = at + Envelope.length(block, at);
             long head = Envelope.head(block, follower);
-            if (Envelope.kind(head) != Envelope.MESSAGE || !store.unborn(Envelope.recipient(block, at))) {
+            if (Envelope.kind(head) != Envelope.MESSAGE || Envelope.isGuarded(head)
+                    || !store.unborn(Envelope.recipient(block, at))) {
                 break;
             }
             births[found] = at;
@@ -220,6 +226,11 @@ public final class MessageBatch {
             rows[message] = row;
         }
         return row;
+    }
+
+    /** Whether the batch is one {@linkplain Envelope#isGuarded(long) guarded} retry. */
+    public boolean isGuarded() {
+        return guarded;
     }
 
     /** Whether the last {@link #decode} found no message to one instance. */

@@ -30,6 +30,39 @@ public interface Parking {
     boolean park(TurnState turn, byte[] letter, Throwable cause, boolean automatic, @Nullable RowView before,
             @Nullable RowView after);
 
+    /** Whether the message at an offset, which has found no instance, is one of the parking's own. It is then obsolete. */
+    default boolean isOwn(Block block, int offset) {
+        return false;
+    }
+
+    /** Recognizes the retry at an offset among the {@link WaitingRetries}. */
+    default long fingerprint(Block block, int offset) {
+        return 0;
+    }
+
+    /**
+     * The {@linkplain Envelope#isGuarded(long) guarded} retry at an offset has its turn. If a later call may have
+     * overtaken it, parks it for an operator, with its follower if it has one.
+     *
+     * @return whether it is parked
+     * @throws IllegalStateException if it should be parked but cannot, so that a panic keeps it
+     */
+    default boolean parkIfOvertaken(TurnState turn, Block block, int offset) {
+        WaitingRetries waiting = turn.retries();
+        if (equals(NONE) || (waiting != null && waiting.hasTicket(fingerprint(block, offset)))
+                || (turn.isEnlisted() && turn.hooks().hasCalled())) { // it was admitted, and has held the lock since
+            return false;
+        }
+        IllegalStateException overtaken = new IllegalStateException("A later call may have changed the "
+                + turn.type().name() + " since this message failed, and a retry could overwrite that change");
+        if (!park(turn, letter(block, offset), overtaken, false, null, null)) {
+            turn.run().savepoint(); // so that it counts as a failed call, which pauses only its type
+            throw overtaken;
+        }
+        turn.counters().handled++;
+        return true;
+    }
+
     /**
      * The message at an offset has found no instance. If it is a retry, parks it again: only a drop ends it.
      *

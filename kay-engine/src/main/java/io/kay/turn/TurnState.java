@@ -4,6 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import io.kay.emit.Feeds;
 import io.kay.inbox.InboxReader;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
+import io.kay.message.QuestionCodec;
 import io.kay.panic.PanicEvidence;
 import io.kay.redact.HiddenFields;
 import io.kay.route.Counters;
@@ -78,6 +80,7 @@ public final class TurnState {
     /** Both are null until the partition is enlisted. */
     @Nullable TransactionHooks transactions;
     private @Nullable TransactionLocks locks;
+    private @Nullable WaitingRetries retries;
 
     public TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
             OutputGate gate, Feeds feeds) {
@@ -284,6 +287,51 @@ public final class TurnState {
         long offset = store.offset(handled);
         return store.tails().isAnyChanged(chunk, offset)
                 || !Arrays.equals(rowBefore(handled), store.layout().copy(chunk, offset));
+    }
+
+    /** Null unless a parked message of this partition waits for an automatic retry. */
+    public @Nullable WaitingRetries retries() {
+        if (retries != null && retries.isEmpty()) {
+            retries = null;
+        }
+        return retries;
+    }
+
+    /**
+     * The same, for a message that is about to get a ticket.
+     *
+     * @param overtaken takes the keeper of each message that is overtaken, while no call is open. Never throws
+     */
+    public WaitingRetries retries(LongConsumer overtaken) {
+        if (retries == null) {
+            retries = new WaitingRetries(store, () -> runner().call(), overtaken);
+        }
+        return retries;
+    }
+
+    /** A handler has returned, and its run on a row is about to be kept; see {@link WaitingRetries#wrote}. */
+    public void overtakeRetries(int row, int handler) {
+        WaitingRetries waiting = retries();
+        if (waiting != null && waiting.concerns(row) && mayHaveWritten(row, handler)) {
+            overtakeRetries(row);
+        }
+    }
+
+    /**
+     * Whether the last call has changed its instance, or may have set a value again. The compiler takes most uses of a
+     * collection for writes, so a question without arguments that returns something is judged by its effect alone.
+     */
+    public boolean mayHaveWritten(int row, int handler) {
+        boolean getter = type.definition().handled().get(handler) instanceof QuestionCodec<?, ?> question
+                && question.size() == 0 && !question.answersNothing();
+        return !(getter || type.definition().readsOnly(handler)) || hasChanged(row);
+    }
+
+    /** The same for a birth or an alarm. */
+    public void overtakeRetries(int row) {
+        if (retries != null) {
+            retries.wrote(retries.recipient(row));
+        }
     }
 
     public Emissions emissions() {

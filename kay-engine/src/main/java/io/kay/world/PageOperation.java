@@ -107,6 +107,7 @@ public final class PageOperation<R> implements Operation {
                 @SuppressWarnings("unchecked") // the handler returns the question's answer type
                 R answer = (R) AnswerCopy.of(blocks, asked, partition.requests().collect(row, asked, decoded));
                 answers.add(answer);
+                turn.overtakeRetries(row, handler);
                 turn.run().keep(row, false);
             }
         } catch (Throwable thrown) { // any of them: JVM errors are panics too

@@ -31,7 +31,7 @@ public record CopiedDomain(Partitions partitions, Panics panics, Optional<Parkin
 
     /** Whether kay itself has a type. Its rows and messages are no business of users, and hold hidden values as text. */
     public static boolean isBuiltIn(ActorTypeDefinition<?> type) {
-        return type.type().getName().startsWith("io.kay.") && type.name().startsWith("Kay");
+        return type.isBuiltIn();
     }
 
     /** The transactions that this domain has committed, and that another may not have heard of. */

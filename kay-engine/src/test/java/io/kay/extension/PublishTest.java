@@ -122,7 +122,7 @@ class PublishTest {
         assertPublished("a1", "a2", "a3");
         assertThat(kay.parked()).hasSize(1);
 
-        kay.advance(RETRY);
+        kay.retryParked(_ -> true);
         assertPublished("a1", "a2", "a3", "a4");
         assertVersion("a", 4);
     }

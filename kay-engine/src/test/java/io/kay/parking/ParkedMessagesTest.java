@@ -164,7 +164,7 @@ class ParkedMessagesTest {
             Id<Purse> purse = kay.findOrSpawn(new Open("ann"));
             kay.send(purse, new Credit(5));
             kay.send(purse, new Purse.Close());
-            kay.advance(Duration.ofSeconds(2));
+            kay.retryParked(_ -> true);
 
             assertThat(only(kay).causeClass()).isEqualTo(NoSuchInstanceException.class.getName());
             assertThat(kay.deadLetters()).isEmpty();

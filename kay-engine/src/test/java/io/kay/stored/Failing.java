@@ -34,7 +34,7 @@ final class Failing {
     }
 
     @ActorType
-    @OnFailure(FailurePolicy.UNDO)
+    @OnFailure(value = FailurePolicy.UNDO, retryOvertaken = true)
     abstract static class Till implements Actor<Till> {
 
         record Open(@Key String name) implements KeyedSpawning<Till> {}

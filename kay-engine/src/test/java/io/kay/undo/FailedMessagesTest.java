@@ -144,12 +144,13 @@ class FailedMessagesTest {
 
         assertThat(parked()).singleElement().satisfies(message -> {
             assertThat(message.message()).contains(new Doer.Do(1));
-            assertThat(message.isRetriedAutomatically()).isTrue();
+            assertThat(message.isRetriedAutomatically()).as("after it is overtaken").isFalse();
             assertThat(message.before()).containsEntry("calls", 1L);
             assertThat(message.after()).containsEntry("calls", 2L);
         });
         notes(1, "one");
-        kay.advance(Duration.ofSeconds(2));
+        kay.retryParked(_ -> true);
+        kay.run();
 
         assertThat(seen).containsExactly("two", "one");
         assertThat(calls()).isEqualTo(2);

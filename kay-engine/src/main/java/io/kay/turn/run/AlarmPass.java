@@ -176,6 +176,7 @@ final class AlarmPass {
             }
             return;
         }
+        turn.overtakeRetries(row);
         turn.run().keep(row, died);
         if (died && rules.isIdle(alarm)) {
             idle.expire(row);

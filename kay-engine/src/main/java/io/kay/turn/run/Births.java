@@ -97,6 +97,9 @@ final class Births {
         turn.run().returned(row, false);
         if (keys != null) {
             firstUse.born(block, offset);
+            if (Envelope.attempts(block, offset) == 0) { // else its follower counts as the retry
+                turn.overtakeRetries(row);
+            }
         }
         turn.run().keep(row, false);
         waitlist.born(id);

@@ -26,6 +26,7 @@ import io.kay.turn.HandlerRun;
 import io.kay.turn.Job;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
+import io.kay.turn.WaitingRetries;
 import io.kay.turn.Way;
 
 /**
@@ -228,7 +229,7 @@ public final class BroadcastPass {
             int watched = turn.watches().nextRow(row);
             int alone = watched == row ? 1 : watched - row;
             int most = shared == null || isRequest() ? 1 : Math.min(budget.calls(), store.contiguous(row));
-            int looped = withoutTransaction(row, Math.min(most, Math.min(standing - row, alone)));
+            int looped = withoutTransaction(row, besideRetries(row, Math.min(most, Math.min(standing - row, alone))));
             int count = Math.max(1, looped);
             boolean measured = budget.isMeasured(count);
             long begin = measured && clock == 0 ? passes.time().nanoTime() : clock;
@@ -306,6 +307,19 @@ public final class BroadcastPass {
     /** Whether each call needs a handle for its answer, or a look at the requests that its instance remembers. */
     private boolean isRequest() {
         return answers == null ? message.type().codec().requestIdName() != null : passes.requests().takes(handler);
+    }
+
+    /** How many of some consecutive rows may share a loop. An instance with waiting retries is visited alone. */
+    private int besideRetries(int first, int count) {
+        WaitingRetries waiting = turn.retries();
+        if (waiting == null) {
+            return count;
+        }
+        int free = 0;
+        while (free < count && !waiting.concerns(first + free)) {
+            free++;
+        }
+        return Math.max(1, free);
     }
 
     /** How many of some consecutive rows can be handled without meeting a lock, and most likely without a call. */
@@ -438,6 +452,7 @@ public final class BroadcastPass {
         }
         int earlier = Math.min(living, count - 1);
         run.keepEarlier(earlier);
+        turn.overtakeRetries(first + earlier, handler);
         run.keep(first + earlier, living < count);
         return living;
     }

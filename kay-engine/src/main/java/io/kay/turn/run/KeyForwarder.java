@@ -51,7 +51,8 @@ final class KeyForwarder {
             outbox.reservePair(registry.lane(to, message.type()), BirthPair.span(block, offset));
         }
         if (Envelope.attempts(block, offset) > 0) {
-            Attempts.send(outbox, registry, kind, to, message, Envelope.attempts(block, offset));
+            Attempts.send(outbox, registry, kind, to, message, Envelope.attempts(block, offset),
+                    Envelope.isGuarded(block, offset));
         } else if (kind == Envelope.MESSAGE) {
             outbox.send(to, message);
         } else {

@@ -44,6 +44,7 @@ import io.kay.turn.Parking;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
+import io.kay.turn.WaitingRetries;
 import io.kay.turn.Way;
 import io.kay.turn.failure.ExitDetector;
 import io.kay.turn.failure.FailedCalls;
@@ -450,8 +451,27 @@ final class MessageLoop {
                 reachedInBatch(block, message, message);
                 turn.deferred().add(batch.recipient(message), block, batch.offset(message));
                 message++;
+            } else if (batch.isGuarded() && isOvertaken(block)) {
+                message++;
             } else {
                 message = receive(block, message);
+            }
+        }
+    }
+
+    /** Whether the guarded retry that is alone in the batch is parked again. */
+    private boolean isOvertaken(Block block) {
+        boolean parked = true; // if that throws, a panic keeps it
+        try {
+            turn.dispatcher().reached(0);
+            // A rollback must not undo the previous call.
+            turn.dispatcher().at(store.chunk(batch.rows[0]), store.offset(batch.rows[0]));
+            parked = parking.parkIfOvertaken(turn, block, batch.offset(0));
+            turn.dispatcher().leave();
+            return parked;
+        } finally {
+            if (parked) {
+                reachedInBatch(block, 0, 0);
             }
         }
     }
@@ -472,7 +492,9 @@ final class MessageLoop {
         Dispatcher dispatcher = turn.dispatcher();
         dispatcher.reached(first);
         boolean request = requests.takes(batch.handler(first));
-        int to = run.beginBatch(batch, block, first, request ? first + 1 : batch.sameHandler(first));
+        WaitingRetries waiting = turn.retries();
+        int same = request ? first + 1 : batch.sameHandler(first);
+        int to = run.beginBatch(batch, block, first, waiting == null ? same : endBeside(waiting, first, same));
         int last = first;
         boolean died;
         try {
@@ -493,11 +515,33 @@ final class MessageLoop {
         }
         run.keepEarlier(last - first);
         reachedInBatch(block, first, last);
+        if (waiting != null) {
+            overtake(waiting, block, last);
+        }
         run.keep(batch.rows[last], died);
         if (died) {
             batch.died(last, store.count());
         }
         return last + 1;
+    }
+
+    /** Ends a run of messages so that one to an instance with waiting retries is alone. */
+    private int endBeside(WaitingRetries waiting, int first, int end) {
+        int message = first;
+        while (message < end && !waiting.concerns(batch.rows[message])) {
+            message++;
+        }
+        return Math.max(message, first + 1);
+    }
+
+    private void overtake(WaitingRetries waiting, Block block, int message) {
+        int offset = batch.offset(message);
+        if (Envelope.attempts(block, offset) == 0) {
+            turn.overtakeRetries(batch.rows[message], batch.handler(message));
+        } else {
+            waiting.retried(batch.rows[message], parking.fingerprint(block, offset),
+                    turn.mayHaveWritten(batch.rows[message], batch.handler(message)));
+        }
     }
 
     private void broadcast(InboxReader from, Block block, int offset) {
@@ -515,6 +559,8 @@ final class MessageLoop {
     private void notFound(InboxReader from, Block block, int offset) {
         if (messages.of(Envelope.tag(block, offset)).codec().type() == LateAnswer.class) {
             requests.awaited().settle(block, offset);
+        } else if (parking.isOwn(block, offset)) {
+            counters.handled++;
         } else if (isDeferred(from, Envelope.recipient(block, offset))) { // its birth failed before it got a row
             turn.deferred().add(Envelope.recipient(block, offset), block, offset);
         } else if (isUndeliverable(from, block, offset) && !parking.parkIfRetried(turn, block, offset)) {
@@ -534,6 +580,9 @@ final class MessageLoop {
     }
 
     private void spawn(InboxReader from, Block block, int offset) {
+        if (Envelope.isGuarded(block, offset) && isBirthOvertaken(block, offset)) {
+            return;
+        }
         births.spawn(block, offset);
         if (store.keys() == null) {
             return; // only a birth by key has a follower
@@ -542,6 +591,18 @@ final class MessageLoop {
             handleNext(from, block);
         }
         firstUse.confirm();
+    }
+
+    /** Whether the guarded retry of a birth is parked again, with its follower. */
+    private boolean isBirthOvertaken(Block block, int offset) {
+        long id = Envelope.recipient(block, offset);
+        if (!BirthPair.isAt(block, offset) || !store.unborn(id) || !parking.parkIfOvertaken(turn, block, offset)) {
+            return false;
+        }
+        failures.abortBirth(id);
+        counters.handled++;
+        reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
+        return true;
     }
 
     /** Handles one message, even if the turn should end or a cut waits. */
@@ -580,12 +641,14 @@ final class MessageLoop {
         if (requests.takes(handler)) {
             Fate fate = requests.handleAsked(row, asked, question,
                     requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset)));
+            turn.overtakeRetries(row, handler);
             run.keep(row, fate == Fate.DIE);
             return;
         }
         Object answer = Answers.present(turn.dispatcher().answer(handler, question, turn.world()), type, asked);
         run.returned(row, false);
         answers.answer(asked, Envelope.asker(block, offset), Envelope.number(block, offset), answer, row);
+        turn.overtakeRetries(row, handler);
         run.keep(row, false);
     }
 

@@ -14,6 +14,7 @@ import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.LogLimit;
 import io.kay.lifecycle.TimeSource;
+import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.TraceContext;
 import io.kay.parking.ParkedMessage;
@@ -28,6 +29,7 @@ import io.kay.state.RowView;
 import io.kay.store.NoRoom;
 import io.kay.turn.Parking;
 import io.kay.turn.TurnState;
+import io.kay.turn.WaitingRetries;
 import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
@@ -43,12 +45,14 @@ final class Intake implements Parking {
     private final TimeSource time;
     private final Occupancy occupancy;
     private final StackTraces traces;
+    private final RetryTickets tickets;
     private final LogLimit logLimit;
     private final Queue<ParkingReport> forTests = new ArrayBlockingQueue<>(KEPT_REPORTS);
 
     private @Nullable Partitions partitions;
 
-    Intake(Routing routing, TimeSource time, Occupancy occupancy, StackTraces traces) {
+    Intake(Routing routing, TimeSource time, Occupancy occupancy, StackTraces traces, RetryTickets tickets) {
+        this.tickets = tickets;
         this.registry = routing.registry();
         this.logLimit = routing.logLimit();
         this.time = time;
@@ -98,8 +102,9 @@ final class Intake implements Parking {
             return null;
         }
         boolean sent = false;
+        long keeper;
         try {
-            var _ = outbox.spawn(birth);
+            keeper = outbox.spawn(birth);
             sent = true;
         } finally {
             if (!sent) {
@@ -107,7 +112,25 @@ final class Intake implements Parking {
             }
         }
         turn.watermark().raise();
+        UserCode.run("The ticket of a parked message", tickets, () -> { // without one it stays parked
+            WaitingRetries waiting = turn.retries();
+            if (automatic) {
+                tickets.issue(turn, letter, attempts, keeper);
+            } else if (waiting != null) {
+                waiting.forget(letter.fingerprint(attempts - 1));
+            }
+        });
         return letter;
+    }
+
+    @Override
+    public boolean isOwn(Block block, int offset) {
+        return registry.messages().of(Envelope.tag(block, offset)).codec().type() == Overtaken.class;
+    }
+
+    @Override
+    public long fingerprint(Block block, int offset) {
+        return tickets.fingerprint(block, offset);
     }
 
     @Nullable
@@ -142,12 +165,17 @@ final class Intake implements Parking {
                             type.name(), KeySuffix.isNamedBy(to) ? "" : " " + new Id<>(to),
                             letter.messageClass(),
                             Evidence.traceId(trace == null ? "" : trace.text()).map(id -> " in trace " + id).orElse(""),
-                            NoRoom.is(cause) ? "kay retries it until there is room. You can also drop it"
-                                    : automatic && type.undoes()
-                                            ? "kay retries it three times, and then at each start. You can also"
-                                                    + " retry or drop it"
-                                            : "It waits until you retry or drop it",
-                            Text.loggable(cause));
+                            prospect(type, cause, automatic), Text.loggable(cause));
                 });
+    }
+
+    private static String prospect(RegisteredType<?> type, Throwable cause, boolean automatic) {
+        String unless = RetryTickets.areNeeded(type) ? ", unless a later call changes the instance first" : "";
+        if (NoRoom.is(cause)) {
+            return "kay retries it until there is room" + unless + ". You can also drop it";
+        }
+        return automatic && type.undoes()
+                ? "kay retries it three times, and then at each start" + unless + ". You can also retry or drop it"
+                : "It waits until you retry or drop it";
     }
 }

@@ -82,19 +82,20 @@ record Letter(List<Part> parts) {
         return Objects.requireNonNull(registry.typeAnywhere(last().to));
     }
 
-    /** Recognizes the letter when its retry has failed. That may have another id for a birth, or lack the birth. */
-    long hash() {
+    /** Recognizes the letter in its retry after some failures. That may have another id for a birth, or lack the birth. */
+    long fingerprint(int attempts) {
         Part last = last();
         long to = last.isBirth() ? 0 : KeySuffix.isNamedBy(last.to) ? Id.type(last.to) : last.to;
-        return KeyFormat.mixed(KeyFormat.hash(last.message.payload()) + last.message.type().tag()) + to;
+        return KeyFormat.mixed(KeyFormat.mixed(KeyFormat.hash(last.message.payload()) + last.message.type().tag()) + to
+                + Math.min(attempts, Envelope.MAX_ATTEMPTS));
     }
 
     /** Sends it as its sender did, but with the count of its attempts. If this throws, nothing was sent. */
-    void send(Outbox outbox, Registry registry, int attempts) {
+    void send(Outbox outbox, Registry registry, int attempts, boolean guarded) {
         Part first = parts.getFirst();
         if (!first.isBirth()) {
             long to = KeySuffix.isNamedBy(first.to) ? KeyedRecipient.unmarked(first.to) : first.to;
-            Attempts.send(outbox, registry, Envelope.MESSAGE, to, first.message, attempts);
+            Attempts.send(outbox, registry, Envelope.MESSAGE, to, first.message, attempts, guarded);
             return;
         }
         long place = registry.birthplace(first.message);
@@ -104,10 +105,10 @@ record Letter(List<Part> parts) {
         }
         long id =
                 registry.isHere(place) ? outbox.ids().of(recipientType(registry), first.message, false).next() : place;
-        Attempts.send(outbox, registry, Envelope.SPAWN, id, first.message, attempts);
+        Attempts.send(outbox, registry, Envelope.SPAWN, id, first.message, attempts, guarded);
         if (parts.size() > 1) {
             Attempts.send(outbox, registry, Envelope.MESSAGE, BirthPair.in(Id.domain(place), last().to), last().message,
-                    attempts);
+                    attempts, guarded);
         }
     }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.route.Registry;
 import io.kay.state.FieldKind;
 import io.kay.state.RowAccess;
+import io.kay.state.RowAlarm;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.state.Tails;
@@ -108,6 +109,12 @@ final class ParkedRows {
 
     boolean isAutomatic(int row) {
         return RowAccess.getBoolean(store.chunk(row), store.offset(row) + AUTOMATIC);
+    }
+
+    /** In a handler of the row. */
+    void endAutomaticRetries(int row) {
+        store.chunk(row).set(RowAccess.BYTE, store.offset(row) + AUTOMATIC, (byte) 0);
+        store.chunk(row).set(RowAccess.LONG, store.offset(row) + NEXT_RETRY, RowAlarm.UNSET);
     }
 
     byte[] letterBytes(int row) {

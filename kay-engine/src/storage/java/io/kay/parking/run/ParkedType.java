@@ -17,6 +17,7 @@ import io.kay.message.Block;
 import io.kay.state.AlarmClock;
 import io.kay.state.RowAccess;
 import io.kay.state.RowAlarm;
+import io.kay.state.Rows;
 import io.kay.state.StateReader;
 import io.kay.state.Tails;
 
@@ -28,7 +29,8 @@ import io.kay.state.Tails;
 final class ParkedType extends ActorTypeDefinition<Parked> {
 
     ParkedType() {
-        super(Parked.class, Parked.NAME, 1, ParkedRows.LAYOUT, List.of(), List.of(ParkedBirth.CODEC));
+        super(Parked.class, Parked.NAME, 1, ParkedRows.LAYOUT, List.of(),
+                List.of(ParkedBirth.CODEC, Overtaken.CODEC));
     }
 
     @Override
@@ -98,6 +100,17 @@ final class ParkedType extends ActorTypeDefinition<Parked> {
         @Override
         public void spawn(int handler, Block block, int offset, World world) {
             retryAt(retries.born(id(), ParkedBirth.CODEC.read(block, offset)));
+        }
+
+        @Override
+        public int receive(int handler, Block block, int[] payloads, int[] rows, Rows store, int from, int to,
+                World world) {
+            for (int message = from; message < to; message++) {
+                reached(message);
+                at(store.chunk(rows[message]), store.offset(rows[message]));
+                retries.overtaken(rows[message]);
+            }
+            return to;
         }
 
         @Override

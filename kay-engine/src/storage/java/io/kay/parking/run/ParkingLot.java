@@ -36,6 +36,7 @@ public final class ParkingLot {
     private final SetAside setAside;
     private final Occupancy occupancy;
     private final StackTraces traces = new StackTraces();
+    private final RetryTickets tickets;
     private final Intake intake;
     private @Nullable Built built;
 
@@ -47,7 +48,8 @@ public final class ParkingLot {
         this.setAside = setAside;
         this.routing = routing;
         this.occupancy = new Occupancy(storage);
-        this.intake = new Intake(routing, time, occupancy, traces);
+        this.tickets = new RetryTickets(routing.registry());
+        this.intake = new Intake(routing, time, occupancy, traces, tickets);
     }
 
     /** What turns call. */
@@ -66,8 +68,9 @@ public final class ParkingLot {
         Partition partition =
                 partitions.of(registry.spawned(registry.messages().ofClass(ParkedBirth.class))).getFirst();
         intake.connect(partitions);
+        tickets.connect(partitions);
         ParkedRows rows = new ParkedRows(partition.store(), registry, occupancy, traces);
-        Retries retries = new Retries(partition, rows, routing, setAside);
+        Retries retries = new Retries(partition, rows, routing, setAside, tickets);
         ParkedConversion conversion = new ParkedConversion(stored, registry, occupancy);
         ParkedService service = new ParkedService(partition, rows, retries, registry, results);
         built = new Built(partition, rows, retries, service, conversion,
@@ -84,6 +87,7 @@ public final class ParkingLot {
     public void restored() {
         Partition partition = built().partition;
         built().rows.restore(built().conversion::letter);
+        built().retries.restored();
         partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
     }
 

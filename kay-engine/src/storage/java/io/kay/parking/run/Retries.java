@@ -1,9 +1,12 @@
 package io.kay.parking.run;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -41,13 +44,15 @@ final class Retries {
     private final ParkedRows rows;
     private final Registry registry;
     private final SetAside setAside;
+    private final RetryTickets tickets;
     private final boolean traced;
     /** The retries under way, oldest first, by the hash of their letter. Equal letters take the following hashes. */
     private final SequencedMap<Long, Sent> sent = new LinkedHashMap<>();
 
     private record Sent(long number, long micros) {}
 
-    Retries(Partition partition, ParkedRows rows, Routing routing, SetAside setAside) {
+    Retries(Partition partition, ParkedRows rows, Routing routing, SetAside setAside, RetryTickets tickets) {
+        this.tickets = tickets;
         this.setAside = setAside;
         this.partition = partition;
         this.turn = partition.turn();
@@ -73,13 +78,9 @@ final class Retries {
 
     /** Takes the last of equal letters, so that their hashes stay without gaps. */
     private @Nullable Sent earlier(Letter letter, int attempts) {
-        long first = hash(letter, attempts);
+        long first = letter.fingerprint(attempts);
         long free = freeHash(first);
         return free == first ? null : sent.remove(free - 1);
-    }
-
-    private static long hash(Letter letter, int attempts) {
-        return KeyFormat.mixed(letter.hash() + Math.min(attempts, Envelope.MAX_ATTEMPTS));
     }
 
     /** A hash that is not taken and follows one that is, unless it is the first. By bisection, as all may be equal. */
@@ -116,8 +117,13 @@ final class Retries {
         if (type.isPaused() || isFlooded(letter)) {
             return turn.time().micros() + POSTPONED;
         }
-        send(row, letter);
+        sendAutomatically(row, letter);
         return RowAlarm.NEVER;
+    }
+
+    /** A later call has overtaken the message in a row, so it waits for an operator. */
+    void overtaken(int row) {
+        rows.endAutomaticRetries(row);
     }
 
     /** Retries that joined a long inbox of failing messages would fail in circles, and never reach the limit. */
@@ -126,40 +132,72 @@ final class Retries {
         return rows.count() > FLOOD && inbox != null && inbox.user().messages() > FLOOD;
     }
 
+    /** Gives tickets to the messages of an earlier process that nothing has overtaken. Before the first turn. */
+    void restored() {
+        Set<Long> overtaken = new HashSet<>();
+        Map<Long, ParkedBirth> unborn = new LinkedHashMap<>();
+        turn.user().walk((block, offset) -> {
+            Class<?> unread = registry.messages().of(Envelope.tag(block, offset)).codec().type();
+            if (unread == Overtaken.class) {
+                overtaken.add(Envelope.recipient(block, offset));
+            } else if (unread == ParkedBirth.class) {
+                unborn.put(Envelope.recipient(block, offset),
+                        ParkedBirth.CODEC.read(block, offset + Envelope.size(Envelope.SPAWN)));
+            }
+            return true;
+        });
+        inOrder(row -> rows.isAutomatic(row) && !overtaken.contains(rows.id(row)))
+                .forEach(id -> tickets.restore(rows.letter(rows.find(id)), rows.attempts(rows.find(id)), id));
+        unborn.forEach((id, birth) -> {
+            // After a second failure, only the earlier process knew the message's place among the others.
+            if (birth.automatic() && birth.attempts() == 1 && !overtaken.contains(id)) {
+                tickets.restore(Letter.read(birth.letter(), registry.messages()), 1, id);
+            }
+        });
+    }
+
     /** Retries the messages whose backoff an earlier process has used up. */
     void started() {
         var _ = end(row -> {
             RegisteredType<?> type = rows.letter(row).recipientType(registry);
             return rows.isAutomatic(row) && rows.nextRetry(row) == RowAlarm.UNSET && type.undoes()
                     && !type.isPaused();
-        }, this::send);
+        }, this::sendAutomatically);
     }
 
     /** Sends the messages of some rows again on request, and returns their number. Between two handlers. */
     int retry(IntPredicate which) {
         return end(which, (row, letter) -> {
             letter.parts().forEach(part -> setAside.retried(part.message().type().codec().type()));
-            send(row, letter);
+            send(row, letter, false);
         });
     }
 
     /** Gives the messages of some rows up, and returns their number. Between two handlers. */
     int drop(IntPredicate which) {
-        return end(which, (row, letter) -> {
+        Map<Long, Long> dropped = new LinkedHashMap<>();
+        int count = end(which, (row, letter) -> {
             rows.handOnStackTrace(row);
+            dropped.put(rows.id(row), letter.last().to());
             letter.parts().forEach(part -> partition.requests().handles().dropped(part.to(), part.message(), null));
             rows.exclude(row, letter);
         });
+        tickets.revoke(dropped);
+        return count;
     }
 
-    private int end(IntPredicate which, BiConsumer<Integer, Letter> ending) {
-        List<Long> ids = IntStream.range(0, rows.count())
+    private List<Long> inOrder(IntPredicate which) {
+        return IntStream.range(0, rows.count())
                 .filter(rows::isFilled)
                 .filter(which)
                 .boxed()
                 .sorted(Comparator.comparingLong(rows::number))
                 .map(rows::id)
                 .toList();
+    }
+
+    private int end(IntPredicate which, BiConsumer<Integer, Letter> ending) {
+        List<Long> ids = inOrder(which);
         for (long id : ids) {
             int row = rows.find(id);
             ending.accept(row, rows.letter(row));
@@ -168,14 +206,18 @@ final class Retries {
         return ids.size();
     }
 
-    private void send(int row, Letter letter) {
+    private void sendAutomatically(int row, Letter letter) {
+        send(row, letter, RetryTickets.areNeeded(letter.recipientType(registry)));
+    }
+
+    private void send(int row, Letter letter, boolean guarded) {
         rows.handOnStackTrace(row);
         remember(row, letter);
         Outbox outbox = turn.runner().outbox();
         TraceContext before = outbox.trace();
         outbox.trace(traced ? Evidence.read(rows.evidence(row)).context() : before);
         try {
-            letter.send(outbox, registry, rows.attempts(row));
+            letter.send(outbox, registry, rows.attempts(row), guarded);
         } finally {
             outbox.trace(before);
         }
@@ -188,6 +230,6 @@ final class Retries {
                 || (!sent.isEmpty() && now - sent.firstEntry().getValue().micros > REMEMBERED_MICROS)) {
             sent.pollFirstEntry();
         }
-        sent.put(freeHash(hash(letter, rows.attempts(row))), new Sent(rows.number(row), now));
+        sent.put(freeHash(letter.fingerprint(rows.attempts(row))), new Sent(rows.number(row), now));
     }
 }

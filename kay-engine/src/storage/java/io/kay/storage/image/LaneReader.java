@@ -171,6 +171,9 @@ final class LaneReader {
             Envelope.markFromGuest(to, start);
         }
         Envelope.attempts(to, start, Envelope.attempts(from, at));
+        if (Envelope.isGuarded(from, at)) {
+            Envelope.markGuarded(to, start);
+        }
         to.copyFrom(from, at + Envelope.size(before), start + Envelope.size(kind), payload);
         Envelope.length(to, start, length);
         if (to.messages() == 0) {

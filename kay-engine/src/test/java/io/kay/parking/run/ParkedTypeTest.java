@@ -37,7 +37,7 @@ class ParkedTypeTest {
         byte[] bytes = new byte[codec.bound(birth)];
         Block block = new Block(MemorySegment.ofArray(bytes));
 
-        assertThat(type.handled()).containsExactly(codec);
+        assertThat(type.handled()).containsExactly(codec, Overtaken.CODEC);
         assertThat(codec.name()).isEqualTo("io.kay.parking.run.ParkedBirth");
         assertThat(codec.schema()).isEqualTo(
                 "(letter [byte], evidence [byte], digest long, stackTrace [byte], attempts int, automatic boolean)");

@@ -26,6 +26,7 @@ import io.kay.store.KeyedRows;
 import io.kay.timer.HandlerTimers;
 import io.kay.timer.TimerCommand;
 import io.kay.turn.BirthWaitlist;
+import io.kay.turn.WaitingRetries;
 
 /** Makes a write set real. It runs no user code, so nothing can contradict a decision. Owner only. */
 public final class Installer {
@@ -59,6 +60,7 @@ public final class Installer {
 
     private void installAndSend(WriteSet writes, @Nullable BranchReports reports) {
         site.turn.watermark().raise();
+        overtakeRetries(writes);
         installChanges(writes, reports);
         Outbox outbox = site.turn.runner().outbox();
         TraceContext before = outbox.trace();
@@ -73,6 +75,21 @@ public final class Installer {
         }
         while (!writes.actions.isEmpty()) {
             writes.actions.removeFirst().run();
+        }
+    }
+
+    private void overtakeRetries(WriteSet writes) {
+        WaitingRetries waiting = site.turn.retries();
+        if (waiting == null) {
+            return;
+        }
+        for (WriteSet.Change change : writes.changes) {
+            int row = store.find(change.id());
+            if (row != InstanceStore.NONE) {
+                waiting.wrote(waiting.recipient(row));
+            } else if (change.born() && store.keys() != null) {
+                waiting.wrote(KeyFormat.hash(change.key()));
+            }
         }
     }
 

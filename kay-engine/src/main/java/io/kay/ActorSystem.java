@@ -130,8 +130,8 @@ public interface ActorSystem extends AutoCloseable {
     <A> CompletableFuture<Id<A>> trySpawn(Spawning<A> spawning);
 
     /**
-     * Sends a message to whichever instance has a key when the message is handled. If none has it, the message becomes a
-     * dead letter. Otherwise as {@link #send(Id, Message)}.
+     * Sends a message to whichever instance has a key when the message is handled. If none has it, the message is
+     * parked or becomes a {@link DeadLetter}. Otherwise as {@link #send(Id, Message)}.
      *
      * <p>For a plain class, prefer {@link Actors#send}.
      *

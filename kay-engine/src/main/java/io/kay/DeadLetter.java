@@ -11,6 +11,9 @@ import io.kay.guard.StoredName;
  * message to {@code Id.none()}, to an unknown domain, or to a type that does not understand it is a dead letter too,
  * with a warning every ten seconds at most.
  *
+ * <p>Under the policy undo, a message to a key that nobody has is {@linkplain io.kay.parking.ParkedMessages parked}
+ * instead, unless a timer has sent it or the system has a listener for dead letters.
+ *
  * @param type name of the actor type it was sent to
  * @param recipient the dead id
  * @param message the message; a text that names its class if it cannot be read

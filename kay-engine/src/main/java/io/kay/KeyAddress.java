@@ -3,7 +3,8 @@ package io.kay;
 import java.util.Objects;
 
 /**
- * Addresses whichever instance has a key when the message is handled. If none has it then, the message is a dead letter.
+ * Addresses whichever instance has a key when the message is handled. If none has it then, the message is parked
+ * or a {@link DeadLetter}.
  * Messages of one sender to one instance stay in order, whether they are sent by key or by id.
  * An address may be part of a message, of an answer and of state.
  *

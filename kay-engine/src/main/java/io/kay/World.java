@@ -76,8 +76,8 @@ public interface World {
     <A> Reply<Id<A>> trySpawn(Spawning<A> spawning);
 
     /**
-     * Sends a message to whichever instance has a key when the message is handled. If none has it, the message becomes a
-     * dead letter.
+     * Sends a message to whichever instance has a key when the message is handled. If none has it, the message is
+     * parked or becomes a {@link DeadLetter}.
      *
      * <p>For a plain class, prefer {@link #send(Class, Object, Consumer)}.
      *

@@ -735,7 +735,8 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * Adds a listener for dead letters. It is called on the worker's thread and must be quick.
+     * Adds a listener for dead letters. It is called on the worker's thread and must be quick. It also gets the
+     * messages to keys that nobody has, which the policy undo would otherwise park.
      *
      * @param value receives each dead letter
      * @return this

@@ -88,6 +88,8 @@ public final class Envelope {
 
     /** Flag: the answer needs no further commit. It means nothing in another process. */
     private static final byte CLEARED = 64;
+    /** The same bit in a {@link #MESSAGE}: a timer has sent it to a key. */
+    private static final byte FROM_TIMER = CLEARED;
     /** Flag: kay itself retries the parked message, so it must not be handled if a later call has overtaken it. */
     private static final byte GUARDED = (byte) 128;
 
@@ -300,13 +302,23 @@ public final class Envelope {
     /** Whether an answer may leave its domain without a further commit. */
     @Internal
     public static boolean isCleared(Block block, int offset) {
-        return (block.getByte(offset + FLAGS) & CLEARED) != 0;
+        return kind(block, offset) != MESSAGE && (block.getByte(offset + FLAGS) & CLEARED) != 0;
     }
 
     /** Marks an answer that shows only what is committed, and that its domain has given as the owner. */
     @Internal
     public static void markCleared(Block block, int offset) {
         block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | CLEARED));
+    }
+
+    /** Whether a timer has sent a message to a key. Such a timer outlives the instance, and its message is then void. */
+    public static boolean isFromTimer(Block block, int offset) {
+        return kind(block, offset) == MESSAGE && (block.getByte(offset + FLAGS) & FROM_TIMER) != 0;
+    }
+
+    /** Marks a {@link #MESSAGE} that a timer sends to a key. */
+    public static void markFromTimer(Block block, int offset) {
+        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | FROM_TIMER));
     }
 
     /** How often the message was parked, up to {@link #MAX_ATTEMPTS}. */
@@ -355,8 +367,8 @@ public final class Envelope {
     /** Makes a message from another domain one of this domain. */
     public static void adopt(Block block, int offset, short tag, long recipient) {
         block.putShort(offset + TAG, tag);
-        block.putByte(offset + FLAGS,
-                (byte) (block.getByte(offset + FLAGS) & (FROM_GUEST | TRANSIENT | ATTEMPTS | GUARDED)));
+        int kept = FROM_GUEST | TRANSIENT | ATTEMPTS | GUARDED | (kind(block, offset) == MESSAGE ? FROM_TIMER : 0);
+        block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) & kept));
         block.putLong(offset + RECIPIENT, recipient);
     }
 

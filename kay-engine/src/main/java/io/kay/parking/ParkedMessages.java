@@ -34,6 +34,7 @@ import java.util.function.Predicate;
  * <ul>
  * <li>those that a later call has overtaken, unless the type has {@link io.kay.failure.OnFailure#retryOvertaken}. Each
  *     call, birth or alarm that changes the instance overtakes, and so does a handler that may have set a value again;
+ * <li>those to a key that nobody has, with the same exception;
  * <li>those that were refused, or met a full list or request table;
  * <li>those that {@code kay.failures.park} or {@code kay.failures.stuck} has set aside;
  * <li>those whose type does not have the policy {@code undo} any more. If such a message throws again, that is a panic.
@@ -44,6 +45,9 @@ import java.util.function.Predicate;
  * more than ten minutes, a further failure may give the message a new id and count as its first.
  *
  * <h2>What is parked</h2>
+ *
+ * <p>A message to a key that nobody has is parked, unless a timer has sent it or the system has a listener for dead
+ * letters.
  *
  * <p>If the birth of {@code send(birth, message)} throws, both are parked together. If only the message throws, it is
  * parked without the birth, so its retry needs the instance to be alive. An {@code Answer} inside a parked message

@@ -25,6 +25,7 @@ public final class DeadLetters {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetter.class);
 
     private final List<Consumer<? super DeadLetter>> observers;
+    private final boolean hasListener;
     private final LongAdder toNobody = new LongAdder();
     private final DeadLetterSamples samples;
     /** Null in a system without partitions. Set before the first message is sent, which publishes it. */
@@ -36,9 +37,18 @@ public final class DeadLetters {
         void fail(long recipient, EncodedMessage message);
     }
 
+    /** An observer of kay's own, which only shows dead letters. Unlike a listener, it does not take care of them. */
+    public interface Onlooker extends Consumer<DeadLetter> {}
+
     public DeadLetters(List<Consumer<? super DeadLetter>> observers, DeadLetterSamples samples) {
         this.observers = List.copyOf(observers);
+        this.hasListener = observers.stream().anyMatch(observer -> !(observer instanceof Onlooker));
         this.samples = samples;
+    }
+
+    /** Whether the application takes its dead letters, so that a message to a missing key need not be parked. */
+    public boolean hasListener() {
+        return hasListener;
     }
 
     public DeadLetterSamples samples() {

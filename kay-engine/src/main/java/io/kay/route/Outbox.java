@@ -185,6 +185,15 @@ public final class Outbox {
         put(Envelope.MESSAGE, registry.lane(to, message.type()), to, message, UNUSED, UNUSED);
     }
 
+    /** Sends the message of a timer to a key; see {@link Envelope#isFromTimer}. */
+    public void sendTimedToKey(long to, EncodedMessage message) {
+        int lane = registry.lane(to, message.type());
+        int end = write(lane, Envelope.MESSAGE, to, UNUSED, UNUSED, message);
+        Envelope.markFromTimer(block(lane), block(lane).end());
+        append(lane, end, false);
+        probe.sent(to, message);
+    }
+
     /** Sends the message of a repeating timer. Only this domain knows its timers. */
     public void sendTimed(long to, EncodedMessage message, long timer) {
         int lane = registry.lane(to, message.type());

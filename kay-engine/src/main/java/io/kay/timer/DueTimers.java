@@ -202,6 +202,8 @@ public final class DueTimers {
         }
         if (room && endsWithRecipient(repeat, to)) {
             outbox.sendTimed(to, message, timer.number());
+        } else if (room && KeySuffix.isNamedBy(to)) {
+            outbox.sendTimedToKey(to, message);
         } else if (room) {
             outbox.send(to, message);
         }

@@ -2,9 +2,7 @@ package io.kay.turn;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.NoSuchInstanceException;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
 import io.kay.route.BirthPair;
 import io.kay.state.RowView;
 
@@ -41,8 +39,8 @@ public interface Parking {
     }
 
     /**
-     * The {@linkplain Envelope#isGuarded(long) guarded} retry at an offset has its turn. If a later call may have
-     * overtaken it, parks it for an operator, with its follower if it has one.
+     * The {@linkplain io.kay.message.Envelope#isGuarded(long) guarded} retry at an offset has its turn. If a later call
+     * may have overtaken it, parks it for an operator, with its follower if it has one.
      *
      * @return whether it is parked
      * @throws IllegalStateException if it should be parked but cannot, so that a panic keeps it
@@ -64,22 +62,13 @@ public interface Parking {
     }
 
     /**
-     * The message at an offset has found no instance. If it is a retry, parks it again: only a drop ends it.
+     * Parks the message at an offset, which has found no instance.
      *
-     * @return whether it is parked
-     * @throws NoSuchInstanceException if it should be parked but cannot, so that a panic keeps it
+     * @return false if this system parks nothing
+     * @throws io.kay.NoSuchInstanceException if it cannot be parked, so that a panic keeps it
      */
-    default boolean parkIfRetried(TurnState turn, Block block, int offset) {
-        if (Envelope.attempts(block, offset) == 0 || equals(NONE)) {
-            return false;
-        }
-        NoSuchInstanceException dead = new NoSuchInstanceException("The retry of a parked message has found no such "
-                + turn.type().name() + ". It is dead, or nobody has the key");
-        if (!park(turn, letter(block, offset), dead, true, null, null)) {
-            throw dead;
-        }
-        turn.counters().handled++;
-        return true;
+    default boolean parkUndelivered(TurnState turn, Block block, int offset) {
+        return false;
     }
 
     /** A copy of the message at an offset, and of its follower if it is a birth that has one. */

@@ -19,6 +19,7 @@ import io.kay.reply.FailureSummary;
 import io.kay.reply.PendingReply;
 import io.kay.route.DeadLetters;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
 import io.kay.route.MessageHandles;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -83,7 +84,8 @@ public final class CarriedHandles {
         EncodedMessage message = open.evidence().encoded();
         Id<?> id = open.panic().id();
         boolean retried = action == ResumeAction.RETRY_MESSAGE
-                && (turn.store().find(id.bits()) != InstanceStore.NONE || turn.store().unborn(id.bits()));
+                && (turn.store().find(id.bits()) != InstanceStore.NONE || turn.store().unborn(id.bits())
+                        || KeySuffix.isNamedBy(id.bits()));
         if (message != null && !retried && !id.isAll()) {
             dropped(id.bits(), message, open.panic().cause());
         }

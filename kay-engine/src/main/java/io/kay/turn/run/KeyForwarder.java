@@ -53,6 +53,8 @@ final class KeyForwarder {
         if (Envelope.attempts(block, offset) > 0) {
             Attempts.send(outbox, registry, kind, to, message, Envelope.attempts(block, offset),
                     Envelope.isGuarded(block, offset));
+        } else if (Envelope.isFromTimer(block, offset)) {
+            outbox.sendTimedToKey(to, message);
         } else if (kind == Envelope.MESSAGE) {
             outbox.send(to, message);
         } else {

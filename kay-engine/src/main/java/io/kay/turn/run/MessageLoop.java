@@ -563,7 +563,8 @@ final class MessageLoop {
             counters.handled++;
         } else if (isDeferred(from, Envelope.recipient(block, offset))) { // its birth failed before it got a row
             turn.deferred().add(Envelope.recipient(block, offset), block, offset);
-        } else if (isUndeliverable(from, block, offset) && !parking.parkIfRetried(turn, block, offset)) {
+        } else if (isUndeliverable(from, block, offset)
+                && !(mustBeKept(block, offset) && parking.parkUndelivered(turn, block, offset))) {
             counters.dead++;
             dead(block, offset);
             requests.handles().dead(block, offset);
@@ -571,6 +572,16 @@ final class MessageLoop {
                 timers.cancel(Envelope.number(block, offset));
             }
         }
+    }
+
+    /**
+     * Whether a message that has found no instance is to be parked. Only a drop ends a retry. A missing key may be a
+     * typo, and the sender's change stays, while a dead id and a timer that outlives its instance are ordinary.
+     */
+    private boolean mustBeKept(Block block, int offset) {
+        return Envelope.attempts(block, offset) > 0
+                || (turn.undoes() && named.isByKey(block, offset) && !Envelope.isFromTimer(block, offset)
+                        && !deadLetters.hasListener() && !type.definition().isBuiltIn());
     }
 
     /** Tries what is left for a message whose recipient is not alive here. Returns whether nothing has taken it. */

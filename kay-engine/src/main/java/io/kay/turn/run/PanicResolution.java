@@ -14,6 +14,7 @@ import io.kay.message.Envelope;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
 import io.kay.state.StateBefore;
 import io.kay.state.Tails;
 import io.kay.store.InstanceStore;
@@ -48,7 +49,8 @@ final class PanicResolution {
         Id<?> id = panic.id();
         PanicEvidence evidence = resolved.evidence();
         int row = store.find(id.bits());
-        boolean isThere = row != InstanceStore.NONE || id.isAll() || (resolved.isBirth() && store.unborn(id.bits()));
+        boolean isThere = row != InstanceStore.NONE || id.isAll() || KeySuffix.isNamedBy(id.bits())
+                || (resolved.isBirth() && store.unborn(id.bits()));
         EncodedMessage again = action == ResumeAction.RETRY_MESSAGE && isThere ? evidence.encoded() : null;
         // First: if this runs out of memory, nothing has changed yet and the panic can be resolved later.
         Block first = again == null ? null

@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
+import io.kay.NoSuchInstanceException;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.LogLimit;
@@ -121,6 +122,23 @@ final class Intake implements Parking {
             }
         });
         return letter;
+    }
+
+    @Override
+    public boolean parkUndelivered(TurnState turn, Block block, int offset) {
+        String type = turn.type().name();
+        NoSuchInstanceException missing = new NoSuchInstanceException(Envelope.attempts(block, offset) > 0
+                ? "The retry of a parked message has found no such " + type + ". It is dead, or nobody has the key"
+                : "No " + type + " has the key to which the message was sent. If such messages may be lost, take them"
+                        + " with a DeadLetterListener bean (builder: deadLetters)");
+        // Only a birth would help the message, and that overtakes it.
+        boolean automatic = !RetryTickets.areNeeded(turn.type());
+        if (!park(turn, Parking.letter(block, offset), missing, automatic, null, null)) {
+            turn.run().savepoint(); // so that it counts as a failed call, which pauses only its type
+            throw missing;
+        }
+        turn.counters().handled++;
+        return true;
     }
 
     @Override

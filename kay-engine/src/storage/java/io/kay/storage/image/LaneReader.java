@@ -171,6 +171,9 @@ final class LaneReader {
             Envelope.markFromGuest(to, start);
         }
         Envelope.attempts(to, start, Envelope.attempts(from, at));
+        if (Envelope.isFromTimer(from, at)) {
+            Envelope.markFromTimer(to, start);
+        }
         if (Envelope.isGuarded(from, at)) {
             Envelope.markGuarded(to, start);
         }

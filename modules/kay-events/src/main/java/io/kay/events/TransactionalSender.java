@@ -47,7 +47,7 @@ public interface TransactionalSender {
     <A> void send(Id<A> to, Message<? super A> message);
 
     /**
-     * Sends a message to whichever instance has a key when it is handled. If none has, it becomes a dead letter.
+     * Sends a message to whichever instance has a key when it is handled. If none has, it is parked or a dead letter.
      *
      * @param <A> an actor type
      * @param to the key of an instance

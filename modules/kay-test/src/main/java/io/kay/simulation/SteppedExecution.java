@@ -25,6 +25,7 @@ import io.kay.lifecycle.Clock;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.persistence.SnapshotJob;
 import io.kay.reply.SystemFuture;
+import io.kay.route.DeadLetters;
 import io.kay.route.Mailbox;
 import io.kay.route.Routing;
 import io.kay.route.SendProbe;
@@ -365,7 +366,7 @@ final class SteppedExecution implements Execution, StepSource {
     @Override
     public List<Consumer<? super DeadLetter>> deadLetters(List<Consumer<? super DeadLetter>> observers) {
         List<Consumer<? super DeadLetter>> all = new ArrayList<>(observers);
-        all.addFirst(probe().trace()::dead);
+        all.addFirst((DeadLetters.Onlooker) probe().trace()::dead);
         return all;
     }
 

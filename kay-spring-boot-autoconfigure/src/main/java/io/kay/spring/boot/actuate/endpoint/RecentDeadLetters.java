@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.kay.DeadLetter;
 import io.kay.guard.StoredName;
+import io.kay.route.DeadLetters;
 import io.kay.spring.boot.actuate.endpoint.DeadLettersDescriptor.Letter;
 
 /** Remembers the last dead letters of each domain of this machine for {@link KayEndpoint}. Any thread. */
@@ -31,7 +32,7 @@ public final class RecentDeadLetters {
     public Consumer<DeadLetter> begin(int domain) {
         Ring ring = new Ring();
         domains.put(domain, ring);
-        return letter -> ring.add(new Letter(Instant.now(), letter.type(),
+        return (DeadLetters.Onlooker) letter -> ring.add(new Letter(Instant.now(), letter.type(),
                 letter.key() == null ? letter.recipient().toString() : null,
                 letter.message() instanceof String unreadable ? unreadable
                         : StoredName.of(letter.message().getClass())));

@@ -81,7 +81,13 @@ final class Members {
         return all.stream()
                 .anyMatch(other -> !other.equals(method)
                         && other.getSimpleName().equals(method.getSimpleName())
-                        && mirrors.elements().overrides(other, method, base));
+                        && mirrors.elements().overrides(other, method, base) && mayOverride(other, method));
+    }
+
+    /** Eclipse's compiler also says that the method of an interface overrides its own implementation. */
+    private boolean mayOverride(ExecutableElement lower, ExecutableElement upper) {
+        return !declaring(lower).getKind().isInterface() || (declaring(upper).getKind().isInterface()
+                && !mirrors.hierarchy(declaring(upper)).contains(declaring(lower)));
     }
 
     /** The names of the getters that a supertype or the type itself marks as the key. */

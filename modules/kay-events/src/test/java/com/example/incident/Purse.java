@@ -59,6 +59,7 @@ public class Purse {
         world.of(Purse.class, to).deposit(request, amounts[0]);
     }
 
+    @SuppressWarnings("kay") // the history must leave out an unmarked argument that is named as a hidden field
     public void secure(String pin, @Hidden String puk, Map<String, List<Card>> cards, Optional<String> hint) {
         this.pin = pin.strip();
     }

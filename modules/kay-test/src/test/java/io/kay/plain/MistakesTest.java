@@ -105,7 +105,7 @@ class MistakesTest {
     }
 
     @Test
-    void theCompilerWarnsOfAShownParameterThatGoesIntoAHiddenField() throws IOException {
+    void theCompilerRefusesAShownParameterThatGoesIntoAHiddenField() throws IOException {
         String output = compile("1", """
                 import io.kay.hidden.Hidden;
                 @ActorType public class Cart {
@@ -127,9 +127,9 @@ class MistakesTest {
                 }
                 """);
 
-        assertThat(output).contains("annotate Cart.set(pin) with @Hidden too").doesNotContain("error");
-        assertThat(output.lines().filter(line -> line.contains("warning: ")))
-                .map(line -> line.replaceAll(".*warning: |, which.*", ""))
+        assertThat(output).contains("annotate Cart.set(pin) with @Hidden too");
+        assertThat(output.lines().filter(line -> line.contains("error: ")))
+                .map(line -> line.replaceAll(".*error: |, which.*", ""))
                 .containsExactly("Cart.set(pin) goes into Cart.pin", "Cart.Lock.size goes into Cart.former",
                         "Cart.set(pin) goes into Cart.Lock.pin");
     }

@@ -9,8 +9,9 @@ import java.lang.annotation.Target;
 /**
  * Marks the method that initializes the state of a new instance. Signature: {@code void name(S spawning)} or
  * {@code void name(S spawning, World world)}, where S is a record implementing {@code Spawning} of the actor type.
- * Before it runs, all state is zero, false, empty or the first enum constant. It may refuse the birth by throwing a
- * {@code RefusedException}.
+ * In a plain class it takes any parameters, and must assign each text, enum, time and the like that has neither an
+ * initializer nor {@code @Nullable}. With accessors, all state begins as zero, false, empty or the first enum constant.
+ * The method may refuse the birth by throwing a {@code RefusedException}.
  */
 @Documented
 @Target(ElementType.METHOD)

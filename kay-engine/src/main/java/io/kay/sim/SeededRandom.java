@@ -20,7 +20,8 @@ import io.kay.value.ConvertedBy;
  * }
  *
  * <p>A field has no seed until a handler assigns it, and drawing from it then throws an {@link IllegalStateException}.
- * A message carries a copy, which repeats the numbers of the original, so pass {@link #split()} instead. A handler that
+ * A message carries a copy, which repeats the numbers of the original, so pass {@link #split()} instead. The build
+ * fails for such a copy, for one seed in all instances, and for a static or final generator of an actor. A handler that
  * only calls the methods of its field allocates nothing. If the class also hands the generator to other code, each call
  * gets a new object.
  *

@@ -55,6 +55,7 @@ abstract class Lorry {
         void build(Build build) {}
     }
 
+    @SuppressWarnings("kay") // it must outlive the undoing of the call that sets it
     private final AtomicBoolean crashed = new AtomicBoolean();
 
     @Key

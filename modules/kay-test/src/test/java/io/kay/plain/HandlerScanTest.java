@@ -123,8 +123,10 @@ class HandlerScanTest {
         @Receive
         void hail(Hail hail) { hail.stones()[0] = 0; }
 
+        @SuppressWarnings("kay")
         public void writes(long[] numbers) { numbers[0]++; }
 
+        @SuppressWarnings("kay")
         public void writesInside(int[][] rows) { rows[0][0] = 1; }
 
         public void writesInCopy(int[][] rows) { rows.clone()[0][0] = 1; }
@@ -152,18 +154,24 @@ class HandlerScanTest {
             }
         }
 
+        @SuppressWarnings("kay")
         public void writesInLambda(int[] numbers) { IntStream.range(0, 2).forEach(i -> numbers[i] = 0); }
 
+        @SuppressWarnings("kay")
         public void writesPart(Grid grid) { grid.cells()[0] = 1; }
 
+        @SuppressWarnings("kay")
         public void writesElement(List<Box> boxes) { boxes.getFirst().content = 1; }
 
         public void writesEach(List<Box> boxes) { boxes.forEach(each -> each.content = 1); }
 
+        @SuppressWarnings("kay")
         public void adds(ArrayList<Integer> numbers) { numbers.add(1); }
 
+        @SuppressWarnings("kay")
         public void sorts(int[] numbers) { Arrays.sort(numbers); }
 
+        @SuppressWarnings("kay")
         public void overwrites(int[] numbers) { System.arraycopy(new int[1], 0, numbers, 0, 1); }
 
         public void keeps(byte[] given) { bytes = given; }

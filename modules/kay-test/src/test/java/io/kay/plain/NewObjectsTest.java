@@ -52,6 +52,7 @@ class NewObjectsTest {
 
     @ActorType
     public static class Counting {
+        @SuppressWarnings("kay") // it counts the runs of the constructor
         private final int serial = MADE.incrementAndGet();
         @Key private String name;
 

@@ -167,6 +167,7 @@ class SeededRandomTest {
     }
 
     @Test
+    @SuppressWarnings("kay") // the original predicts what its copy draws
     void aParentAndItsChildGoOnAfterARestart(@TempDir Path directory) {
         Supplier<Engine> start =
                 () -> builder(Walker.class).snapshots(SnapshotSettings.in(directory).onShutdown(false))

@@ -1,6 +1,7 @@
 package io.kay.processor;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,10 +10,12 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.TypeName;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.Trees;
 
 /**
@@ -80,16 +83,21 @@ record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findi
         TypeMirror type = members.valueType(field);
         parts.noteUnset(field);
         new ShapeProbe(mirrors, actor).shape(field, type).filter(UnsetStateCheck::passesForValue).ifPresent(shape -> {
-            String declared = mirrors.display(type) + " " + name(field);
+            String spelled = Objects.requireNonNull(mirrors.trees()).getTree(field) instanceof VariableTree variable
+                    && field.asType().getKind() != TypeKind.TYPEVAR ? variable.getType().toString()
+                            : mirrors.display(type);
+            String zero = zero(shape).replace(mirrors.display(type), spelled);
+            // JSpecify's annotation must stand right before the simple name.
+            String marked = spelled.replaceFirst("^(\\w+\\.)*", "$0@Nullable ") + " " + name(field);
             String access = field.getModifiers().contains(Modifier.PROTECTED) ? "protected " : "private ";
             String wayOut = !sources.contains(Members.declaring(field))
                     ? "give it an initializer or @Nullable in that class, or assign it in each @Spawn method"
                     : field instanceof ExecutableElement
-                            ? "write `abstract @Nullable " + declared + "();`, or set it in each @Spawn method"
-                            : "write `" + access + "@Nullable " + declared + ";` if it may be absent, or give it a"
-                                    + " value, as in `" + access + declared + " = " + zero(shape) + ";`";
+                            ? "write `abstract " + marked + "();`, or set it in each @Spawn method"
+                            : "write `" + access + marked + ";` if it may be absent, or give it a value, as in `"
+                                    + access + spelled + " " + name(field) + " = " + zero + ";`";
             findings.refuse(field, actor, Members.path(field) + " can be read before it has a value, as " + why
-                    + ". It would then be " + zero(shape) + ", and not null; " + wayOut);
+                    + ". It would then be " + zero + ", and not null; " + wayOut);
         });
     }
 

@@ -26,7 +26,8 @@ class UnsetStateTest {
                     public enum Role { ADMIN, GUEST }
                     public record Home(String city, int zip, @Nullable Instant since) {}
                     private String token;    // no @Spawn … `private @Nullable String token;` … `private String token = "";`
-                    private Role role;                      // `private User.Role role = User.Role.ADMIN;`
+                    private Role role;                      // `private @Nullable Role role;` … = Role.ADMIN;
+                    private User.Role former;               // `private User.@Nullable Role former;`
                     private Instant seen;                   // = Instant.EPOCH;
                     private LocalDate born;                 // = LocalDate.EPOCH;
                     private Duration pause;                 // = Duration.ZERO;
@@ -34,7 +35,7 @@ class UnsetStateTest {
                     private Boolean agreed;                 // = false;
                     private BigDecimal credit;              // = BigDecimal.ZERO;
                     private UUID session;                   // = new UUID(0, 0);
-                    private Home home;                      // = new User.Home("", 0, null);
+                    private Home home;                      // = new Home("", 0, null);
                     private Id<User> friend;                // = Id.none();
                     private KeyAddress<User> boss;          // = new KeyAddress<>(User.class, "");
                     private byte[] hash;                    // = new byte[0];

@@ -122,21 +122,32 @@ public final class JdkForms {
 
     @KeepsOrder
     public interface OfDate {
-        static Instant toStored(Date value) { return Instant.ofEpochMilli(value.getTime()); }
+        static Instant toStored(Date value) { return exactly(Date.class, value).toInstant(); }
 
         static Date fromStored(Instant stored) { return Date.from(stored); }
     }
 
     @KeepsOrder
     public interface OfSqlTimestamp {
-        static Instant toStored(java.sql.Timestamp value) { return value.toInstant(); }
+        static Instant toStored(java.sql.Timestamp value) {
+            return exactly(java.sql.Timestamp.class, value).toInstant();
+        }
 
         static java.sql.Timestamp fromStored(Instant stored) { return java.sql.Timestamp.from(stored); }
     }
 
     @KeepsOrder
     public interface OfSqlDate {
-        static LocalDate toStored(java.sql.Date value) { return value.toLocalDate(); }
+        static LocalDate toStored(java.sql.Date value) {
+            LocalDate day = exactly(java.sql.Date.class, value).toLocalDate();
+            // Jackson reads a day as its midnight in UTC. East of Greenwich that is the same day, so nothing is lost.
+            if (value.getTime() != fromStored(day).getTime()
+                    && value.getTime() != day.atStartOfDay().toInstant(ZoneOffset.UTC).toEpochMilli()) {
+                throw new IllegalArgumentException("A java.sql.Date has a time of day in this JVM's zone, which would"
+                        + " be cut off; pass java.sql.Date.valueOf(date.toLocalDate()), or declare a LocalDate");
+            }
+            return day;
+        }
 
         static java.sql.Date fromStored(LocalDate stored) { return java.sql.Date.valueOf(stored); }
     }
@@ -166,7 +177,7 @@ public final class JdkForms {
 
     @KeepsOrder
     public interface OfURI {
-        static String toStored(URI value) { return value.toString(); }
+        static String toStored(URI value) { return textOf(value); }
 
         static URI fromStored(String stored) { return URI.create(stored); }
     }
@@ -178,10 +189,39 @@ public final class JdkForms {
         static BigInteger fromStored(BigDecimal stored) { return stored.toBigIntegerExact(); }
     }
 
+    /** The instant of any date, with the nanoseconds of a {@code Timestamp}. A query compares by it, and stores nothing. */
+    public static Instant instantOf(Date date) {
+        try {
+            return date.toInstant();
+        } catch (UnsupportedOperationException _) { // the Date and the Time of java.sql
+            return Instant.ofEpochMilli(date.getTime());
+        }
+    }
+
+    /** A subclass would come back as the declared class. A {@code Timestamp} would then not even equal its copy. */
+    private static <T extends Date> T exactly(Class<T> declared, T value) {
+        if (value.getClass() != declared) {
+            throw new IllegalArgumentException("A " + value.getClass().getName() + " stands where a "
+                    + declared.getName() + " is declared, and would come back as another value; pass new "
+                    + declared.getName() + "(date.getTime()), or declare an Instant, a LocalDate or a LocalTime");
+        }
+        return value;
+    }
+
+    /** {@code relativize} can make a path such as {@code a:b}, whose text is that of another URI. */
+    private static String textOf(URI uri) {
+        String text = uri.toString();
+        if (!uri.isOpaque() && uri.getRawAuthority() == null && !URI.create(text).equals(uri)) {
+            throw new IllegalArgumentException("The text of a URI without a host would be read as another URI, so it"
+                    + " cannot be stored; call normalize(), or keep the absolute URI");
+        }
+        return text;
+    }
+
     private static String idOf(TimeZone zone) {
-        if (!timeZone(zone.getID()).hasSameRules(zone)) {
-            throw new IllegalArgumentException("The time zone " + zone.getID() + " has rules of its own, so it cannot"
-                    + " be stored; get it from TimeZone.getTimeZone, and leave it unchanged");
+        if (!zone.equals(timeZone(zone.getID()))) {
+            throw new IllegalArgumentException("The time zone " + zone.getID() + " has rules of its own, or another"
+                    + " class, so it cannot be stored; get it from TimeZone.getTimeZone, and leave it unchanged");
         }
         return zone.getID();
     }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.TemporalAccessor;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.api.Internal;
 import io.kay.form.Form;
+import io.kay.form.JdkForms;
 import io.kay.form.Pair;
 import io.kay.form.ValueTexts;
 import io.kay.state.FieldKind;
@@ -162,6 +164,9 @@ public record FieldPath(String name, Part part, StateField stored, StateField va
      * @param given of the declared class; any other is returned as it is
      */
     public Object toStored(Object given) {
+        if (form != null && form.isOfJdk() && form.type() == Date.class && given instanceof Date date) {
+            return JdkForms.instantOf(date);
+        }
         Object converted = form != null && form.type().isInstance(given) ? form.toStored(given) : given;
         return converted instanceof Pair<?, ?> pair ? pair.first() : converted;
     }

@@ -6,4 +6,6 @@ module io.kay.core {
     requires org.slf4j;
     requires static java.sql;
     requires static org.jspecify;
+
+    uses io.kay.plain.CallChecks.Provider;
 }

@@ -86,4 +86,6 @@ module io.kay.engine {
     exports io.kay.turn.transaction to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.turn.transaction.migration to io.kay.spring.boot.autoconfigure;
     exports io.kay.worker to io.kay.cluster, io.kay.test;
+
+    uses io.kay.plain.CallChecks.Provider;
 }

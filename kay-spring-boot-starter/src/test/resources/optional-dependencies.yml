@@ -89,6 +89,8 @@ guarded:
   RepositoryMethod$Ambiguity$WithSpringTx: [tx]
   ServletSessions$InRepository: [session]
   TransactionalReceiver: [jdbc]
+  Validators: [validation]
+  Violations: [validation]
   WebFluxDataMapping$SpringSecurity: [security]
 
 # Classes that are used without a library too, and need it only in some calls.

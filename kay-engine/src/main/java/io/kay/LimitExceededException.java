@@ -3,7 +3,7 @@ package io.kay;
 import io.kay.api.Internal;
 
 /**
- * A value does not fit: a text exceeds its {@link io.kay.annotation.MaxLength}, a key is too long, or a decimal has too
+ * A value does not fit: a text or a collection exceeds its {@link io.kay.annotation.MaxLength}, a key is too long, or a decimal has too
  * many digits. The call that throws it has not sent the value. The message names the limit, never the value, and may be
  * shown to the client that sent it.
  *
@@ -15,7 +15,7 @@ import io.kay.api.Internal;
  * any other exception.
  *
  * <p>A call also throws it if an argument breaks a constraint of Bean Validation. A handler that does not catch that
- * refuses its message, whatever its size.
+ * refuses its message, whatever its size. So does one whose result or changed state breaks a constraint.
  *
  * <p>If a handler always stores a text of its message unchanged, the call of an external sender already checks that
  * text against the field's limit. The processor finds such texts if javac compiles the handler: in statements such as
@@ -35,7 +35,7 @@ public sealed class LimitExceededException extends IllegalArgumentException
         super(message);
     }
 
-    /** An argument breaks a constraint of Bean Validation. A message of any size may have brought it. */
+    /** An argument, a result or state breaks a constraint of Bean Validation. A message of any size may have brought it. */
     @Internal
     @SuppressWarnings("doclint:missing")
     public static final class Violation extends LimitExceededException {

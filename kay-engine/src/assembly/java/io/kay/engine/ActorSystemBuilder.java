@@ -42,7 +42,6 @@ import io.kay.link.DomainIdentity;
 import io.kay.plain.CallChecks;
 import io.kay.plain.Creation;
 import io.kay.plain.PlainType;
-import io.kay.plain.UncheckedConstraints;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
 import io.kay.route.ContextPropagator;
@@ -927,13 +926,8 @@ public final class ActorSystemBuilder {
     }
 
     private CallChecks checksOfCalls() {
-        if (callChecks != null) {
-            return callChecks;
-        }
-        types.keySet()
-                .forEach(type -> UncheckedConstraints.warn(type.type(),
-                        "Let Spring Boot build the system, as @KayTest does, or check the values in the handlers"));
-        return new CallChecks(Map::of);
+        return callChecks != null ? callChecks
+                : CallChecks.byDefault(types.keySet(), execution.isVirtual() ? execution::now : null);
     }
 
     private Settings settings(boolean dryRun) {

@@ -47,6 +47,7 @@ import io.kay.link.endpoint.LocalEndpoint;
 import io.kay.link.endpoint.Rechecks;
 import io.kay.link.stream.DomainStreams;
 import io.kay.panic.Panics;
+import io.kay.plain.UncheckedConstraints;
 import io.kay.remote.ClaimedDomain;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
@@ -198,6 +199,10 @@ final class Assembly {
         FailurePolicies policies = settings.failures().policies();
         MemoryLimit.requireUsable(settings.memory().limit());
         policies.requireNoReplay(persistence);
+        if (persistence != null && persistence.journalSettings() != null && !settings.commits()) {
+            UncheckedConstraints.refuse(types.keySet(), "the replay of a journal could judge a call otherwise. Set"
+                    + " kay.commits.enabled=true in place of kay.journal.enabled (builder: commits, journal)");
+        }
         HeapBudget queryBudget = execution.queryBudget();
         Past past = Past.of(persistence);
         stuck = new StuckSetup(settings, execution, persistence);

@@ -22,6 +22,7 @@ import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.plain.Creation;
 import io.kay.plain.OnlineMigration;
+import io.kay.plain.PlainDefinition;
 import io.kay.route.Registry;
 import io.kay.route.TypeNames;
 import io.kay.storage.start.Persistence;
@@ -83,7 +84,8 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
                 String name = type.name();
                 boolean unique = !UniqueRule.of(type).isEmpty();
                 boolean migrates = !OnlineMigration.of(type).isEmpty();
-                boolean needsUndo = unique || migrates || Creation.declaredBy(type).isPresent();
+                boolean validates = type instanceof PlainDefinition plain && plain.validatesAfterCalls();
+                boolean needsUndo = unique || migrates || validates || Creation.declaredBy(type).isPresent();
                 if (policyOf.getOrDefault(name,
                         declared != null ? declared.value() : needsUndo ? FailurePolicy.UNDO : ofAll)
                         == FailurePolicy.UNDO) {
@@ -94,7 +96,9 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
                 } else if (needsUndo) {
                     throw new IllegalArgumentException(name
                             + " has " + (unique ? "a @Unique field"
-                                    : migrates ? "an online @Migration" : "a @GeneratedKey field")
+                                    : migrates ? "an online @Migration"
+                                            : validates ? "a constraint on its state or a result"
+                                                    : "a @GeneratedKey field")
                             + ", which needs the failure policy undo; remove its policy panic");
                 }
             }

@@ -31,6 +31,12 @@ final class MessageLimits {
         this.finder = registry.finder();
         this.ingress = ingress;
         this.maxBytes = maxBytes;
+        // Only a named module can close a package. That must refuse the start, and not the first call.
+        for (MessageType type : registry.messages().all()) {
+            if (type.size() == MessageCodec.VARIABLE && type.codec().type().getModule().isNamed()) {
+                var _ = TextBounds.areWithin(type.codec().type());
+            }
+        }
         this.texts = registry.messages()
                 .all()
                 .stream()
@@ -71,7 +77,7 @@ final class MessageLimits {
             return;
         }
         if (type.hasBounds()) {
-            TextBounds.requireOwn(message);
+            var _ = TextBounds.checked(message);
         }
         if (texts[type.tag()].length > 0) {
             checkTexts(texts[type.tag()], message);

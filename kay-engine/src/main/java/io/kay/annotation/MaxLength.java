@@ -15,10 +15,10 @@ import java.lang.annotation.Target;
  * limits the number of elements. The row reserves room for all of them, which makes a short list faster. Adding one more
  * fails with a {@link io.kay.ListFullException}.
  *
- * <p>On a {@code String} parameter or component of a message, it refuses a longer text before the message is sent: by
- * Java, a page, JSON, an import or a correction. That also holds within the records and classes of an argument. If Java
- * sends a message as a record, the records inside it are checked only when a handler stores them. The compiler warns
- * where the annotation has no effect.
+ * <p>On a parameter or a component of a message, it refuses a longer text, or a list, set, map or array with more
+ * elements, before the message is sent: by Java, a page, JSON, an import or a correction. That holds at any depth of
+ * the records and classes in a message, and in those that a plain class stores. It is a compile error where it would
+ * have no effect.
  *
  * <p>The bound of a list may be added, changed or removed between two starts. With a journal, stop normally before
  * adding or lowering one, as it also applies to the messages that are replayed. The compiler copies a constant such as

@@ -105,7 +105,7 @@ public abstract class MessageCodec<M> {
         return false;
     }
 
-    /** Whether the record has a component with {@code @MaxLength} that no reference to a plain class has checked. */
+    /** Whether the record has a {@code @MaxLength} at any depth that no reference to a plain class has checked. */
     public boolean hasBounds() {
         return false;
     }

@@ -1,44 +1,109 @@
 package io.kay.plain;
 
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.World;
+import io.kay.dispatch.ActorTypeDefinition;
+
 /**
- * The constraints on the parameters of one application's plain classes. A call is checked where it is made, and never
- * where it is delivered. So its caller hears of a violation, and no message that was accepted is refused later. Any
- * thread.
+ * The constraints of one application's plain classes. The arguments of a call are checked where it is made, and never
+ * where it is delivered. So its caller hears of a violation, and no message that was accepted is refused for them later.
+ * Generated handlers have their results and their state checked before they return. Any thread.
  */
 public final class CallChecks {
 
     /** Those of the applications in this JVM, oldest first. Only tests have several. */
     private static final Deque<CallChecks> OPEN = new ConcurrentLinkedDeque<>();
 
-    private final Supplier<Map<Class<?>, Consumer<Object>>> source;
-    /** Volatile: set at the first use. Racing threads compute equal maps; a lock could deadlock with Spring's. */
-    private volatile @Nullable Map<Class<?>, Consumer<Object>> byMessage;
+    /**
+     * The checks, each of which throws a {@link io.kay.LimitExceededException.Violation}. Nobody changes the maps once
+     * the rules are in use.
+     *
+     * @param arguments by the record of a call; each takes such a record
+     * @param results by the record of a call; each takes the instance and its result
+     * @param states by the actor class; each takes the instance, and the names of the collections that it may skip
+     */
+    public record Rules(Map<Class<?>, Consumer<Object>> arguments,
+            Map<Class<?>, BiConsumer<Object, @Nullable Object>> results,
+            Map<Class<?>, BiConsumer<Object, Set<String>>> states) {
+
+        public static Rules ofArguments(Map<Class<?>, Consumer<Object>> arguments) {
+            return new Rules(arguments, Map.of(), Map.of());
+        }
+    }
+
+    /** A service that validates for systems which are given no checks. The engine itself knows no validator. */
+    public interface Provider {
+
+        /** The time is that of a simulation, and otherwise null. */
+        Rules rules(Collection<? extends ActorTypeDefinition<?>> types, @Nullable Supplier<Instant> time);
+    }
+
+    private final Supplier<Rules> source;
+    /** Volatile: set at the first use. Racing threads compute equal rules; a lock could deadlock with Spring's. */
+    private volatile @Nullable Rules rules;
     /** Volatile: set while a system is built, read by its workers. */
     private volatile BooleanSupplier journaled = () -> false;
 
-    /** The source is asked at the first use. It gives a check for the record of each method with constraints. */
-    public CallChecks(Supplier<Map<Class<?>, Consumer<Object>>> source) {
+    /** The source is asked at the first use. */
+    public CallChecks(Supplier<Rules> source) {
         this.source = source;
     }
 
-    private Map<Class<?>, Consumer<Object>> byMessage() {
-        Map<Class<?>, Consumer<Object>> known = byMessage;
+    /** The checks of a system that is given none. Throws if a type has constraints, and nothing can check them. */
+    public static CallChecks byDefault(Collection<? extends ActorTypeDefinition<?>> types,
+            @Nullable Supplier<Instant> time) {
+        Optional<Provider> provider = UncheckedConstraints.of(types).isEmpty() ? Optional.empty()
+                : ServiceLoader.load(Provider.class).findFirst();
+        if (provider.isEmpty()) {
+            UncheckedConstraints.refuse(types, UncheckedConstraints.NO_VALIDATOR);
+        }
+        Rules found = provider.map(it -> it.rules(types, time)).orElse(Rules.ofArguments(Map.of()));
+        return new CallChecks(() -> found);
+    }
+
+    private Rules rules() {
+        Rules known = rules;
         if (known == null) {
-            known = Map.copyOf(source.get());
-            byMessage = known;
+            known = source.get();
+            rules = known;
         }
         return known;
     }
 
+    private Map<Class<?>, Consumer<Object>> byMessage() {
+        return rules().arguments();
+    }
+
+    /** For generated code: throws if the result of a call breaks a constraint of its method. */
+    public static void requireValidResult(World world, Class<?> call, Object instance, @Nullable Object result) {
+        BiConsumer<Object, @Nullable Object> check = ((CallingWorld) world).checks().rules().results().get(call);
+        if (check != null) {
+            check.accept(instance, result);
+        }
+    }
+
+    /** For generated code: throws if the state of an instance breaks a constraint. */
+    public static void requireValidState(World world, Class<?> type, Object instance, Set<String> unchanged) {
+        Objects.requireNonNull(((CallingWorld) world).checks().rules().states().get(type), "No validator has this type")
+                .accept(instance, unchanged);
+    }
+
+    /** Whether no arguments are checked. */
     public boolean isEmpty() {
         return byMessage().isEmpty();
     }

@@ -19,7 +19,7 @@ import io.kay.Question;
  * <p>While a Spring application runs, arguments that break a constraint of Bean Validation cause a
  * {@link io.kay.LimitExceededException}. If several with that actor type share the JVM, the newest one validates.
  *
- * <p>A handler that makes an invalid call is refused, except with the journal. Stored messages are not validated again.
+ * <p>A handler that makes an invalid call is refused. Stored messages are not validated again.
  */
 public final class Calls {
 

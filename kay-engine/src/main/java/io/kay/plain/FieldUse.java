@@ -13,6 +13,9 @@ public record FieldUse(long reads, long writes, boolean open, @Nullable ChangeSc
 
     static final FieldUse ALL = new FieldUse(-1, -1, true);
 
+    /** That of a validator. */
+    public static final FieldUse ONLY_READS = new FieldUse(-1, 0, true);
+
     FieldUse(long reads, long writes, boolean open) {
         this(reads, writes, open, null);
     }

@@ -80,7 +80,7 @@ public abstract class ListView<E> extends AbstractList<E> implements RandomAcces
     }
 
     /** Removes at least one element. */
-    void deleteRange(int from, int to) {
+    protected void deleteRange(int from, int to) {
         StoredCollection collection = collection();
         if (collection != null) {
             collection.removeRange(from, to);

@@ -12,6 +12,16 @@ public interface PlainDefinition {
     /** The names of the fields that the processor has seen. */
     List<String> fieldNames();
 
+    /** The constraints of Bean Validation that the processor has seen, as {@code @Positive of Product.stock}. */
+    default List<String> constraints() {
+        return List.of();
+    }
+
+    /** Whether its state or a result has a constraint, so that a call may have to be undone. */
+    default boolean validatesAfterCalls() {
+        return false;
+    }
+
     /** The birth of an instance at its first use; null if only a {@code @Spawn} method creates instances. */
     @Nullable
     Object firstUse(@Nullable Object key);

@@ -1,10 +1,6 @@
 package io.kay.plain;
 
-import java.util.Optional;
-
 import org.jspecify.annotations.Nullable;
-
-import io.kay.LimitExceededException;
 
 /** The generated subclass of a plain actor class that has no state, and turns each call of a handler into its message. */
 public interface Reference {
@@ -31,14 +27,5 @@ public interface Reference {
         return new UnsupportedOperationException(
                 method + " cannot be called on a reference, which has no state; call a public method that has no"
                         + " @Receive or @OnAlarm and belongs to no trait");
-    }
-
-    /** Checks an argument against its {@code @MaxLength}. */
-    static void requireFit(@Nullable Object argument, int maxLength, String parameter) {
-        Object value = argument instanceof Optional<?> optional ? optional.orElse(null) : argument;
-        if (value instanceof String text && text.length() > maxLength) {
-            throw new LimitExceededException(
-                    parameter + " has " + text.length() + " characters; at most " + maxLength + " are allowed");
-        }
     }
 }

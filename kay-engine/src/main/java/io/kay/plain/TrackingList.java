@@ -186,7 +186,7 @@ public final class TrackingList<E> extends ListView<E> {
     }
 
     @Override
-    void deleteRange(int from, int to) {
+    protected void deleteRange(int from, int to) {
         stored.deleteRange(from, to);
         known.remove(from, to);
     }

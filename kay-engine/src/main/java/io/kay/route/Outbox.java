@@ -154,7 +154,7 @@ public final class Outbox {
     public MessageType find(Object message) {
         MessageType type = finder.find(message.getClass());
         if (type.hasBounds()) {
-            TextBounds.requireOwn(message);
+            var _ = TextBounds.checked(message);
         }
         return type;
     }

@@ -3,6 +3,7 @@ package io.kay.jackson;
 import java.lang.SuppressWarnings;
 import java.lang.reflect.AnnotatedElement;
 import java.math.BigDecimal;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.form.Form;
+import io.kay.form.TextBounds;
 import io.kay.form.ValueClass;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
@@ -143,11 +145,9 @@ public final class MessageCheck {
     }
 
     private static void requireLength(String path, @Nullable Object value, int maxLength) {
-        if (value instanceof Optional<?> optional) {
-            requireLength(path, optional.orElse(null), maxLength);
-        } else if (value instanceof String text && text.length() > maxLength) {
-            throw new InvalidMessageException(path + " is too long: it has " + text.length() + " characters; at most "
-                    + maxLength + " are allowed");
+        String excess = TextBounds.excess(value, maxLength);
+        if (excess != null) {
+            throw new InvalidMessageException(path + " is too long: it " + excess);
         }
     }
 
@@ -164,9 +164,10 @@ public final class MessageCheck {
     private static Object stored(String path, Object value, Form form) {
         try {
             return form.toStored(value);
-        } catch (IllegalArgumentException e) { // its text quotes the value
-            throw form.isOfJdk() ? new InvalidMessageException(path + " is no valid " + form.type().getSimpleName())
-                    : e;
+        } catch (IllegalArgumentException e) { // its text quotes the value, unless that is a date
+            throw !form.isOfJdk() ? e
+                    : new InvalidMessageException(path + " is no valid " + form.type().getSimpleName()
+                            + (value instanceof Date ? ". " + e.getMessage() : ""));
         }
     }
 

@@ -20,5 +20,5 @@ public class Ballot {
     public int vote(@Max(5) int points) { return sum += points; }
 
     @FromBrowser
-    public int comment(@MaxLength(3) String title, List<Remark> remarks) { return ++sum; }
+    public int comment(@MaxLength(3) String title, @MaxLength(1) List<Remark> remarks) { return ++sum; }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 
 import jakarta.validation.constraints.Positive;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringBootConfiguration;
@@ -22,8 +21,6 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
@@ -87,8 +84,7 @@ class PlainClassTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aValidatorWithoutAProviderIsLeftOut(CapturedOutput log) {
+    void aValidatorWithoutAProviderGivesWayToTheDefaultOne() {
         new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
                 .withPropertyValues("kay.packages=" + getClass().getPackageName(), "kay.ask.timeout=1m")
                 .withBean(OptionalValidatorFactoryBean.class, () -> {
@@ -96,9 +92,9 @@ class PlainClassTests {
                     validator.setValidationProviderResolver(List::of);
                     return validator;
                 })
-                .run(context -> assertThat(context.getBean(ActorSystem.class).actors(Purse.class).of("ann").add(-1))
-                        .isEqualTo(-1));
-        assertThat(log).contains("parameters of [add] in Purse have no effect", "spring-boot-starter-validation");
+                .run(context -> assertThatThrownBy(
+                        () -> context.getBean(ActorSystem.class).actors(Purse.class).of("ann").add(-1))
+                        .hasMessageContaining("add.amount"));
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import io.kay.Actors;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.extension.HandlerMethods;
+import io.kay.form.TextBounds;
 import io.kay.imports.correction.Correction;
 import io.kay.imports.read.CallReader;
 import io.kay.imports.read.ExpectedColumn;
@@ -64,6 +65,7 @@ record CorrectingHandler(Actors<?> actors, String name, MessageCodec<?> codec) {
 
     /** Applies the constraints that a call from the application would meet. */
     void check(Object message) {
+        var _ = TextBounds.checked(message);
         if (actors instanceof CallingActors<?> calling) {
             var _ = calling.checked(message);
         }

@@ -18,6 +18,7 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.dispatch.TextLimit;
 import io.kay.engine.Engine;
+import io.kay.form.TextBounds;
 import io.kay.imports.ImportException.Reason;
 import io.kay.imports.ImportProgress.Phase;
 import io.kay.imports.ImportResult.Outcome;
@@ -138,6 +139,7 @@ final class Run {
         }
         String cause;
         try {
+            var _ = TextBounds.checked(birth);
             byte[] encoded = encoder.encode(actors instanceof CallingActors<?> calls ? calls.checked(birth) : birth);
             if (encoded.length <= maxBirthBytes) {
                 if (type.isKeyed()) {

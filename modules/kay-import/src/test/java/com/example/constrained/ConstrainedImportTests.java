@@ -60,11 +60,11 @@ class ConstrainedImportTests {
     @Test
     void aRowThatBreaksAConstraintRejectsTheFile() {
         Object invalid = Calls.birth(Crate.class, 2, crate -> crate.pack(-1));
-        CallChecks checks = new CallChecks(() -> Map.of(invalid.getClass(), birth -> {
+        CallChecks checks = new CallChecks(() -> CallChecks.Rules.ofArguments(Map.of(invalid.getClass(), birth -> {
             if (birth.equals(invalid)) {
                 throw new LimitExceededException.Violation("pack.kilos must be positive");
             }
-        }));
+        })));
         try (ActorSystem system = new ActorSystemBuilder().actorType(Crate.class).callChecks(checks).start()) {
             ImportResult result = Imports.of(system)
                     .into(Crate.class)

@@ -204,7 +204,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
             arguments.add(name);
             new ParameterMarks(mirrors, actor.type()).bearer(parameter, "MaxLength")
                     .flatMap(bearer -> mirrors.annotation(bearer, Names.MAX_LENGTH))
-                    .ifPresent(limit -> code.append("io.kay.plain.Reference.requireFit(%s, %s, \"%s\");\n"
+                    .ifPresent(limit -> code.append("io.kay.form.TextBounds.requireFit(%s, %s, \"%s\");\n"
                             .formatted(name, mirrors.value(limit, "value").getValue(), parameter.getSimpleName())));
         }
         TypeName result = actor.result(call);
@@ -233,10 +233,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                 .signature(call)
                 .getParameterTypes()
                 .stream()
-                .flatMap(type -> new StateValues(mirrors, actor.type()).in(type).stream())
-                .flatMap(value -> mirrors.hierarchy(value).stream())
-                .flatMap(value -> value.getEnclosedElements().stream())
-                .anyMatch(member -> mirrors.has(member, Names.MAX_LENGTH));
+                .anyMatch(type -> MaxLengths.areWithin(new StateValues(mirrors, actor.type()), type));
     }
 
     /** The definition implements this interface, so the start can check the class before the code that scans it runs. */
@@ -255,7 +252,8 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                         join(actor.fields(), ", ", field -> '"' + field.name() + '"'),
                         firstUse().map(name -> "new " + name + "("
                                 + keyType().map(key -> "(" + key.box() + ") key").orElse("") + ")").orElse("null"),
-                        (withKey() + OnlineMigrationCode.definition(migrations())).indent(4));
+                        (withKey() + OnlineMigrationCode.definition(migrations())
+                                + new ValidationCode(mirrors, actor).definition()).indent(4));
     }
 
     /** The lambda of a creation runs once, before the key is known. So its birth is copied with the key. */

@@ -33,7 +33,7 @@ record CodecFileWriter(Mirrors mirrors, TypeElement origin) {
     }
 
     private TypeSpec.Builder codec(MessageModel message) {
-        return new CodecWriter(message).write().addAnnotation(Assumptions.of(message.declaration(), mirrors));
+        return new CodecWriter(mirrors, message).write().addAnnotation(Assumptions.of(message.declaration(), mirrors));
     }
 
     // final class Stall__Codecs {

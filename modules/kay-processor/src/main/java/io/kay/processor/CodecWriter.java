@@ -22,6 +22,7 @@ import com.palantir.javapoet.TypeSpec;
  */
 final class CodecWriter {
 
+    private final Mirrors mirrors;
     private final MessageModel message;
     private final ClassName name;
     private final ClassName type;
@@ -29,7 +30,8 @@ final class CodecWriter {
     private final FixedOffsetCode fixed = new FixedOffsetCode(enums);
     private final RecordMethods records = new RecordMethods(enums);
 
-    CodecWriter(MessageModel message) {
+    CodecWriter(Mirrors mirrors, MessageModel message) {
+        this.mirrors = mirrors;
         this.message = message;
         this.name = Names.codec(message.name());
         this.type = message.shape().className();
@@ -95,10 +97,7 @@ final class CodecWriter {
     /** The reference to a plain class checks its arguments itself. */
     private boolean hasBounds() {
         TypeElement record = message.declaration().record();
-        return !Names.isOfPlain(record) && record.getEnclosedElements()
-                .stream()
-                .flatMap(member -> member.getAnnotationMirrors().stream())
-                .anyMatch(mark -> mark.getAnnotationType().toString().equals(Names.MAX_LENGTH.canonicalName()));
+        return !Names.isOfPlain(record) && MaxLengths.areWithin(new StateValues(mirrors, record), record.asType());
     }
 
     private TypeName superclass() {

@@ -8,8 +8,14 @@ import com.palantir.javapoet.TypeName;
 
 import io.kay.processor.PlainField.Kind;
 
-/** The code for one field of a plain class: its accessors, and the methods that move its value between the row and the object {@code it}. */
-record FieldCode(PlainField field, String actor) {
+/**
+ * The code for one field of a plain class: its accessors, and the methods that move its value between the row and the
+ * object {@code it}.
+ *
+ * @param isValidated whether the state has constraints, so that each change is noted in the bits {@code changed$}
+ * @param hasLooseBounds whether its values have bounds that the layout of the row does not enforce
+ */
+record FieldCode(PlainField field, String actor, boolean isValidated, boolean hasLooseBounds) {
 
     /** Those that an accessor takes over from its field. */
     static final String[] ANNOTATIONS = {"Backfill", "Formerly", "Hidden", "Index", "Key", "MaxLength", "OrderedIndex"};
@@ -26,14 +32,19 @@ record FieldCode(PlainField field, String actor) {
                 @java.lang.Override protected int count() { return #row.size(); }
                 @java.lang.Override protected java.lang.Object row() { return #row; }
                 @java.lang.Override protected #last read(int i) { return #row.get(i); }
-                @java.lang.Override protected void write(int i, #last element) { #row.set(i, element); }
-                @java.lang.Override protected void insert(int i, #last element) { #row.insert(i, element); }
-                @java.lang.Override protected void append(#last element) { #row.add(element); }
+                @java.lang.Override protected void write(int i, #last element) { #changes#row.set(i, #element); }
+                @java.lang.Override protected void insert(int i, #last element) { #changes#row.insert(i, #element); }
+                @java.lang.Override protected void append(#last element) { #changes#row.add(#element); }
                 @java.lang.Override protected java.util.Iterator<#last> cursor() { return #row.iterator(); }
-                @java.lang.Override protected #last delete(int i) { return #row.removeAt(i); }
-                @java.lang.Override protected void deleteAll() { #row.clear(); }
-            }
+                @java.lang.Override protected #last delete(int i) { #changesreturn #row.removeAt(i); }
+                @java.lang.Override protected void deleteAll() { #changes#row.clear(); }
+            #deleteRange}
             """;
+    /** The removal of a range passes by the other methods of a view. */
+    private static final String DELETE_RANGE = """
+                @java.lang.Override protected void deleteRange(int from, int to) { #changessuper.deleteRange(from, to); }
+            """;
+
     private static final String MAP_VIEW = """
 
             final class View$#name extends io.kay.plain.MapView<#first, #last> {
@@ -49,9 +60,9 @@ record FieldCode(PlainField field, String actor) {
                 }
                 @java.lang.Override protected java.lang.Object row() { return #row; }
                 @java.lang.Override protected #first key(java.lang.Object key) { return #loadedKey; }
-                @java.lang.Override protected void write(#first key, #last value) { #row.put(#storedKey, value); }
-                @java.lang.Override protected void delete(#first key) { #row.remove(#storedKey); }
-                @java.lang.Override protected void deleteAll() { #row.clear(); }
+                @java.lang.Override protected void write(#first key, #last value) { #changes#row.put(#storedKey, #value); }
+                @java.lang.Override protected void delete(#first key) { #changes#row.remove(#storedKey); }
+                @java.lang.Override protected void deleteAll() { #changes#row.clear(); }
             }
             """;
 
@@ -66,6 +77,10 @@ record FieldCode(PlainField field, String actor) {
         }
         if (field.kind() == Kind.RANDOM) {
             code += "private static final boolean handedOut$#name = SCAN$.handsOutRandom();\n";
+        }
+        if (hasLooseBounds) {
+            code += "private static final io.kay.form.TextBounds bounds$#name = io.kay.form.TextBounds.ofState("
+                    + "Instance$.class.getSuperclass(), \"#name\", " + field.isView() + ");\n";
         }
         if (field.hasSetter()) {
             code += "abstract void #name(#type value);\n";
@@ -156,7 +171,7 @@ record FieldCode(PlainField field, String actor) {
     }
 
     private String load(String value) {
-        return switch (field.kind()) {
+        return switch (remembersObject() ? Kind.LARGE : field.kind()) {
             // Storing a reference costs the barriers of the garbage collector, and these mostly stay the same.
             case WORLD, SCALAR -> field.type().isPrimitive() ? "#set(" + value + "));"
                     : "#type value = " + value + ";\nif (#get != value) #set(value));";
@@ -173,20 +188,37 @@ record FieldCode(PlainField field, String actor) {
 
     private String store() {
         return switch (field.kind()) {
-            case BYTES -> "if (!java.util.Arrays.equals(value, this.#name())) this.#name(value);";
+            case BYTES -> "if (!java.util.Arrays.equals(value, this.#name())) this.#name(#value);";
             case MUTABLE ->
-                "if (io.kay.plain.CallScope.differs(codec$#name(), value, this.#name())) this.#name(value);";
-            case TEXT, LARGE -> "if (value != it.was$#name) this.#name(value);";
+                "if (io.kay.plain.CallScope.differs(codec$#name(), value, this.#name())) this.#name(#value);";
+            case TEXT, LARGE -> "if (value != it.was$#name) this.#name(#value);";
             case LIST, SET, MAP -> "if (value != it.was$#name) it.was$#name.assign(value);"
                     + (field.isMutable() ? " else it.was$#name.flush();" : "");
-            default -> "this.#name(value);";
+            default -> "this.#name(#value);";
         };
+    }
+
+    /** Adds the field to the bits {@code changed$} if a store would change it. A view does that itself. */
+    String noteIfChanged() {
+        String differs = switch (field.kind()) {
+            case SCALAR -> "!java.util.Objects.equals(#get, this.#name())";
+            case BYTES -> "!java.util.Arrays.equals(#get, this.#name())";
+            case MUTABLE, RANDOM -> "io.kay.plain.CallScope.differs(codec$#name(), #get, this.#name())";
+            case SMALL, TEXT, LARGE -> "#get != it.was$#name && !io.kay.plain.CallScope.isSame(#get, this.#name())";
+            default -> "";
+        };
+        return differs.isEmpty() ? "" : filled("if (use.writes(#bit) && " + differs + ") changed$ |= #bit;\n");
+    }
+
+    /** Whether the identity of the field's value tells if the handler has replaced it. */
+    private boolean remembersObject() {
+        return field.kind() == Kind.TEXT || field.kind() == Kind.LARGE || (isValidated && field.kind() == Kind.SMALL);
     }
 
     /** Declares what the object remembers of the field's value before the call. */
     String memory() {
         return field.isView() ? filled("#view was$#name;\n")
-                : field.kind() == Kind.TEXT || field.kind() == Kind.LARGE || field.kind() == Kind.RANDOM
+                : remembersObject() || field.kind() == Kind.RANDOM
                         ? filled("#type was$#name;\n")
                         : "";
     }
@@ -233,7 +265,10 @@ record FieldCode(PlainField field, String actor) {
                 declaring.getModifiers().contains(Modifier.PUBLIC) ? "(" + declaring.getQualifiedName() + ") it"
                         : "it";
         TypeName first = field.isView() ? field.arguments().getFirst() : field.type();
-        return code
+        return code.replace("#deleteRange", isValidated ? DELETE_RANGE : "")
+                .replace("#changes", isValidated ? "changed$ |= #bit; " : "")
+                .replace("#element", hasLooseBounds ? "bounds$#name.fitting(element)" : "element")
+                .replace("#value", hasLooseBounds ? "bounds$#name.fitting(value)" : "value")
                 .replace("#get",
                         isInherited() ? "((#type) field$#name.get(" + receiver + "))" : "ACCESS$.get$#name(it)")
                 .replace("#set(",

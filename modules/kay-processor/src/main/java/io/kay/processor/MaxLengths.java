@@ -2,11 +2,15 @@ package io.kay.processor;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.RecordComponentElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.ClassName;
@@ -22,6 +26,53 @@ record MaxLengths(Mirrors mirrors, Diagnostics diagnostics) {
     private static final int MAX_LIST_BYTES = 64 << 10;
     private static final Set<GrowingKind> LISTS = Set.of(GrowingKind.INT_LIST, GrowingKind.LONG_LIST,
             GrowingKind.DOUBLE_LIST, GrowingKind.ID_LIST, GrowingKind.RECORD_LIST);
+
+    /** Whether a record or a class in a type has a bound, at any depth. */
+    static boolean areWithin(StateValues values, TypeMirror type) {
+        return values.in(type).stream().anyMatch(value -> bounded(values.mirrors(), value).findAny().isPresent());
+    }
+
+    /**
+     * Whether a stored value has bounds that the layout of a row does not enforce. The layout has room for each text of
+     * a flat record, but stores an array, a nested collection or a recursive value whole.
+     */
+    static boolean areBeyondLayout(StateValues values, TypeMirror type) {
+        Mirrors mirrors = values.mirrors();
+        return holdsBounded(values, type) || values.in(type)
+                .stream()
+                .anyMatch(value -> bounded(mirrors, value).anyMatch(member -> !isText(mirrors, member))
+                        || new ValueClasses(mirrors).fields(value)
+                                .stream()
+                                .map(Element::asType)
+                                .anyMatch(part -> holdsBounded(values, part)
+                                        || (values.in(part).contains(value) && areWithin(values, part))));
+    }
+
+    /** Whether a type is an array or is generic, and has bounds in its elements or arguments. */
+    private static boolean holdsBounded(StateValues values, TypeMirror type) {
+        TypeMirror present = present(values.mirrors(), type);
+        return (present instanceof ArrayType
+                || (present instanceof DeclaredType declared && !declared.getTypeArguments().isEmpty()))
+                && areWithin(values, present);
+    }
+
+    private static Stream<? extends Element> bounded(Mirrors mirrors, TypeElement value) {
+        return mirrors.hierarchy(value)
+                .stream()
+                .flatMap(each -> each.getEnclosedElements().stream())
+                .filter(member -> mirrors.has(member, Names.MAX_LENGTH));
+    }
+
+    private static boolean isText(Mirrors mirrors, Element member) {
+        TypeMirror type = member instanceof ExecutableElement accessor ? accessor.getReturnType() : member.asType();
+        return mirrors.is(present(mirrors, type), ClassName.get(String.class));
+    }
+
+    private static TypeMirror present(Mirrors mirrors, TypeMirror type) {
+        return mirrors.is(type, Names.OPTIONAL) && !((DeclaredType) type).getTypeArguments().isEmpty()
+                ? ((DeclaredType) type).getTypeArguments().getFirst()
+                : type;
+    }
 
     /** The bound on a getter, 0 if there is none. */
     int ofGetter(Element getter, TypeMirror type, Element where, String path) {

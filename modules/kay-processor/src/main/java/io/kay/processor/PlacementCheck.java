@@ -61,6 +61,7 @@ final class PlacementCheck {
     void check(List<TypeElement> types) {
         compiled.addAll(types);
         types.stream().filter(type -> mirrors.has(type, Names.ACTOR_TYPE)).forEach(this::checkActor);
+        new ConstraintCheck(mirrors, findings).checkMessages(types);
         Stream<TypeElement> ofLibraries = users.keySet()
                 .stream()
                 .filter(type -> !ValueClasses.isForeign(type) && (isActor(type) || !isAbstract(type)));
@@ -90,7 +91,6 @@ final class PlacementCheck {
         }
         new ConverterCheck(mirrors, findings).checkUses(actor, uses);
         new OverrideCheck(mirrors, findings).check(actor);
-        new ConstraintCheck(mirrors, findings).checkMessages(actor);
     }
 
     /** The annotations of a record's component show on its field, or else on its accessor. */

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.AnnotationSpec;
@@ -39,6 +40,7 @@ final class PlainWriter {
     private final ClassName name;
     private final CallCode calls;
     private final MigrationCode migrations;
+    private final ValidationCode validation;
     private final List<FieldCode> fields;
     private final List<Integer> numbers;
 
@@ -48,8 +50,19 @@ final class PlainWriter {
         this.name = Names.plain(actor.name());
         this.calls = new CallCode(mirrors, actor);
         this.migrations = new MigrationCode(mirrors, actor);
-        this.fields = actor.fields().stream().map(field -> new FieldCode(field, name.simpleName())).toList();
+        this.validation = new ValidationCode(mirrors, actor);
+        this.fields = actor.fields()
+                .stream()
+                .map(field -> new FieldCode(field, name.simpleName(), validation.checksState(), hasLooseBounds(field)))
+                .toList();
         this.numbers = IntStream.range(0, actor.handlers().size()).boxed().toList();
+    }
+
+    private boolean hasLooseBounds(PlainField field) {
+        return field.isStored() && MaxLengths.areBeyondLayout(new StateValues(mirrors, actor.type()),
+                field.isView() && !field.arguments().isEmpty()
+                        ? ((DeclaredType) field.mirror()).getTypeArguments().getLast()
+                        : field.mirror());
     }
 
     String write() {
@@ -58,10 +71,7 @@ final class PlainWriter {
         String body = calls.members() + objects() + accessors() + join(fields, "", FieldCode::members) + transfers()
                 + join(numbers, "", this::handler)
                 + join(actor.calls(), "", call -> new EntranceCode(mirrors, actor, call).members())
-                + calls.firstUse()
-                        .map(birth -> "\n@io.kay.annotation.Spawn void firstUse$(" + birth
-                                + " birth) { born$(initial$); }\n")
-                        .orElse("")
+                + calls.firstUse().map(validation::firstUse).orElse("") + validation.members(fields, ownId())
                 + migrations.members() + instance();
         return (name.packageName().isEmpty() ? "" : "package " + name.packageName() + ";\n\n") + annotations + "\n"
                 + new Converters(mirrors).repeat(actor.type())
@@ -227,7 +237,7 @@ final class PlainWriter {
                         (USE$#number.open() || USE$#number.uses(OBJECTS$)) && SCAN$.hasTrivialConstructor();
                 private Instance$ own$#number;
 
-                #start on$#method(#parametersio.kay.World world) {#prologue
+                #start on$#method(#parametersio.kay.World world) {#forgetChanges#prologue
                     io.kay.plain.FieldUse use = USE$#number;
                     #masks    boolean open = use.open(), all = ((reads | writes) & #unnamed) != 0;
                 #reads    Instance$ it = NEW$#number ? new$() : open ? template$.copy$() : own$#number;
@@ -238,15 +248,15 @@ final class PlainWriter {
                         } else {
                 #loads        }#result
                         try {
-                            #call;
+                            #call;#checkResult
                         } catch (java.lang.Throwable thrown) {
                             threw$(it, use, thrown);
                             throw thrown;
-                        }
+                        }#noteChanges
                         if ((writes & #unassigned) != 0) {
                             storeAll$(it, use);
                         } else {
-                #stores        }
+                #stores        }#checkState
                         #end
                     } finally {
                         if (((reads | writes) & #scoped) != 0) scope$.end();
@@ -260,6 +270,10 @@ final class PlainWriter {
                 .replace("#unnamed", bits(used.negate()))
                 .replace("#unassigned", bits(written.negate()))
                 .replace("#scoped", bits(PlainField::changesInPlace))
+                .replace("#forgetChanges", validation.beforeCall(method))
+                .replace("#checkResult", validation.afterReturn(method))
+                .replace("#noteChanges", validation.beforeStores())
+                .replace("#checkState", online.isPresent() ? "" : validation.afterStores(method))
                 .replace("#parameters", signature.parameters)
                 .replace("#prologue", calls.isBirth(method) ? "\n    born$(initial$);"
                         : online.map(OnlineMigrationCode::prologue).orElse(""))
@@ -333,7 +347,8 @@ final class PlainWriter {
         Stream<String> accessors = actor.members()
                 .abstractMethods()
                 .stream()
-                .map(method -> "@java.lang.Override public " + delegate(method, method.getSimpleName(), "row$()."))
+                .map(method -> "@java.lang.Override public "
+                        + delegate(method, method.getSimpleName(), validation.receiverOf(method)))
                 .distinct();
         Stream<String> marked = numbers.stream()
                 .skip(actor.calls().size())

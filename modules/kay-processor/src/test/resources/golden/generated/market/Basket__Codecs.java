@@ -63,6 +63,11 @@ final class Basket__Codecs {
             return at;
         }
 
+        @Override
+        public boolean hasBounds() {
+            return true;
+        }
+
         private static Basket.Item nextItem(Block block) {
             return new Basket.Item(block.nextString(), block.nextInt());
         }

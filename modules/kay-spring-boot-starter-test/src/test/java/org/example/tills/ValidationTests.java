@@ -3,6 +3,7 @@ package org.example.tills;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -13,20 +14,23 @@ import jakarta.validation.constraints.Future;
 import jakarta.validation.constraints.Positive;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.Actors;
+import io.kay.JournalSettings;
+import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.LimitExceededException;
 import io.kay.RefusedException;
+import io.kay.SnapshotSettings;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.plain.Calls;
@@ -140,12 +144,34 @@ class ValidationTests {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aSystemWithoutSpringNamesTheConstraintsThatItDoesNotCheck(CapturedOutput log) {
-        assertThat(log).doesNotContain("have no effect");
-        ActorTestKit.of(Till.class).inOrder().close();
+    void aSystemWithoutSpringTakesTheDefaultValidator() {
+        try (ActorTestKit kit = ActorTestKit.of(Till.class).inOrder()) {
+            Till ann = kit.actors(Till.class).of("ann");
+            assertInvalid("add.amount", () -> ann.add(-1));
+            ann.offerLate(1); // in the future of the simulation
+            assertThatThrownBy(() -> ann.offerLate(-1)).hasMessageContaining("offer.until");
+        }
+    }
 
-        assertThat(log).contains("parameters of [add, book, bookAll, offer, tip] in Till have no effect");
+    @Test
+    void aSystemWithoutAValidatorDoesNotStart() {
+        ActorSystemBuilder builder = new ActorSystemBuilder().actorType(Till.class);
+        ClassLoader usual = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(ClassLoader.getPlatformClassLoader()); // it has no services
+        try {
+            assertThatThrownBy(builder::start).hasMessageContainingAll("@Positive of", "add(amount)", "book(line)",
+                    "tip(tips)", "spring-boot-starter-validation");
+        } finally {
+            Thread.currentThread().setContextClassLoader(usual);
+        }
+    }
+
+    @Test
+    void aSystemWithAJournalDoesNotStart(@TempDir Path folder) {
+        assertThatThrownBy(new ActorSystemBuilder().actorType(Till.class)
+                .snapshots(SnapshotSettings.in(folder))
+                .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 20))
+                .failurePolicy(FailurePolicy.PANIC)::start).hasMessageContainingAll("add(amount)", "kay.commits.enabled");
     }
 
     @Test

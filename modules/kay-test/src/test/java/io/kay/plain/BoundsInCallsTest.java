@@ -3,9 +3,13 @@ package io.kay.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +35,8 @@ class BoundsInCallsTest {
 
     public record Tag(@MaxLength(3) Optional<String> text) {}
 
+    public record Poll(@MaxLength(2) List<Tag> choices) {}
+
     public static class Post {
         @MaxLength(3) String title = "";
         Map<String, List<Tag>> tags = Map.of();
@@ -50,8 +56,27 @@ class BoundsInCallsTest {
         private World world;
         @Key private int number;
         private int heard;
+        private Poll last = new Poll(List.of());
+        private List<Poll> kept = new ArrayList<>();
+        private Map<String, Poll> named = new HashMap<>();
 
         public int say(@MaxLength(3) String text) { return ++heard; }
+
+        public int vote(@MaxLength(2) List<String> list, @MaxLength(2) Set<Integer> set,
+                @MaxLength(2) Map<Integer, Integer> map, @MaxLength(2) int... array) {
+            return ++heard;
+        }
+
+        public int poll(List<Poll> polls) { return ++heard; }
+
+        public void keep(int place, String text, int count) {
+            Poll poll = new Poll(Collections.nCopies(count, new Tag(Optional.of(text))));
+            switch (place) {
+                case 0 -> last = poll;
+                case 1 -> kept.add(poll);
+                default -> named.put("secret", poll);
+            }
+        }
 
         public int publish(Post post) { return ++heard; }
 
@@ -69,6 +94,8 @@ class BoundsInCallsTest {
 
         record Pass(String text) implements Question<Room, Boolean> {}
 
+        record Ask(List<Poll> polls) implements Message<Room> {}
+
         record Heard() implements Question<Room, String> {}
 
         abstract String heard();
@@ -80,6 +107,9 @@ class BoundsInCallsTest {
 
         @Receive
         void say(Say say) { heard(heard() + say.text()); }
+
+        @Receive
+        void ask(Ask ask) { heard(heard() + "?"); }
 
         @Receive
         boolean pass(Pass pass, World world) {
@@ -134,6 +164,61 @@ class BoundsInCallsTest {
             kit.run();
 
             assertThat(kit.ask(room, new Room.Heard())).isEqualTo("onetwo");
+        }
+    }
+
+    private static List<Poll> polls(String text, int count) {
+        return List.of(new Poll(Collections.nCopies(count, new Tag(Optional.of(text)))));
+    }
+
+    @Test
+    void aListASetAMapAndAnArrayAreBoundedToo() {
+        try (ActorTestKit kit = ActorTestKit.of(Forum.class).inOrder()) {
+            Forum forum = kit.actors(Forum.class).of(1);
+            assertThatThrownBy(() -> forum.vote(List.of("a", "b", "c"), Set.of(), Map.of()))
+                    .isInstanceOf(LimitExceededException.class)
+                    .hasMessage("list has 3 elements; at most 2 are allowed");
+            assertThatThrownBy(() -> forum.vote(List.of(), Set.of(1, 2, 3), Map.of())).hasMessageStartingWith("set has");
+            assertThatThrownBy(() -> forum.vote(List.of(), Set.of(), Map.of(1, 1, 2, 2, 3, 3)))
+                    .hasMessageStartingWith("map has");
+            assertThatThrownBy(() -> forum.vote(List.of(), Set.of(), Map.of(), 1, 2, 3))
+                    .hasMessageStartingWith("array has");
+            assertThatThrownBy(() -> forum.poll(polls("one", 3)))
+                    .hasMessage("polls.choices is too long: it has 3 elements; at most 2 are allowed");
+            assertThatThrownBy(() -> forum.poll(polls("four", 2))).hasMessageStartingWith("polls.choices.text is");
+
+            assertThat(forum.vote(List.of("long text", "b"), Set.of(1, 2), Map.of(1, 1, 2, 2), 1, 2)).isOne();
+            assertThat(forum.poll(polls("one", 2))).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void theRecordsInsideAMessageAreChecked() {
+        try (ActorTestKit kit = ActorTestKit.of(Room.class).inOrder()) {
+            Id<Room> room = kit.spawn(new Room.Open());
+            assertThatThrownBy(() -> kit.send(room, new Room.Ask(polls("four", 1))))
+                    .isInstanceOf(LimitExceededException.class)
+                    .hasMessageStartingWith("polls.choices.text is too long");
+            assertThatThrownBy(() -> kit.send(room, new Room.Ask(polls("one", 3))))
+                    .hasMessageStartingWith("polls.choices is too long");
+            kit.send(room, new Room.Ask(polls("one", 2)));
+            assertThat(kit.ask(room, new Room.Heard())).isEqualTo("?");
+        }
+    }
+
+    @Test
+    void aValueThatAHandlerMakesIsCheckedWhenItIsStored() {
+        try (ActorTestKit kit = ActorTestKit.of(Forum.class).inOrder()) {
+            Forum forum = kit.actors(Forum.class).of(1);
+            List<String> fields = List.of("last", "kept", "named");
+            for (String field : fields) {
+                int place = fields.indexOf(field);
+                assertThatThrownBy(() -> forum.keep(place, "one", 3)).isInstanceOf(RefusedException.class)
+                        .hasMessageStartingWith("Forum." + field + ".choices is too long");
+                assertThatThrownBy(() -> forum.keep(place, "four", 1))
+                        .hasMessageStartingWith("Forum." + field + ".choices.text is too long");
+                forum.keep(place, "one", 2);
+            }
         }
     }
 }

@@ -46,9 +46,9 @@ class CallChecksTest {
         try (ActorSystem system = builder.start()) {
             system.actors(Relay.class).of(1).pass();
         }
-        builder.callChecks(new CallChecks(() -> Map.of(Calls.message(Relay.class, Relay::hear).getClass(), _ -> {
+        builder.callChecks(new CallChecks(() -> CallChecks.Rules.ofArguments(Map.of(Calls.message(Relay.class, Relay::hear).getClass(), _ -> {
             throw new LimitExceededException.Violation("too loud");
-        })));
+        }))));
 
         try (ActorSystem system = builder.journal(null).commits(true).start()) {
             Relay relay = system.actors(Relay.class).of(1);

@@ -1,21 +1,28 @@
 package io.kay.spring.boot.autoconfigure;
 
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.util.ClassUtils;
 
 import io.kay.ActorSystem;
+import io.kay.Actors;
+import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.guard.ActorClasses;
 import io.kay.plain.CallChecks;
+import io.kay.plain.UncheckedConstraints;
+import io.kay.query.QuerySource;
 
 /** Keeps the {@link CallChecks} of an application for as long as its context lives. */
 final class ApplicationChecks implements SmartInitializingSingleton, DisposableBean {
-
-    private static final Log logger = LogFactory.getLog(ApplicationChecks.class);
 
     private final CallChecks checks;
     private final boolean journal;
@@ -24,11 +31,29 @@ final class ApplicationChecks implements SmartInitializingSingleton, DisposableB
         this.journal = journal;
         // The validator is looked up late, as it may need beans that need actors.
         this.checks = new CallChecks(() -> {
-            ActorSystem system = ClassUtils.isPresent("jakarta.validation.Validator", getClass().getClassLoader())
-                    ? beans.getBeanProvider(ActorSystem.class).getIfUnique()
-                    : null;
-            return system == null ? Map.of() : CallValidation.of(system, beans);
+            ActorSystem system = beans.getBeanProvider(ActorSystem.class).getIfUnique();
+            List<Actors<?>> all = system == null ? List.of() : List.copyOf(system.types());
+            List<ActorTypeDefinition<?>> plain = all.stream()
+                    .filter(each -> ActorClasses.withAccessors(each.type()) != each.type())
+                    .<ActorTypeDefinition<?>>map(each -> ActorTypeDefinitions.of(each.type()))
+                    .toList();
+            return rules(plain, beans, timeOfTest(all, beans));
         });
+    }
+
+    private static @Nullable Supplier<Instant> timeOfTest(List<Actors<?>> all, BeanFactory beans) {
+        return !all.isEmpty() && beans.getBeanProvider(SimulatedSystem.class).getIfAvailable() != null
+                && all.getFirst() instanceof QuerySource.Provider system ? () -> system.querySource().now() : null;
+    }
+
+    /** Throws if the types have constraints that nothing can check. */
+    static CallChecks.Rules rules(Collection<? extends ActorTypeDefinition<?>> types, @Nullable BeanFactory beans,
+            @Nullable Supplier<Instant> time) {
+        if (ClassUtils.isPresent("jakarta.validation.Validator", ApplicationChecks.class.getClassLoader())) {
+            return CallValidation.of(types, beans, time);
+        }
+        UncheckedConstraints.refuse(types, UncheckedConstraints.NO_VALIDATOR);
+        return CallChecks.Rules.ofArguments(Map.of());
     }
 
     static CallChecks of(BeanFactory beans) {
@@ -41,11 +66,11 @@ final class ApplicationChecks implements SmartInitializingSingleton, DisposableB
         if (checks.isEmpty()) {
             return;
         }
-        checks.open();
-        if (journal) {
-            logger.warn("With kay.journal.enabled, calls by World and Calls are not checked by Bean Validation, as a"
-                    + " replay could come to another result. Use kay.commits.enabled instead");
+        if (journal) { // the engine has refused the constraints that annotations declare, but sees none from XML
+            throw new IllegalStateException("Constraints of Bean Validation would have no effect on the calls of"
+                    + " handlers. Set kay.commits.enabled=true in place of kay.journal.enabled");
         }
+        checks.open();
     }
 
     @Override

@@ -3,139 +3,174 @@ package io.kay.spring.boot.autoconfigure;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
-import java.time.Clock;
-import java.time.ZoneId;
+import java.lang.reflect.Type;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import jakarta.validation.ConstraintViolation;
 import jakarta.validation.Path;
 import jakarta.validation.ValidationException;
 import jakarta.validation.Validator;
-import jakarta.validation.ValidatorFactory;
 import jakarta.validation.executable.ExecutableValidator;
 import jakarta.validation.metadata.BeanDescriptor;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.BridgeMethodResolver;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
 
-import io.kay.ActorSystem;
-import io.kay.Actors;
-import io.kay.Id;
-import io.kay.LimitExceededException;
+import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.extension.HandlerMethods;
+import io.kay.form.ValueClass;
 import io.kay.guard.ActorClasses;
+import io.kay.guard.HiddenComponents;
+import io.kay.guard.ReachedTypes;
+import io.kay.hidden.Hidden;
+import io.kay.plain.CallChecks;
+import io.kay.plain.PlainDefinition;
 import io.kay.plain.UncheckedConstraints;
-import io.kay.query.QuerySource;
 
-/**
- * Checks the arguments of one method of a plain actor by Bean Validation, before its call is sent. Any thread.
- *
- * @param reference validation wants an object of the class, and reads nothing of it
- * @param arguments the accessors of the call's record
- */
-record CallValidation(ExecutableValidator validator, Object reference, Method method, List<Method> arguments)
-        implements Consumer<Object> {
+/** Checks the arguments, the results and the state of one plain actor class by Bean Validation. Any thread. */
+final class CallValidation {
 
-    private static final Log logger = LogFactory.getLog(CallValidation.class);
+    private final Validators validators;
+    private final Class<?> type;
+    private final PlainDefinition definition;
 
-    /** The checks of the methods with constraints, by the records of their calls. */
-    static Map<Class<?>, Consumer<Object>> of(ActorSystem system, BeanFactory beans) {
-        Map<Class<?>, Consumer<Object>> checks = new HashMap<>();
-        for (Actors<?> actors : system.types()) {
-            if (ActorClasses.withAccessors(actors.type()) == actors.type()) {
-                continue;
-            }
-            try {
-                validator(beans).ifPresentOrElse(
-                        validator -> add(withTimeOfTest(validator, actors, beans), actors, checks),
-                        () -> UncheckedConstraints.warn(actors.type(), "Add spring-boot-starter-validation"));
-            } catch (ValidationException e) {
-                logger.warn("Constraints on the parameters of " + actors.name() + " have no effect. " + e.getMessage());
-            }
+    private CallValidation(Validators validators, Class<?> type, PlainDefinition definition) {
+        this.validators = validators;
+        this.type = type;
+        this.definition = definition;
+    }
+
+    /**
+     * The checks of some types, by the validator among the beans or else by the default one.
+     *
+     * @param time null for the validator's own clock
+     * @throws IllegalStateException if they have constraints that cannot be checked
+     */
+    static CallChecks.Rules of(Collection<? extends ActorTypeDefinition<?>> types, @Nullable BeanFactory beans,
+            @Nullable Supplier<Instant> time) {
+        CallChecks.Rules rules = new CallChecks.Rules(new HashMap<>(), new HashMap<>(), new HashMap<>());
+        if (types.stream().noneMatch(PlainDefinition.class::isInstance)) {
+            return rules;
         }
-        return checks;
+        Optional.ofNullable(beans)
+                .flatMap(all -> Validators.of(all, time))
+                .or(() -> byDefault(types, time))
+                .ifPresent(validators -> types.forEach(each -> {
+                    if (each instanceof PlainDefinition plain) {
+                        new CallValidation(validators, each.type(), plain).addTo(rules);
+                    }
+                }));
+        return rules;
     }
 
-    /** Without Boot's starter no validator is primary. The application's own comes before that of Spring MVC. */
-    private static Optional<Validator> validator(BeanFactory beans) {
-        ObjectProvider<Validator> all = beans.getBeanProvider(Validator.class);
-        return Optional.ofNullable(all.getIfUnique())
-                .filter(CallValidation::hasProvider)
-                .or(() -> all.orderedStream().filter(CallValidation::hasProvider).findFirst());
-    }
-
-    /** Spring MVC has a validator also if only the API is on the class path. That one throws at each use. */
-    private static boolean hasProvider(Validator validator) {
-        return !(validator instanceof SpringValidatorAdapter adapter) || adapter.supports(Object.class);
-    }
-
-    /** In a simulation, {@code @Future} must agree with {@code world.now()}. */
-    private static Validator withTimeOfTest(Validator validator, Actors<?> actors, BeanFactory beans) {
-        if (beans.getBeanProvider(SimulatedSystem.class).getIfAvailable() != null
-                && validator instanceof ValidatorFactory factory && actors instanceof QuerySource.Provider system) {
-            ZoneId zone = factory.getClockProvider().getClock().getZone();
-            return factory.usingContext()
-                    .clockProvider(() -> Clock.fixed(system.querySource().now(), zone))
-                    .getValidator();
+    private static Optional<Validators> byDefault(Collection<? extends ActorTypeDefinition<?>> types,
+            @Nullable Supplier<Instant> time) {
+        try {
+            return UncheckedConstraints.of(types).isEmpty() ? Optional.empty()
+                    : Optional.of(Validators.byDefault(time));
+        } catch (ValidationException e) {
+            UncheckedConstraints.refuse(types, UncheckedConstraints.NO_VALIDATOR + ". " + e.getMessage());
+            throw e;
         }
-        return validator;
     }
 
-    private static void add(Validator validator, Actors<?> actors, Map<Class<?>, Consumer<Object>> checks) {
-        BeanDescriptor constraints = validator.getConstraintsForClass(actors.type());
-        for (Method visible : actors.type().getMethods()) {
+    private void addTo(CallChecks.Rules rules) {
+        Validator validator = validators.ofAll();
+        BeanDescriptor constraints;
+        try {
+            constraints = validator.getConstraintsForClass(type);
+        } catch (ValidationException e) {
+            throw new IllegalStateException(
+                    "The constraints of " + type.getSimpleName() + " cannot be checked. " + e.getMessage(), e);
+        }
+        if (definition.validatesAfterCalls()) {
+            rules.states().put(type, ofState());
+        }
+        for (Method visible : type.getMethods()) {
             // A public method of a superclass that is not public shows only as a bridge.
             Method method = BridgeMethodResolver.findBridgedMethod(visible);
             // hasConstrainedParameters would overlook List<@Positive Long>.
-            if (method.getParameterCount() == 0 || Modifier.isStatic(method.getModifiers())
+            if (Modifier.isStatic(method.getModifiers())
                     || constraints.getConstraintsForMethod(method.getName(), method.getParameterTypes()) == null) {
                 continue;
             }
-            for (Class<?> call : ActorClasses.withAccessors(actors.type()).getDeclaredClasses()) {
+            for (Class<?> call : ActorClasses.withAccessors(type).getDeclaredClasses()) {
                 if (call.isRecord() && HandlerMethods.handles(method, call)) {
-                    checks.put(call, new CallValidation(validator.forExecutables(), actors.of(Id.none()), method,
-                            arguments(call, method)));
+                    if (method.getParameterCount() > 0) {
+                        rules.arguments().put(call, ofArguments(validator.forExecutables(), method, call));
+                    }
+                    rules.results().put(call, ofResult(validator.forExecutables(), method, call));
                 }
             }
         }
     }
 
-    /** The record of a birth begins with the key, which is no argument. */
-    private static List<Method> arguments(Class<?> call, Method method) {
+    private Consumer<Object> ofArguments(ExecutableValidator validator, Method method, Class<?> call) {
+        // Validation wants an object of the class, and reads nothing of it.
+        Object reference = BeanUtils.instantiateClass(ValueClass.bareConstructor(definition.referenceClass()));
         List<Method> all = Stream.of(call.getRecordComponents()).map(RecordComponent::getAccessor).toList();
         all.forEach(ReflectionUtils::makeAccessible);
-        return all.subList(all.size() - method.getParameterCount(), all.size());
+        // The record of a birth begins with the key, which is no argument.
+        List<Method> arguments = all.subList(all.size() - method.getParameterCount(), all.size());
+        boolean mayHide = HiddenComponents.mayHide(call);
+        return message -> Violations.requireNone(validator.validateParameters(reference, method,
+                arguments.stream().map(accessor -> ReflectionUtils.invokeMethod(accessor, message)).toArray()), "",
+                _ -> mayHide);
     }
 
-    @Override
-    public void accept(Object message) {
-        Set<ConstraintViolation<Object>> violations = validator.validateParameters(reference, method,
-                arguments.stream().map(accessor -> ReflectionUtils.invokeMethod(accessor, message)).toArray());
-        if (!violations.isEmpty()) {
-            throw new LimitExceededException.Violation(violations.stream()
-                    .map(one -> withoutKeys(one.getPropertyPath()) + " " + one.getMessage())
-                    .sorted()
-                    .collect(Collectors.joining("; ")));
-        }
+    /** A result may be any argument or field. */
+    private BiConsumer<Object, @Nullable Object> ofResult(ExecutableValidator validator, Method method, Class<?> call) {
+        boolean mayHide = HiddenComponents.mayHide(call) || !hidingFields().isEmpty()
+                || method.isAnnotationPresent(Hidden.class) || hides(method.getGenericReturnType());
+        return (instance, result) -> Violations.requireNone(validator.validateReturnValue(instance, method, result), "",
+                _ -> mayHide);
     }
 
-    /** The key of a map is a value of the caller, and must stay out of logs. */
-    private static String withoutKeys(Path path) {
-        String text = path.toString();
-        for (Path.Node node : path) {
-            text = node.getKey() == null ? text : text.replace("[" + node.getKey() + "]", "[*]");
+    private BiConsumer<Object, Set<String>> ofState() {
+        Map<Set<String>, Validator> bySkipped = new ConcurrentHashMap<>();
+        Set<String> hiding = hidingFields();
+        Set<String> shown = new HashSet<>(definition.fieldNames());
+        shown.removeAll(hiding);
+        // A getter, and a constraint of the class, may show any field.
+        return (instance, unchanged) -> Violations.requireNone(
+                bySkipped.computeIfAbsent(unchanged, fields -> validators.skipping(type, fields)).validate(instance),
+                type.getSimpleName(), path -> !hiding.isEmpty() && !shown.contains(firstName(path)));
+    }
+
+    private static String firstName(Path path) {
+        return path.iterator().hasNext() ? String.valueOf(path.iterator().next().getName()) : "";
+    }
+
+    /** The names of the fields and accessors that are hidden, or have a hidden part. */
+    private Set<String> hidingFields() {
+        Set<String> names = new HashSet<>();
+        HiddenComponents.partsOf(type)
+                .stream()
+                .filter(HiddenComponents.Part::isHidden)
+                .forEach(field -> names.add(field.name()));
+        for (Method accessor : ActorClasses.withAccessors(type).getDeclaredMethods()) {
+            if (Modifier.isAbstract(accessor.getModifiers())
+                    && (accessor.isAnnotationPresent(Hidden.class) || hides(accessor.getGenericReturnType()))) {
+                names.add(accessor.getName());
+            }
         }
-        return text;
+        return names;
+    }
+
+    private boolean hides(Type value) {
+        return new ReachedTypes(value, List.of(type)).isMarked();
     }
 }

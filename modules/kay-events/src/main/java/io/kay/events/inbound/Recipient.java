@@ -56,7 +56,7 @@ final class Recipient {
             throw new IllegalArgumentException(name() + " has no handler for " + name + "; send it to a type that has");
         }
         if (codec.hasBounds()) {
-            TextBounds.requireOwn(message);
+            var _ = TextBounds.checked(message);
         }
         for (TextLimit<?> limit : definition.textLimits()) {
             if (limit.message() == message.getClass() && limit.lengthIn(message) > limit.maxLength()) {

@@ -112,7 +112,7 @@ class PlainClassTests {
 
     @Test
     void anUnknownStorageIsRefusedWithoutItsPassword() {
-        assertThatThrownBy(() -> start("--kay.storage=data")).hasMessageContainingAll("kay.storage is \"data\"",
+        assertThatThrownBy(() -> start("--kay.storage=data")).hasMessageContainingAll("kay.storage (", "is \"data\"",
                 "file:data");
         assertThatThrownBy(() -> start("--kay.storage=jdbc:postgresql://db?password=secret"))
                 .hasMessageContaining("spring.datasource.url")

@@ -92,7 +92,7 @@ class WriteRolesTests {
                 "management.endpoints.web.exposure.include=*", "management.endpoints.access.default=unrestricted",
                 "management.endpoint.kay.import.enabled=true", "management.endpoint.kay.corrections.enabled=true",
                 "kay.browser.enabled=" + pages, "management.endpoint.kay.roles=SEE",
-                "management.endpoint.kay.write-roles=WRITE")) {
+                "management.endpoint.kay.show-values=when-authorized", "management.endpoint.kay.write-roles=WRITE")) {
             List<String> routes = changingRoutes().stream().filter(one -> pages || !one.contains("browsers")).toList();
             assertThat(routes).hasSizeGreaterThan(15).allSatisfy(route -> {
                 assertThat(send(town, route, "")).startsWith("403").contains(REFUSAL);

@@ -11,7 +11,6 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -156,11 +155,21 @@ final class CommandCheck {
         if (given.place() != Place.VARIABLE && letters(name).startsWith("kay")) {
             return false;
         }
-        return UnknownProperties.fillsAPlaceholder(ConfigurationPropertySources.get(environment), name)
+        return fillsAPlaceholder(name)
                 || environment.getPropertySources()
                         .stream()
                         .anyMatch(source -> source instanceof EnumerablePropertySource && place(source) == Place.FILE
                                 && source.containsProperty(name));
+    }
+
+    private boolean fillsAPlaceholder(String name) {
+        Pattern placeholder = Pattern.compile("\\$\\{" + Pattern.quote(name) + "[:}]");
+        return environment.getPropertySources()
+                .stream()
+                .anyMatch(source -> source instanceof EnumerablePropertySource<?> values
+                        && Stream.of(values.getPropertyNames())
+                                .anyMatch(key -> values.getProperty(key) instanceof CharSequence text
+                                        && placeholder.matcher(text).find()));
     }
 
     private static String wayToSpell(Given given, CommandSetting setting) {

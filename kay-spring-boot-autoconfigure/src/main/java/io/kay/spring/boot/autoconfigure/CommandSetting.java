@@ -42,8 +42,8 @@ enum CommandSetting {
     /** As {@link #isSpelled}, but also with a typing error, the wrong group or a similar word. */
     boolean resembles(String name) {
         String words = withoutGroup(name);
-        return UnknownProperties.distance(name, letters) <= MAX_EDITS
-                || UnknownProperties.distance(words, withoutGroup(letters)) <= MAX_EDITS
+        return NameLikeness.distance(name, letters) <= MAX_EDITS
+                || NameLikeness.distance(words, withoutGroup(letters)) <= MAX_EDITS
                 || isSpelled(SUFFIX.matcher(words).replaceFirst("")) || otherWords.matcher(words).matches();
     }
 

@@ -4,18 +4,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.json.JsonParser;
 import org.springframework.boot.json.JsonParserFactory;
+import org.springframework.util.ClassUtils;
 
 /**
  * A property in Spring's configuration metadata. Checks that go by this list cover a new property without being told.
@@ -24,11 +29,14 @@ import org.springframework.boot.json.JsonParserFactory;
  */
 record DeclaredProperty(String name, String type) {
 
-    private static final List<ConfigurationPropertyName> PREFIXES =
-            List.of(ConfigurationPropertyName.of("kay"), ConfigurationPropertyName.of("management.endpoint.kay"));
-    private static final String METADATA = "META-INF/spring-configuration-metadata.json";
+    static final String METADATA = "META-INF/spring-configuration-metadata.json";
 
-    /** The properties of kay, and those that user code declares with its prefix. None if the metadata is unreadable. */
+    private static final ConfigurationPropertyName KAY = ConfigurationPropertyName.of("kay");
+    private static final ConfigurationPropertyName ENDPOINTS = ConfigurationPropertyName.of("management.endpoint");
+    private static final List<String> ENDPOINT_IDS = List.of("kay", "kaybookings", "kaybrowsers", "kayevents", "kayui");
+    private static final String MAP = "java.util.Map<java.lang.String,";
+
+    /** The properties of kay, and those that user code declares with its prefix. None if kay's metadata is missing. */
     static List<DeclaredProperty> all(ClassLoader classLoader) {
         return all(classLoader, JsonParserFactory.getJsonParser());
     }
@@ -39,7 +47,7 @@ record DeclaredProperty(String name, String type) {
             for (URL file : Collections.list(classLoader.getResources(METADATA))) {
                 try (InputStream in = file.openStream()) {
                     String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-                    if (text.contains("\"kay.")) {
+                    if (text.contains("\"kay.") || text.contains("\"management.endpoint.kay")) {
                         // The parser that Spring uses without a JSON library takes an indented object for a text.
                         collect(parser.parseMap(text.replaceAll("\\R\\s*", "")), declared);
                     }
@@ -49,9 +57,17 @@ record DeclaredProperty(String name, String type) {
             LogFactory.getLog(DeclaredProperty.class).debug("Cannot read the names of kay's properties", e);
             return List.of();
         }
-        if (!declared.isEmpty()) {
-            // Spring Boot reads this predecessor of access, but writes no metadata for it.
-            declared.add(new DeclaredProperty("management.endpoint.kay.enabled", Boolean.class.getName()));
+        // A shaded jar keeps only one of the files, which may be that of another module.
+        if (declared.stream().noneMatch(property -> property.name().equals(StorageDefaults.NAME))) {
+            return List.of();
+        }
+        for (String id : ENDPOINT_IDS) {
+            String endpoint = ENDPOINTS + "." + id;
+            if (declared.stream().anyMatch(property -> property.name().equals(endpoint + ".access"))) {
+                // Spring Boot reads these for each endpoint, but does not always write metadata for them.
+                declared.add(new DeclaredProperty(endpoint + ".enabled", Boolean.class.getName()));
+                declared.add(new DeclaredProperty(endpoint + ".cache.time-to-live", Duration.class.getName()));
+            }
         }
         return declared.stream().distinct().sorted(Comparator.comparing(DeclaredProperty::name)).toList();
     }
@@ -67,8 +83,42 @@ record DeclaredProperty(String name, String type) {
         }
     }
 
+    /** Whether a name is below {@code kay}, or below one of kay's endpoints, whose id may be misspelt. */
     static boolean isKays(ConfigurationPropertyName name) {
-        return PREFIXES.stream().anyMatch(prefix -> prefix.isAncestorOf(name));
+        if (!ENDPOINTS.isAncestorOf(name) || ENDPOINTS.isParentOf(name)) {
+            return KAY.isAncestorOf(name);
+        }
+        String id = name.getElement(ENDPOINTS.getNumberOfElements(), Form.UNIFORM);
+        return id.startsWith("kay") && ENDPOINT_IDS.stream().anyMatch(known -> NameLikeness.distance(id, known) <= 1);
+    }
+
+    /**
+     * Whether Spring binds a name to this property.
+     *
+     * @param variable whether it is that of an environment variable, in which all hyphens may be underscores
+     */
+    boolean covers(ConfigurationPropertyName given, boolean variable) {
+        List<String> ofEntry = namesOfEntry(given);
+        return (ofEntry.isEmpty() ? Stream.of(name) : ofEntry.stream())
+                .flatMap(known -> variable ? Stream.of(known, known.replace('-', '.')) : Stream.of(known))
+                .map(known -> ConfigurationPropertyName.adapt(known, '.'))
+                .anyMatch(known -> known.equals(given)
+                        || (hasElements() && ofEntry.isEmpty() && known.isAncestorOf(given)));
+    }
+
+    /** If this is a map of records and a name is below it, the names that the entry with that key has. */
+    List<String> namesOfEntry(ConfigurationPropertyName given) {
+        ConfigurationPropertyName map = ConfigurationPropertyName.of(name);
+        if (!type.startsWith(MAP + "io.kay.") || !map.isAncestorOf(given)) {
+            return List.of();
+        }
+        Class<?> values = ClassUtils.resolveClassName(type.substring(MAP.length(), type.length() - 1),
+                DeclaredProperty.class.getClassLoader());
+        String entry = name + "." + given.getElement(map.getNumberOfElements(), Form.ORIGINAL);
+        return !values.isRecord() ? List.of()
+                : Stream.of(values.getRecordComponents())
+                        .map(component -> entry + "." + DataObjectPropertyName.toDashedForm(component.getName()))
+                        .toList();
     }
 
     boolean is(Class<?> other) {
@@ -76,7 +126,7 @@ record DeclaredProperty(String name, String type) {
     }
 
     /** Whether longer names belong to it, as those of the elements of a list or map. */
-    boolean hasElements() {
+    private boolean hasElements() {
         return type.startsWith("java.util.") || type.endsWith("[]");
     }
 

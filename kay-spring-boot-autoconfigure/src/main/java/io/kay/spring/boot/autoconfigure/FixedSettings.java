@@ -27,12 +27,13 @@ record FixedSettings(Map<String, String> values) {
     }
 
     private static Map<String, String> read(Environment environment) {
-        Map<String, String> values = new TreeMap<>(Map.of("kay.store.type", "directory", "kay.cluster.enabled", "false",
-                "kay.browser.enabled", "false", "kay.tracing.enabled", "false", "kay.problem-details.enabled", "true"));
+        Map<String, String> values = new TreeMap<>();
+        values.put("kay.store.type", environment.getProperty("kay.store.type", "directory").toLowerCase(Locale.ROOT));
+        Switches.OF_BEANS.forEach(name -> values.put(name, String.valueOf(Switches.isOn(environment, name))));
         if (ClassUtils.isPresent("io.kay.events.KayListener", FixedSettings.class.getClassLoader())) {
-            values.put("kay.commits.enabled", "false"); // only beans of kay-events depend on it
+            String commits = "kay.commits.enabled"; // only beans of kay-events depend on it
+            values.put(commits, String.valueOf(Switches.isOn(environment, commits)));
         }
-        values.replaceAll((name, byDefault) -> environment.getProperty(name, byDefault).toLowerCase(Locale.ROOT));
         values.put("kay.packages", String.join(",",
                 Binder.get(environment).bind("kay.packages", Bindable.listOf(String.class)).orElseGet(List::of)));
         return values;

@@ -1,5 +1,8 @@
 package io.kay.spring.boot.autoconfigure;
 
+import javax.sql.DataSource;
+
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -16,7 +19,8 @@ import io.kay.spring.boot.browser.BrowserGateway;
 
 /**
  * Refuses a start that would ignore a setting on which the application relies, because the bean that carries it out is
- * excluded or replaced. A replacement that does what the setting says is accepted.
+ * excluded or replaced. A replacement that does what the setting says is accepted. It also runs the
+ * {@link SettingsCheck}.
  */
 final class IgnoredSettings implements SmartInitializingSingleton {
 
@@ -27,8 +31,8 @@ final class IgnoredSettings implements SmartInitializingSingleton {
     private final FixedSettings fixed;
     private final Environment environment;
     private final ListableBeanFactory beans;
-    /** Whether kay builds the system, and so applies the properties itself. */
-    private boolean autoConfigured;
+    /** Null unless kay builds the system, and so applies the properties itself. */
+    private @Nullable SettingsCheck check;
 
     IgnoredSettings(KayProperties properties, FixedSettings fixed, Environment environment, ListableBeanFactory beans) {
         this.properties = properties;
@@ -39,10 +43,15 @@ final class IgnoredSettings implements SmartInitializingSingleton {
 
     /** Call it before kay builds any system, so that a refusal has touched no state. */
     void checkBeforeBuilding() {
-        autoConfigured = true;
-        if (!has(SimulatedSystem.class)) {
+        GivenSettings settings = GivenSettings.of(environment);
+        if (has(SimulatedSystem.class)) {
+            check = SettingsCheck.ofNames(settings);
+        } else {
             checkBeans();
+            check = SettingsCheck.ofAll(settings, has(DomainStore.class), has(DataSource.class));
         }
+        StorageDefaults.requireApplied(environment);
+        check.requireNoMistake();
     }
 
     private void checkBeans() {
@@ -86,15 +95,23 @@ final class IgnoredSettings implements SmartInitializingSingleton {
         }
     }
 
-    /** Checks a system that the application has built itself. Spring Boot never makes a bean with this method lazy. */
+    /** Checks the built system. Spring Boot never makes a bean with this method lazy. */
     @Override
     public void afterSingletonsInstantiated() {
         Engine engine = beans.getBeanProvider(Engine.class).getIfUnique();
-        if (engine == null || autoConfigured || has(SimulatedSystem.class)) {
+        if (engine == null || has(SimulatedSystem.class)) {
             return;
         }
+        if (check == null) {
+            checkOwnSystem(engine.setUp());
+        } else if (!engine.setUp().snapshots()) {
+            check.requireMemoryIsMeant();
+        }
+    }
+
+    private void checkOwnSystem(SetUp real) {
         checkBeans();
-        SetUp real = engine.setUp();
+        SettingsCheck.ofNames(GivenSettings.of(environment)).requireNoMistake();
         String bean = "ActorSystem";
         String policy = KayFailureProperties.PREFIX + ".policy";
         refuseIf(isOn(CLUSTER) && !real.cluster(), CLUSTER, bean);
@@ -109,7 +126,7 @@ final class IgnoredSettings implements SmartInitializingSingleton {
     }
 
     private boolean isOn(String name) {
-        return "true".equalsIgnoreCase(environment.getProperty(name));
+        return Switches.isOn(environment, name);
     }
 
     private boolean has(Class<?> bean) {

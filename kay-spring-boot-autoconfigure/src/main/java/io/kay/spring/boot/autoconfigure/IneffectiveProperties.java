@@ -1,131 +1,139 @@
 package io.kay.spring.boot.autoconfigure;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.util.ClassUtils;
 
-import io.kay.JournalSync;
-import io.kay.SnapshotSettings.Verification;
+/**
+ * Finds properties that are set, but have no effect without another one, or because of another one. Such a property is
+ * refused if its author would rely on a protection that is not there. If it is merely idle, it gets a warning.
+ */
+record IneffectiveProperties(GivenSettings settings, SettingsCheck check) {
 
-/** Finds properties that are set, but have no effect without another one, or because of another one. */
-final class IneffectiveProperties {
+    private static final String DIRECTORY = "kay.snapshot.directory";
+    private static final String CHOOSE = "Write kay.storage=jdbc, kay.storage=file:data, or kay.storage=memory if the"
+            + " state may end with the process";
 
-    private final Binder binder;
-    private final List<DeclaredProperty> declared;
-    private final List<String> warnings = new ArrayList<>();
-
-    private IneffectiveProperties(Binder binder, List<DeclaredProperty> declared) {
-        this.binder = binder;
-        this.declared = declared;
+    void findInAccess() {
+        if (!isSet("kay.browser.enabled")) {
+            advise("kay.browser", withoutSwitch("kay.browser"));
+        } else if (settings.isOn("kay.browser.enabled") && (!isSet("kay.browser.require-authentication")
+                || settings.isOn("kay.browser.require-authentication"))) {
+            advise("kay.browser.pages-per-address", "while all users sign in. Set kay.browser.pages-per-principal");
+        }
+        String shown = settings.text("management.endpoint.kay.show-values");
+        boolean forCorrections = shown.isEmpty() && settings.isOn("management.endpoint.kay.corrections.enabled");
+        if (!shown.matches("(?i)when.?authorized|never") && !forCorrections) {
+            refuse("management.endpoint.kay.roles", "without management.endpoint.kay.show-values=when-authorized."
+                    + " Write that, or remove the roles. Changes are guarded by management.endpoint.kay.write-roles");
+        }
     }
 
-    /** A warning for each cause. */
-    static List<String> find(Binder binder, List<DeclaredProperty> declared, KayProperties properties) {
-        IneffectiveProperties found = new IneffectiveProperties(binder, declared);
-        found.checkSwitches(properties);
-        found.checkPersistence(properties);
-        found.checkCluster(properties);
-        found.checkAccess();
-        return found.warnings;
+    /** The parameters are those of {@link SettingsCheck#ofAll}. */
+    void findInSetUp(boolean store, boolean dataSource) {
+        if (settings.isJdbc()) {
+            advise("kay.snapshot.keep", "with kay.store.type=jdbc, which keeps one. Back the database up instead");
+        } else if (!store && isSet(DIRECTORY)) {
+            checkDirectory();
+        } else if (!store && !settings.choosesMemory() && !StartInTest.isSpringBootTest(settings.environment())) {
+            // Such a test may empty the directory, and leave the other settings of production as they are.
+            checkMemory(dataSource);
+        }
+        checkLog("kay.commits");
+        if (settings.isOn("kay.commits.enabled") && !isSet("kay.journal.enabled")) {
+            advise("kay.journal", "with commits, which have kay.commits.sync. Remove the settings of the journal");
+        } else {
+            checkLog("kay.journal");
+        }
+        if (settings.isOn("kay.commits.enabled")
+                && settings.text("kay.snapshot.verify").equalsIgnoreCase("background")) {
+            advise("kay.snapshot.verify", "with commits, which verify the snapshot at the start. Remove it");
+        }
+        if (settings.isOn("kay.cluster.enabled")) {
+            checkCluster();
+        } else if (!isSet("kay.cluster.enabled")) {
+            refuse("kay.cluster", withoutSwitch("kay.cluster"));
+        }
     }
 
-    private void checkSwitches(KayProperties properties) {
-        for (String feature : List.of("kay.commits", "kay.journal", "kay.cluster", "kay.browser")) {
-            String enabled = feature + ".enabled";
-            // Who writes false knows it, as in a profile for tests.
-            if (text(enabled).isEmpty()) {
-                report(feature, feature.equals("kay.journal") && properties.commits().enabled()
-                        ? "with commits, which have kay.commits.sync. Remove the settings of the journal"
-                        : "without " + enabled + ". Write " + enabled + "=true, or false if that is meant");
+    /** A profile for development may choose a directory, and leave the settings of production as they are. */
+    private void checkDirectory() {
+        if (!isSet(StorageDefaults.NAME) && !isSet("kay.store.type")) {
+            refuse("kay.store.jdbc", "while the state is in " + DIRECTORY + ". Write kay.storage=jdbc, or"
+                    + " kay.store.type=directory if that is meant");
+        }
+        advise("kay.reads", "without PostgreSQL, as only reads from there use a lease");
+    }
+
+    private void checkMemory(boolean dataSource) {
+        String cause = "while nothing is stored. " + CHOOSE;
+        // kay-events also names its rows in the application's tables by kay.store.application.
+        List<String> ofStore =
+                settings.setIn("kay.store").stream().filter(name -> !name.equals("kay.store.application")).toList();
+        List<String> ofSnapshots = settings.setIn("kay.snapshot");
+        report(ofStore, cause, check::refuseUnlessStored);
+        report(ofSnapshots, cause, check::refuseUnlessStored);
+        if (settings.isEmpty(DIRECTORY)) {
+            check.refuseUnlessStored(settings.placed(DIRECTORY) + " is empty, so nothing is stored. " + CHOOSE);
+        } else if (ofStore.isEmpty() && ofSnapshots.isEmpty() && !isSet(StorageDefaults.NAME) && !settings.inTest()
+                && (dataSource || isSet("spring.datasource.url"))
+                && ClassUtils.isPresent("io.kay.jdbc.JdbcStore", getClass().getClassLoader())) {
+            check.refuseUnlessStored("kay.storage is not set, so nothing is stored, although the application has"
+                    + " kay-jdbc and a database. " + CHOOSE);
+        }
+    }
+
+    private void checkLog(String group) {
+        if (settings.isOn(group + ".enabled")) {
+            if (!settings.text(group + ".sync").equalsIgnoreCase("interval")) {
+                advise(group + ".interval", "without " + group + ".sync=interval. Write that, or remove the interval");
             }
-        }
-        // Conditions compare the text, so what Spring otherwise reads as true leaves these off.
-        for (String name : List.of("kay.cluster.enabled", "kay.browser.enabled", "kay.tracing.enabled",
-                "kay.problem-details.enabled")) {
-            binder.bind(name, String.class).ifBound(value -> {
-                if (!value.matches("(?i)true|(false|off|no|0)\\s*")) {
-                    warnings.add(name + " is [" + value + "], which leaves it off. Write " + name + "=true, or false");
-                }
-            });
+        } else if (!isSet(group + ".enabled") && !settings.choosesMemory()) {
+            refuse(group, withoutSwitch(group));
         }
     }
 
-    private void checkPersistence(KayProperties properties) {
-        if (text("kay.store.type").isEmpty()) {
-            report("kay.store", "without kay.store.type. Write kay.store.type=jdbc, or directory if that is meant");
-            report("kay.reads", "without PostgreSQL, as only reads from there use a lease. Remove it");
-        }
-        if (properties.store().isJdbc()) {
-            report("kay.snapshot.keep", "with kay.store.type=jdbc, which keeps one. Back the database up instead");
-        } else if (properties.snapshot().directory() == null) {
-            String cause = "no snapshot is taken. Set kay.snapshot.directory, or no state survives the process";
-            if (properties.snapshot().interval().isPositive()) {
-                warnings.add("kay.snapshot.interval is " + properties.snapshot().interval() + ", but " + cause);
-            } else {
-                report("kay.snapshot", "as " + cause);
-            }
-        }
-        if (properties.journal().enabled() && properties.journal().sync() != JournalSync.INTERVAL) {
-            report("kay.journal.interval", "without kay.journal.sync=interval. Write that, or remove the interval");
-        }
-        if (properties.commits().enabled() && !text("kay.commits.sync").equalsIgnoreCase("interval")) {
-            report("kay.commits.interval", "without kay.commits.sync=interval. Write that, or remove the interval");
-        }
-        if (properties.commits().enabled() && properties.snapshot().verify() == Verification.BACKGROUND) {
-            report("kay.snapshot.verify", "with commits, which verify the snapshot at the start. Remove it");
-        }
-    }
-
-    private void checkCluster(KayProperties properties) {
-        if (!isOn("kay.cluster.enabled", false)) {
-            return;
-        }
+    private void checkCluster() {
         for (String number : List.of("kay.domain", "kay.machine")) {
-            report(number, "in a cluster, which numbers its domains itself. Remove it");
+            advise(number, "in a cluster, which numbers its domains itself. Remove it");
         }
-        if (!text("kay.cluster.domains").isEmpty()) {
+        if (isSet("kay.cluster.domains")) {
             for (String name : List.of("failover", "directory", "accept-loss")) {
-                report("kay.cluster." + name,
+                advise("kay.cluster." + name,
                         "with kay.cluster.domains, which always resume from the database. Remove it");
             }
-        } else if (isOn("kay.cluster.failover", false) && properties.snapshot().directory() == null) {
-            report("kay.cluster.failover", "without state to resume. Set kay.snapshot.directory to a directory that"
-                    + " all machines share");
+        } else if (settings.isOn("kay.cluster.failover") && !isSet(DIRECTORY) && !settings.choosesMemory()) {
+            refuse("kay.cluster.failover", "without state to resume. Set " + DIRECTORY + " to a directory that all"
+                    + " machines share, or write kay.storage=memory if that is meant");
         }
-        if (isOn("kay.cluster.insecure", false) && !text("kay.cluster.ssl-bundle").isEmpty()) {
-            report("kay.cluster.insecure", "beside kay.cluster.ssl-bundle: all connections use TLS. Remove it");
-        }
-    }
-
-    private void checkAccess() {
-        if (isOn("kay.browser.enabled", false) && isOn("kay.browser.require-authentication", true)) {
-            report("kay.browser.pages-per-address", "while all users sign in. Set kay.browser.pages-per-principal");
-        }
-        if (!text("management.endpoint.kay.show-values").matches("(?i)when.?authorized")) {
-            report("management.endpoint.kay.roles",
-                    "without management.endpoint.kay.show-values=when-authorized. Write that, or remove the roles");
+        if (settings.isOn("kay.cluster.insecure") && isSet("kay.cluster.ssl-bundle")) {
+            advise("kay.cluster.insecure", "beside kay.cluster.ssl-bundle: all connections use TLS. Remove it");
         }
     }
 
-    /** Warns if the property is set, or any of the group with this name. */
-    private void report(String name, String cause) {
-        List<String> set = declared.stream()
-                .filter(property -> property.name().equals(name) || property.name().startsWith(name + "."))
-                .filter(property -> property.values(binder).stream().anyMatch(value -> !value.isBlank()))
-                .map(DeclaredProperty::name)
-                .toList();
-        if (!set.isEmpty()) {
-            warnings.add(String.join(", ", set) + (set.size() == 1 ? " has" : " have") + " no effect " + cause);
+    /** Whoever writes false knows that the feature is off, as in a profile for tests. */
+    private static String withoutSwitch(String group) {
+        return "without " + group + ".enabled. Write " + group + ".enabled=true, or false if that is meant";
+    }
+
+    private boolean isSet(String name) {
+        return !settings.text(name).isEmpty();
+    }
+
+    private void refuse(String nameOrGroup, String cause) {
+        report(settings.setIn(nameOrGroup), cause, check::refuse);
+    }
+
+    private void advise(String nameOrGroup, String cause) {
+        report(settings.setIn(nameOrGroup), cause, check::advise);
+    }
+
+    private void report(List<String> names, String cause, Consumer<String> finding) {
+        if (!names.isEmpty()) {
+            finding.accept(names.stream().map(settings::placed).collect(Collectors.joining(", "))
+                    + (names.size() == 1 ? " has" : " have") + " no effect " + cause);
         }
-    }
-
-    private String text(String name) {
-        return binder.bind(name, String.class).orElseGet(() -> "").strip();
-    }
-
-    /** As Spring converts text, but without failing on a property that nothing else may bind. */
-    private boolean isOn(String name, boolean byDefault) {
-        return text(name).isEmpty() ? byDefault : text(name).matches("(?i)true|on|yes|1");
     }
 }

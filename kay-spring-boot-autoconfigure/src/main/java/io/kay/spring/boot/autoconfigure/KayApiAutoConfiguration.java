@@ -3,7 +3,6 @@ package io.kay.spring.boot.autoconfigure;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -35,7 +34,7 @@ public final class KayApiAutoConfiguration {
         @Bean
         OpenApiOperations kayOpenApiOperations(ObjectProvider<ActorTypeClasses> types, Environment environment) {
             return new OpenApiOperations(() -> types.stream().flatMap(some -> some.list().stream()).toList(),
-                    environment.getProperty(PROBLEMS, Boolean.class, true));
+                    Switches.isOn(environment, PROBLEMS));
         }
 
         @Bean
@@ -59,7 +58,7 @@ public final class KayApiAutoConfiguration {
         }
 
         @Bean
-        @ConditionalOnBooleanProperty(name = PROBLEMS, matchIfMissing = true)
+        @ConditionalOnSwitch(PROBLEMS)
         GraphQlErrors kayGraphQlErrors() {
             return new GraphQlErrors();
         }

@@ -61,11 +61,9 @@ public final class KayAutoConfiguration {
             IgnoredSettings ignored) {
         ignored.checkBeforeBuilding();
         Environment environment = beanFactory.getBean(Environment.class);
-        StorageDefaults.requireApplied(environment);
         StateReset.requireDirectory(environment);
-        PropertyWarnings.log(environment, properties);
         MachineProperty.check(properties, environment);
-        boolean pages = environment.getProperty("kay.browser.enabled", Boolean.class, false);
+        boolean pages = Switches.isOn(environment, "kay.browser.enabled");
         return new ActorSystemFactory(properties, types, pages, beanFactory, customizers);
     }
 

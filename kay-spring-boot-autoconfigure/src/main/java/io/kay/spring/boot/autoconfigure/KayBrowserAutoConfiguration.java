@@ -3,7 +3,6 @@ package io.kay.spring.boot.autoconfigure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -30,7 +29,7 @@ import io.kay.spring.boot.browser.ReactiveBrowserMapping;
  * {@code kay.browser.enabled} is true.
  */
 @AutoConfiguration(after = {KayAutoConfiguration.class, KayClusterAutoConfiguration.class})
-@ConditionalOnBooleanProperty("kay.browser.enabled")
+@ConditionalOnSwitch("kay.browser.enabled")
 public final class KayBrowserAutoConfiguration {
 
     KayBrowserAutoConfiguration() {}

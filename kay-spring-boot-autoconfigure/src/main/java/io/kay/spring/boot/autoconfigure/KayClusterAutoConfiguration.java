@@ -5,7 +5,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -29,7 +28,7 @@ import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
  * own domain. Nothing of it exists unless {@code kay.cluster.enabled} is true.
  */
 @AutoConfiguration(before = KayAutoConfiguration.class)
-@ConditionalOnBooleanProperty("kay.cluster.enabled")
+@ConditionalOnSwitch("kay.cluster.enabled")
 public final class KayClusterAutoConfiguration {
 
     KayClusterAutoConfiguration() {}

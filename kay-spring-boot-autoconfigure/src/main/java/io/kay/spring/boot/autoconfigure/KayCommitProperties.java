@@ -56,7 +56,7 @@ record KayCommitProperties(@DefaultValue("always") CommitSync sync, @DefaultValu
     }
 
     private static boolean isPod(Environment environment, Binder binder) {
-        return "true".equalsIgnoreCase(environment.getProperty("kay.cluster.enabled"))
+        return Switches.isOn(environment, "kay.cluster.enabled")
                 && !binder.bind("kay.cluster.domains", String.class).orElseGet(() -> "").isBlank();
     }
 

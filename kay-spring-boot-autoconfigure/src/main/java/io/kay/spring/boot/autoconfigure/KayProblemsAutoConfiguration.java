@@ -4,7 +4,6 @@ import java.util.List;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -34,7 +33,7 @@ import io.kay.web.WebMvcProblemResolver;
 @AutoConfiguration
 @ConditionalOnClass(ProblemDetail.class)
 @ConditionalOnWebApplication
-@ConditionalOnBooleanProperty(name = "kay.problem-details.enabled", matchIfMissing = true)
+@ConditionalOnSwitch("kay.problem-details.enabled")
 public final class KayProblemsAutoConfiguration {
 
     /** Just before Spring Boot's advice, which also handles these exceptions but omits the reason. */

@@ -10,7 +10,6 @@ import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -19,7 +18,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /** Auto-configuration that lets traces and the MDC travel with messages, if {@code kay.tracing.enabled} is true. */
 @AutoConfiguration
-@ConditionalOnBooleanProperty(KayTracingAutoConfiguration.ENABLED)
+@ConditionalOnSwitch(KayTracingAutoConfiguration.ENABLED)
 public final class KayTracingAutoConfiguration {
 
     static final String ENABLED = "kay.tracing.enabled";

@@ -26,7 +26,7 @@ final class StateReset {
 
     static void requireDirectory(Environment environment) {
         if (isOn(environment) && (environment.getProperty("kay.store.type", "").strip().equalsIgnoreCase("jdbc")
-                || environment.getProperty("kay.cluster.enabled", Boolean.class, false))) {
+                || Switches.isOn(environment, "kay.cluster.enabled"))) {
             throw new InvalidConfigurationPropertyValueException(NAME, true,
                     "It is only for one process with a directory, as in kay.storage=file:data. Remove it.");
         }

@@ -1,8 +1,8 @@
 package io.kay.spring.boot.autoconfigure;
 
-import java.lang.IllegalArgumentException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -15,7 +15,8 @@ import org.springframework.core.env.PropertySource;
 /** Turns {@code kay.storage} into the defaults of the properties that a service needs. Any of them that is set itself wins. */
 final class StorageDefaults implements EnvironmentPostProcessor {
 
-    private static final String NAME = "kay.storage";
+    static final String NAME = "kay.storage";
+
     private static final String FILE = "file:";
 
     @Override
@@ -27,23 +28,35 @@ final class StorageDefaults implements EnvironmentPostProcessor {
     }
 
     private static Map<String, Object> defaults(Environment environment) {
-        String storage = environment.getProperty(NAME, "memory").strip();
-        if (storage.equalsIgnoreCase("memory")) {
-            return Map.of();
-        }
         Map<String, Object> defaults =
                 new HashMap<>(Map.of("kay.commits.enabled", "true", "kay.failures.policy", "undo"));
-        if (storage.equalsIgnoreCase("jdbc")) {
+        if (GivenSettings.text(environment, NAME).equalsIgnoreCase("jdbc")) {
             defaults.put("kay.store.type", "jdbc");
-        } else if (storage.startsWith(FILE) && storage.length() > FILE.length()) {
-            defaults.put("kay.snapshot.directory", storage.substring(FILE.length()).strip());
+        } else if (!directory(environment).isEmpty()) {
+            defaults.put("kay.snapshot.directory", directory(environment));
         } else {
-            // A URL may contain a password.
-            throw new IllegalArgumentException(NAME + " is \"" + storage.replaceFirst("(?s)^(jdbc:|\\w+://).*", "$1…")
-                    + "\"; use file: and a directory, as in file:data, or jdbc for the"
-                    + " database of spring.datasource.url, or memory");
+            return Map.of();
         }
         return defaults;
+    }
+
+    /** What follows {@code file:}, or an empty text. */
+    static String directory(Environment environment) {
+        String storage = GivenSettings.text(environment, NAME);
+        return storage.startsWith(FILE) ? storage.substring(FILE.length()).strip() : "";
+    }
+
+    /** What is wrong with the value, if anything. */
+    static Optional<String> mistake(GivenSettings settings) {
+        String storage = settings.text(NAME);
+        if ((storage.isEmpty() && !settings.isEmpty(NAME)) || settings.choosesMemory()
+                || !defaults(settings.environment()).isEmpty()) {
+            return Optional.empty();
+        }
+        // A URL may contain a password.
+        return Optional.of(settings.placed(NAME) + " is \"" + storage.replaceFirst("(?s)^(jdbc:|\\w+://).*", "$1…")
+                + "\". Use file: and a directory, as in file:data, or jdbc for the database of spring.datasource.url,"
+                + " or memory");
     }
 
     /** Refuses a value that came too late to take effect, as the application would store nothing, or store it elsewhere. */

@@ -55,7 +55,7 @@ final class StoreOpening {
                 .findFirst()
                 .orElse(properties.name());
         boolean readsOnly = wanted.exportTo() != null || properties.snapshot().dryRun();
-        boolean cluster = "true".equalsIgnoreCase(environment.getProperty("kay.cluster.enabled"));
+        boolean cluster = Switches.isOn(environment, "kay.cluster.enabled");
         return new JdbcStoreSettings(application, StringUtils.hasText(jdbc.schema()) ? jdbc.schema() : null,
                 jdbc.initializeSchema() && !readsOnly, wanted.cache(),
                 cluster ? environment.getProperty("kay.cluster.domains", Integer.class, 0) : 0, jdbc.timeout());

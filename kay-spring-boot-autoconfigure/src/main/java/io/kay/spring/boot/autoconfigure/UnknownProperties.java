@@ -1,149 +1,158 @@
 package io.kay.spring.boot.autoconfigure;
 
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 /**
- * Finds unknown properties with kay's prefix, which are most likely misspelt. An environment variable counts only if it
- * resembles a property, as other programs may set some with the same prefix.
+ * Finds the names that look like settings of kay, but that nothing reads. An environment variable counts only if it is
+ * near a known name, as other programs may set some with the same prefix.
  */
 final class UnknownProperties {
 
-    private static final int ALIKE = 4;
     /** What Kubernetes sets for a service, which may well be named kay-cluster. */
-    private static final Pattern SERVICE_LINK =
-            Pattern.compile("_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP|SCTP)|_PORT=(tcp|udp|sctp)://");
+    private static final Pattern SERVICE_LINK = Pattern.compile("_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP|SCTP)");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)[:}]");
+    private static final String TEST_GROUP = "kay.test";
+    /** Services that share their settings need not all have the same modules. */
+    private static final Map<String, String> MODULES = Map.of("kay.events", "kay-events", "kay.bookings",
+            "kay-bookings", "kay.import", "kay-import", TEST_GROUP, "kay-spring-boot-starter-test",
+            "management.endpoint.kay.import", "kay-import", "management.endpoint.kay.corrections", "kay-import",
+            "management.endpoint.kayevents", "kay-events", "management.endpoint.kaybookings", "kay-bookings",
+            "management.endpoint.kayui", "kay-spring-boot-inspector");
 
-    private final Iterable<ConfigurationPropertySource> sources;
-    private final List<DeclaredProperty> declared;
-    private final SortedMap<String, String> warnings = new TreeMap<>();
+    private final GivenSettings settings;
+    private final SettingsCheck check;
+    private final Map<String, String> byLetters = new HashMap<>();
+    private final Set<String> reported = new HashSet<>();
 
-    private UnknownProperties(Environment environment, List<DeclaredProperty> declared) {
-        this.sources = ConfigurationPropertySources.get(environment);
-        this.declared = declared;
+    UnknownProperties(GivenSettings settings, SettingsCheck check) {
+        this.settings = settings;
+        this.check = check;
+        names().forEach(name -> byLetters.put(NameLikeness.letters(name), name));
     }
 
-    /** A warning for each. */
-    static List<String> find(Environment environment, List<DeclaredProperty> declared) {
-        return declared.isEmpty() ? List.of() : new UnknownProperties(environment, declared).find();
+    void find() {
+        // Build tools hand their own system properties, such as kay.version, on to the tests.
+        sources().filter(
+                source -> !settings.inTest() || !is(source, StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME))
+                .forEach(source -> source.forEach(name -> check(source, name)));
     }
 
-    private List<String> find() {
-        for (ConfigurationPropertySource source : sources) {
-            if (source instanceof IterableConfigurationPropertySource iterable) {
-                for (ConfigurationPropertyName name : iterable.filter(DeclaredProperty::isKays)) {
-                    if (isEnvironment(source)) {
-                        checkVariable(name, source.getConfigurationProperty(name));
-                    } else if (declared.stream().noneMatch(one -> covers(one, one.name(), name))) {
-                        report(name.toString(), nearest(name.toString()),
-                                origin(source.getConfigurationProperty(name)));
-                    }
-                }
+    private void check(IterableConfigurationPropertySource source, ConfigurationPropertyName name) {
+        boolean variable = is(source, StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+        boolean kays = DeclaredProperty.isKays(name);
+        Optional<String> meant = kays ? Optional.empty() : misplaced(name);
+        if (kays ? isKnown(name, variable) : meant.isEmpty()) {
+            return;
+        }
+        ConfigurationProperty property = source.getConfigurationProperty(name);
+        String text = name.toString().replaceFirst("(\\[\\d+])+$", "");
+        if (property == null || isHarmless(text, property, variable) || fillsAPlaceholder(name)
+                || !reported.add(text)) {
+            return;
+        }
+        String shown = variable ? variable(text) + " (environment variable)" : text + GivenSettings.origin(property);
+        Optional<String> missing = groupOfMissingModule(name);
+        if (missing.isPresent()) {
+            if (!missing.get().equals(TEST_GROUP)) {
+                check.advise(shown + " has no effect without the dependency io.kay:" + MODULES.get(missing.get()));
             }
+            return;
         }
-        return List.copyOf(warnings.values());
-    }
-
-    private void checkVariable(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
-        String variable = variable(name.toString());
-        // Spring takes a variable in which all hyphens are left out, or all are underscores.
-        boolean known = declared.stream()
-                .anyMatch(one -> covers(one, one.name(), name) || covers(one, one.name().replace('-', '.'), name));
-        if (!known && property != null && beginsLikeAProperty(variable)
-                && !SERVICE_LINK.matcher(variable + "=" + property.getValue()).find()
-                && !fillsAPlaceholder(sources, variable)) {
-            report(variable, nearest(name.toString()).map(UnknownProperties::variable), " (environment variable)");
+        String nearest = meant.orElseGet(() -> nearest(name, text));
+        String problem = shown + " is not a property of kay. The nearest known name is "
+                + (variable ? variable(nearest) : nearest);
+        if (!variable || !text.startsWith("kay.") || NameLikeness.isNear(text, nearest)) {
+            check.refuse(problem);
+        } else {
+            check.advise(problem);
         }
     }
 
-    private void report(String name, Optional<String> meant, String origin) {
-        warnings.putIfAbsent(name, name + " is not a property of kay and has no effect"
-                + meant.map(one -> "; did you mean " + one + "?").orElse("; remove it") + origin);
+    private boolean isKnown(ConfigurationPropertyName name, boolean variable) {
+        return settings.declared().stream().anyMatch(property -> property.covers(name, variable));
     }
 
-    private static boolean covers(DeclaredProperty property, String spelling, ConfigurationPropertyName name) {
-        ConfigurationPropertyName known = ConfigurationPropertyName.of(spelling);
-        return known.equals(name) || (property.hasElements() && known.isAncestorOf(name));
+    /** The unset property that has a wrong separator or parent here, as a slip of indentation gives spring.kay.storage. */
+    private Optional<String> misplaced(ConfigurationPropertyName name) {
+        String letters = NameLikeness.letters(name.toString())
+                .replaceFirst("^spring", "")
+                .replaceFirst("^managementendpoints", "managementendpoint")
+                .replaceFirst("(?<=\\D)\\d+$", "");
+        return Optional.ofNullable(byLetters.get(letters)).filter(meant -> settings.setIn(meant).isEmpty());
+    }
+
+    private boolean isHarmless(String name, ConfigurationProperty property, boolean variable) {
+        String value = String.valueOf(property.getValue());
+        if (value.isBlank() && names().anyMatch(known -> known.startsWith(name + "."))) {
+            return true; // a group in YAML whose lines are all comments
+        }
+        return variable && (GivenSettings.isLink(value) || SERVICE_LINK.matcher(variable(name)).find()
+                || (name.startsWith("kay.") && names().noneMatch(known -> NameLikeness.beginsAlike(name, known))));
+    }
+
+    private Optional<String> groupOfMissingModule(ConfigurationPropertyName name) {
+        return MODULES.keySet()
+                .stream()
+                .filter(group -> ConfigurationPropertyName.of(group).isAncestorOf(name)
+                        && names().noneMatch(known -> known.startsWith(group + ".")))
+                .findFirst();
+    }
+
+    /** Its own value does not count, or {@code kay.storge: ${KAY_STORGE}} would pass. */
+    private boolean fillsAPlaceholder(ConfigurationPropertyName name) {
+        String letters = NameLikeness.letters(name.toString());
+        return sources()
+                .flatMap(source -> source.stream()
+                        .filter(other -> !other.equals(name))
+                        .flatMap(other -> Stream.ofNullable(source.getConfigurationProperty(other))))
+                .flatMap(property -> PLACEHOLDER.matcher(String.valueOf(property.getValue())).results())
+                .anyMatch(placeholder -> NameLikeness.letters(placeholder.group(1)).equals(letters));
+    }
+
+    private String nearest(ConfigurationPropertyName name, String text) {
+        List<String> ofEntry = settings.declared().stream().flatMap(map -> map.namesOfEntry(name).stream()).toList();
+        String ending = text.substring(text.lastIndexOf('.'));
+        return (ofEntry.isEmpty() ? names() : ofEntry.stream())
+                .min(Comparator.comparing((String known) -> !known.equals(text + ".enabled"))
+                        .thenComparing(known -> !NameLikeness.isNear(text, known))
+                        .thenComparing(known -> !known.endsWith(ending))
+                        .thenComparingInt(known -> NameLikeness.distance(text, known)))
+                .orElseThrow();
+    }
+
+    private Stream<String> names() {
+        return settings.declared().stream().map(DeclaredProperty::name);
+    }
+
+    private Stream<IterableConfigurationPropertySource> sources() {
+        return StreamSupport.stream(ConfigurationPropertySources.get(settings.environment()).spliterator(), false)
+                .filter(IterableConfigurationPropertySource.class::isInstance)
+                .map(IterableConfigurationPropertySource.class::cast);
+    }
+
+    private static boolean is(IterableConfigurationPropertySource source, String kind) {
+        return source.getUnderlyingSource() instanceof PropertySource<?> underlying
+                && underlying.getName().contains(kind);
     }
 
     private static String variable(String name) {
         return name.replace("]", "").replaceAll("[.\\[-]", "_").toUpperCase(Locale.ROOT);
-    }
-
-    private boolean beginsLikeAProperty(String variable) {
-        String word = secondWord(variable);
-        return declared.stream()
-                .flatMap(one -> Stream.of(one.name(), one.name().replace("-", "")))
-                .anyMatch(one -> distance(word, secondWord(variable(one))) <= word.length() / 3);
-    }
-
-    private static String secondWord(String variable) {
-        return variable.split("_", -1)[1];
-    }
-
-    static boolean fillsAPlaceholder(Iterable<ConfigurationPropertySource> sources, String variable) {
-        Pattern placeholder = Pattern.compile("\\$\\{" + Pattern.quote(variable) + "[:}]");
-        for (ConfigurationPropertySource source : sources) {
-            if (source.getUnderlyingSource() instanceof EnumerablePropertySource<?> values) {
-                for (String name : values.getPropertyNames()) {
-                    if (values.getProperty(name) instanceof CharSequence text && placeholder.matcher(text).find()) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
-    }
-
-    private static boolean isEnvironment(ConfigurationPropertySource source) {
-        return source.getUnderlyingSource() instanceof PropertySource<?> underlying
-                && underlying.getName().contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
-    }
-
-    private static String origin(@Nullable ConfigurationProperty property) {
-        return property == null || property.getOrigin() == null ? "" : " (" + property.getOrigin() + ")";
-    }
-
-    /** The property that a name abbreviates, extends or misspells. */
-    private Optional<String> nearest(String name) {
-        return declared.stream()
-                .map(DeclaredProperty::name)
-                .filter(one -> one.startsWith(name) || name.startsWith(one) || distance(name, one) < ALIKE)
-                .min(Comparator.comparingInt(one -> one.equals(name + ".enabled") ? 0 : distance(name, one)));
-    }
-
-    /** The Levenshtein distance between two texts. */
-    static int distance(String one, String other) {
-        int[] row = new int[other.length() + 1];
-        for (int j = 0; j < row.length; j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= one.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j < row.length; j++) {
-                int replaced = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
-            }
-        }
-        return row[other.length()];
     }
 }

@@ -7,24 +7,16 @@
  * supplies the constructor arguments of actor types when the workers start, so these arguments may themselves need the
  * {@code ActorSystem}. Instances are rows, not beans: an actor class is no component and has no scope.
  *
- * <h2>Warnings at the start</h2>
+ * <h2>Checks at the start</h2>
  *
  * <p>The start fails for a value out of range and for the name of an unknown actor type, and describes the property,
- * its value and the allowed values. It also fails if AOT processing, an excluded auto-configuration or a bean of the
- * application keeps a setting such as the store from taking effect. It only warns, and says what to write, for
- * these settings:
- * <ul>
- * <li>a duration or size without a unit, which means milliseconds or bytes; YAML reads {@code 1:30} as 90;
- * <li>an unresolved placeholder, and what only a shell would expand or strip, such as {@code ~/state},
- *     {@code $HOME/state}, quotes or a trailing space; all are taken literally;
- * <li>an empty directory name, which counts as not set;
- * <li>a misspelt property or environment variable, and a property that needs another one; these have no effect.
- * </ul>
+ * its value and the allowed values. It also fails for an unknown property, for a directory that only a shell would
+ * understand, and for a store, a cluster or roles that are configured but take no effect. {@code kay.storage=memory}
+ * and {@code enabled: false} say that a feature is off on purpose.
  *
- * <p>{@code enabled: false} switches a feature off without a warning about its other properties. A variable is not
- * reported if it fills a placeholder, describes a Kubernetes service, or begins like no property, as {@code KAY_HOME}
- * does. The start also warns if it finds no actor type, an empty snapshot directory outside a cluster, or a second
- * system of the same domain in the process.
+ * <p>It warns of a duration or size without a unit, which means milliseconds or bytes; YAML reads {@code 1:30} as 90.
+ * It also warns of a setting that is merely idle, and if it finds no actor type, an empty snapshot directory outside a
+ * cluster, or a second system of the same domain in the process.
  *
  * <h2>Closing</h2>
  *

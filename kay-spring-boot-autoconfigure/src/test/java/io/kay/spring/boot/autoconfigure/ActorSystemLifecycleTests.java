@@ -114,7 +114,7 @@ class ActorSystemLifecycleTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            snapshot.directory=                         | or a stop loses all state
+            snapshot.directory= storage=memory          | or a stop loses all state
             snapshot.interval=0                         | since the last snapshot, and none is taken periodically
             snapshot.interval=5m                        | since the last snapshot, and one is taken every 300 s
             journal.enabled=true                        | loses no acknowledged message from outside; handlers then

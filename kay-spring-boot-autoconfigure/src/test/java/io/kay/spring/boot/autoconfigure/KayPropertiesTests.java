@@ -117,7 +117,8 @@ class KayPropertiesTests {
             "journal.interval,1h", "journal.file-size,64KB", "journal.file-size,1GB"})
     @FromTier(Tier.CI)
     void takesTheWholeRange(String property, String value) {
-        runner.withPropertyValues("kay." + property + "=" + value).run(context -> assertThat(context).hasNotFailed());
+        runner.withPropertyValues("kay.storage=memory", "kay." + property + "=" + value)
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test
@@ -147,7 +148,7 @@ class KayPropertiesTests {
     void everyDurationHasARange(String property) {
         for (String value : List.of(Long.MAX_VALUE + "s", Long.MIN_VALUE + "s", "107000d")) {
             runner.withUserConfiguration(KayBrowserPropertiesTests.Bound.class)
-                    .withPropertyValues(property + "=" + value)
+                    .withPropertyValues("kay.storage=memory", property + "=" + value)
                     .run(context -> assertThat(context).getFailure()
                             .rootCause()
                             .hasMessageContaining(property.substring("kay.".length()))

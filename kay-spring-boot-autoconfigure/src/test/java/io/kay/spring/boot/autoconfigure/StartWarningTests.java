@@ -37,14 +37,6 @@ class StartWarningTests {
     }
 
     @Test
-    void anIntervalWithoutADirectory(CapturedOutput output) {
-        runner.withUserConfiguration(City.class)
-                .withPropertyValues("kay.snapshot.interval=1m")
-                .run(_ -> assertThat(warnings(output)).contains("kay.snapshot.interval is PT1M",
-                        "Set kay.snapshot.directory"));
-    }
-
-    @Test
     void anEmptyDirectory(CapturedOutput output, @TempDir Path directory) {
         ApplicationContextRunner kept = runner.withUserConfiguration(City.class)
                 .withPropertyValues("kay.snapshot.directory=" + directory);

@@ -5,7 +5,6 @@ import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.propagation.Propagator;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -14,6 +13,7 @@ import org.springframework.context.annotation.Configuration;
 
 import io.kay.events.runtime.Observer;
 import io.kay.events.runtime.OnCommits;
+import io.kay.spring.boot.autoconfigure.ConditionalOnSwitch;
 
 /** Observes calls if there is an {@link ObservationRegistry}, and stores traces if {@code kay.tracing.enabled} is true. */
 @AutoConfiguration
@@ -32,7 +32,7 @@ public final class KayEventsObservationAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(Tracer.class)
-    @ConditionalOnBooleanProperty("kay.tracing.enabled")
+    @ConditionalOnSwitch("kay.tracing.enabled")
     static class WithTracer {
 
         @Bean

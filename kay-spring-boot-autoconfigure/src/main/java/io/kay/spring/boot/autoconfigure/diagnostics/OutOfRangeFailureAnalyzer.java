@@ -12,6 +12,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.validation.FieldError;
 
+import io.kay.spring.boot.autoconfigure.SettingsCheck;
+
 /**
  * Explains properties of kay that are out of range, as Spring Boot does, but including the origin of nested properties.
  * Spring Boot knows that origin only if a Bean Validation provider did the validation.
@@ -44,7 +46,10 @@ final class OutOfRangeFailureAnalyzer extends AbstractFailureAnalyzer<BindValida
                 .map(FieldError.class::cast)
                 .map(error -> describe(prefix.append(error.getField()), error))
                 .collect(Collectors.joining("\n\n"));
-        return new FailureAnalysis("Properties of kay are out of range:\n\n" + properties,
+        String others = environment == null ? "" : SettingsCheck.describe(environment);
+        return new FailureAnalysis(
+                "Properties of kay are out of range:\n\n" + properties
+                        + (others.isEmpty() ? "" : "\n\nThese settings are wrong too:\n\n" + others),
                 "Update your application's configuration.", cause);
     }
 

@@ -8,6 +8,7 @@ import org.springframework.core.env.Environment;
 import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.SnapshotException;
+import io.kay.spring.boot.autoconfigure.Switches;
 import io.kay.storage.migration.AmbiguousUpgrade;
 
 /** Explains why a system cannot restore its state from disk, or cannot save it there. */
@@ -31,7 +32,7 @@ final class PersistenceFailureAnalyzer extends AbstractFailureAnalyzer<KayExcept
             return new FailureAnalysis(String.valueOf(upgrade.getMessage()), upgrade.remedy(), cause);
         }
         boolean inCluster =
-                environment != null && "true".equalsIgnoreCase(environment.getProperty("kay.cluster.enabled"));
+                environment != null && Switches.isOn(environment, "kay.cluster.enabled");
         if (environment != null && "jdbc".equalsIgnoreCase(environment.getProperty("kay.store.type"))) {
             if (inCluster) {
                 // On a new schema, this pod would serve an empty state beside the pods that still run.

@@ -3,7 +3,6 @@ package io.kay.spring.boot.autoconfigure.health;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -22,6 +21,7 @@ import org.springframework.core.env.Environment;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.inspect.Inspector;
 import io.kay.jdbc.JdbcStore;
+import io.kay.spring.boot.autoconfigure.ConditionalOnSwitch;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayProperties;
 import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
@@ -71,7 +71,7 @@ public final class KayHealthContributorAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBooleanProperty("kay.cluster.enabled")
+    @ConditionalOnSwitch("kay.cluster.enabled")
     @ConditionalOnEnabledHealthIndicator("kay-cluster")
     @ConditionalOnBean(ClusteredSystem.class)
     static class Clustered {

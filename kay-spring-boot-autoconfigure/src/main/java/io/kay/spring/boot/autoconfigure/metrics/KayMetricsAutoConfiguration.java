@@ -10,7 +10,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -25,6 +24,7 @@ import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
 import io.kay.jdbc.JdbcStore;
 import io.kay.remote.DomainStore;
+import io.kay.spring.boot.autoconfigure.ConditionalOnSwitch;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
@@ -106,7 +106,7 @@ public final class KayMetricsAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBooleanProperty("kay.cluster.enabled")
+    @ConditionalOnSwitch("kay.cluster.enabled")
     @ConditionalOnBean(ClusteredSystem.class)
     static class Clustered {
 
@@ -148,7 +148,7 @@ public final class KayMetricsAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBooleanProperty("kay.browser.enabled")
+    @ConditionalOnSwitch("kay.browser.enabled")
     @ConditionalOnBean(BrowserGateway.class)
     static class Browsers {
 

@@ -22,6 +22,7 @@ import org.springframework.util.FileSystemUtils;
 import io.kay.remote.DomainStore;
 import io.kay.simulation.SavedState;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.Switches;
 
 /**
  * Gives a test context an empty folder or schema in place of the application's, and removes it at the end. It runs when
@@ -139,6 +140,6 @@ final class TestState implements BeanFactoryPostProcessor {
     }
 
     private boolean isOn(String property) {
-        return text(property).equalsIgnoreCase("true");
+        return Switches.isOn(environment, property);
     }
 }

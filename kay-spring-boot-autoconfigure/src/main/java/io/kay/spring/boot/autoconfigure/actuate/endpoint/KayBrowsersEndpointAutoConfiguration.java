@@ -3,7 +3,6 @@ package io.kay.spring.boot.autoconfigure.actuate.endpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -11,12 +10,13 @@ import org.springframework.context.annotation.Bean;
 
 import io.kay.spring.boot.actuate.endpoint.KayBrowsersEndpoint;
 import io.kay.spring.boot.actuate.repair.WriteRoles;
+import io.kay.spring.boot.autoconfigure.ConditionalOnSwitch;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
 import io.kay.spring.boot.browser.BrowserGateway;
 
 /** Auto-configuration for {@link KayBrowsersEndpoint}. */
 @AutoConfiguration(after = KayBrowserAutoConfiguration.class)
-@ConditionalOnBooleanProperty("kay.browser.enabled")
+@ConditionalOnSwitch("kay.browser.enabled")
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnAvailableEndpoint(KayBrowsersEndpoint.class)
 @EnableConfigurationProperties(WriteRoles.class)

@@ -10,7 +10,6 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -31,6 +30,7 @@ import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
 import io.kay.spring.boot.actuate.endpoint.UnknownParameterAdvisor;
 import io.kay.spring.boot.actuate.repair.Timelines;
 import io.kay.spring.boot.actuate.repair.WriteRoles;
+import io.kay.spring.boot.autoconfigure.ConditionalOnSwitch;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayBrowserAutoConfiguration;
 import io.kay.spring.boot.browser.BrowserSessions;
@@ -103,7 +103,7 @@ public final class KayEndpointAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBooleanProperty("kay.browser.enabled")
+    @ConditionalOnSwitch("kay.browser.enabled")
     static class WithPages {
 
         @Bean
@@ -114,7 +114,7 @@ public final class KayEndpointAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
-    @ConditionalOnBooleanProperty("kay.cluster.enabled")
+    @ConditionalOnSwitch("kay.cluster.enabled")
     @ConditionalOnBean(ClusteredSystem.class)
     static class Clustered {
 

@@ -6,7 +6,9 @@ import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -24,8 +26,15 @@ final class MemoryLimit {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemoryLimit.class);
 
-    /** The limit is at least 1/8 of all memory, even if the heap may take everything. */
+    /** The limit is at least 1/8 of all memory, even if the heap may take everything. The start then warns. */
     private static final int LEAST_SHARE = 8;
+    /** The JVM's own default gives the heap 1/4 of all memory. A larger one should leave kay as much. */
+    private static final int FAIR_SHARE = 4;
+    private static final int MEGABYTE = 1 << 20;
+    /** No smaller heap is proposed. */
+    private static final int LEAST_HEAP_MEGABYTES = 48;
+    /** Each domain of a pod is a system, and all have the same heap. */
+    private static final AtomicBoolean WARNED = new AtomicBoolean();
     /** What the JVM takes besides heap, classes and compiled code: its compilers, threads and buffers. Measured. */
     private static final long JVM_BYTES = 112 << 20;
     /** Means that no limit is set for a system: it is then {@link #ofProcess}. */
@@ -82,20 +91,43 @@ final class MemoryLimit {
         return wanted == NO_TOTAL ? available / DEFAULT_PART : wanted;
     }
 
-    /** Refuses a limit under which no message can be sent, and warns of one that protects from nothing. */
+    /** Refuses a limit under which no message can be sent, and warns if the heap leaves too little room. */
     static void requireUsable(long limit) {
-        if (limit == OF_PROCESS) {
-            if (OfMachine.BYTES == Long.MAX_VALUE) {
-                LOG.warn("The memory of this machine is unknown, so kay takes any amount. Set kay.memory-limit, or add"
-                        + " the module jdk.management to the runtime");
-            }
-        } else if (limit < ChunkStorage.MIN_LIMIT) {
+        if (limit != OF_PROCESS && limit < ChunkStorage.MIN_LIMIT) {
             throw new IllegalArgumentException("kay.memory-limit (builder: memoryLimit) is " + limit + " bytes, but the"
                     + " first message needs " + ChunkStorage.MIN_LIMIT + "; set more, such as 64MB");
-        } else if (limit > OfMachine.BYTES) {
-            LOG.warn("kay.memory-limit is {} bytes, but the machine or container has only {}: the process may be killed"
-                    + " before it reaches the limit. Set a lower one, or none", limit, OfMachine.BYTES);
         }
+        shortage(limit, OfMachine.BYTES, Runtime.getRuntime().maxMemory(), ofJvm())
+                .filter(_ -> limit != OF_PROCESS || !WARNED.getAndSet(true))
+                .ifPresent(LOG::warn);
+    }
+
+    /**
+     * What to tell the operator if heap and limit do not fit into all memory, or if the heap starves the state.
+     *
+     * @param jvm what the JVM takes besides the heap
+     */
+    static Optional<String> shortage(long limit, long all, long heap, long jvm) {
+        if (all == Long.MAX_VALUE) {
+            return limit != OF_PROCESS ? Optional.empty()
+                    : Optional.of("The memory of this machine is unknown, so kay takes any amount. Set kay.memory-limit,"
+                            + " or add the module jdk.management to the runtime");
+        }
+        long room = all - heap - jvm;
+        long planned = limit == OF_PROCESS ? Math.max(all / LEAST_SHARE, room) : limit;
+        // Half of the rest is the most, as the JVM's share grows while the program loads classes.
+        long spare = all - jvm - (limit == OF_PROCESS ? 0 : limit);
+        long better = Math.min(all / FAIR_SHARE, spare / 2) / MEGABYTE;
+        boolean starved = limit == OF_PROCESS && room < all / FAIR_SHARE && heap > all / 2;
+        if (planned <= room && !starved) {
+            return Optional.empty();
+        }
+        String text = "kay keeps its state outside the heap, and may take " + planned / MEGABYTE + " MB. Of the "
+                + all / MEGABYTE + " MB of this machine or container, the heap may take " + heap / MEGABYTE
+                + " MB, and the JVM needs about " + jvm / MEGABYTE + " MB. "
+                + (planned > room ? "That is too much, so the process may be killed before it reaches its limits. " : "");
+        return Optional.of(text + (better >= LEAST_HEAP_MEGABYTES ? "Start with -Xmx" + better + "m" : "Add memory")
+                + ", or set a kay.memory-limit that fits");
     }
 
     /** The bytes that a system may take now. */
@@ -113,9 +145,12 @@ final class MemoryLimit {
 
     /** Off-heap bytes that are left for a system now. Shrinks as the program loads classes. */
     static long ofProcess() {
-        long classesAndCode = HAS_MANAGEMENT ? Management.classesAndCode() : CODE_BYTES;
         long all = OfMachine.BYTES;
-        return Math.max(all / LEAST_SHARE, all - Runtime.getRuntime().maxMemory() - classesAndCode - JVM_BYTES);
+        return Math.max(all / LEAST_SHARE, all - Runtime.getRuntime().maxMemory() - ofJvm());
+    }
+
+    private static long ofJvm() {
+        return (HAS_MANAGEMENT ? Management.classesAndCode() : CODE_BYTES) + JVM_BYTES;
     }
 
     /** Memory of the machine, or of the container if the process runs in one with a limit. */

@@ -2,9 +2,6 @@ package io.kay.dispatch;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-
-import org.slf4j.LoggerFactory;
 
 import io.kay.message.CompiledAgainst;
 import io.kay.message.MessageCodec;
@@ -54,9 +51,7 @@ final class DefinitionCheck {
             ClassDescription description) {
         if (expected.role() == CompiledAgainst.Role.VALUE) {
             List<String> parts = description.parts(loaded);
-            if (expected.byName() && Set.copyOf(parts).equals(Set.of(expected.parts()))) {
-                warnIfReordered(loaded, parts.equals(List.of(expected.parts())));
-            } else if (!parts.equals(List.of(expected.parts()))) {
+            if (!parts.equals(List.of(expected.parts()))) {
                 throw StaleDefinitionException.differs(origin, loaded, List.of(expected.parts()), parts);
             }
         }
@@ -90,17 +85,6 @@ final class DefinitionCheck {
                 SchemaCheck.requireMessage(codec);
             }
             mark.fits = true;
-        }
-    }
-
-    private static void warnIfReordered(Class<?> enumeration, boolean same) {
-        Mark warned = CHECKED.get(enumeration);
-        if (!same && !warned.fits) {
-            warned.fits = true;
-            LoggerFactory.getLogger(ActorTypeDefinition.class)
-                    .warn("The constants of {} were reordered after kay's code was generated. Values"
-                            + " keep their names, but queries sort by the old order, and a new field begins as the old first constant. Compile"
-                            + " the actor types again; in Gradle, with --rerun-tasks", enumeration.getName());
         }
     }
 }

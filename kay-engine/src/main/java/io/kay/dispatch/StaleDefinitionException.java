@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  * compared, but not handlers and annotations. Java actors in a browser's page are not checked there, so build the page
  * together with the server.
  *
- * <p>Reordered constants of an enum only bring a warning: values keep their names, but queries sort by the old order. A
- * library of messages that is built with {@code kay-processor} brings its own generated code, so its messages may gain
- * components without a new build of your actor types.
+ * <p>A library of messages that is built with {@code kay-processor} brings its own generated code, so its messages may
+ * gain components without a new build of your actor types.
  */
 public final class StaleDefinitionException extends IllegalStateException {
 

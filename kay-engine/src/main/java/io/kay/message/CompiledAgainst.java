@@ -49,8 +49,5 @@ public @interface CompiledAgainst {
 
         /** {@return the declarations that count for the role, sorted} */
         String[] declarations() default {};
-
-        /** Whether the parts are the constants of an enum, which the code finds by their names. */
-        boolean byName() default false;
     }
 }

@@ -1,6 +1,7 @@
 package io.kay.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.dispatch.StaleDefinitionException;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -23,9 +25,9 @@ class ReorderedEnumTest {
     @TempDir private Path folder;
 
     @Test
-    void valuesKeepTheirNames() throws Exception {
+    void theStartIsRefusedUntilTheActorIsCompiledAgain() throws Exception {
         compile("Status", "public enum Status { OPEN, PAID, SHIPPED }");
-        compile("Order",
+        String order =
                 """
                         @ActorType
                         public class Order {
@@ -47,12 +49,21 @@ class ReorderedEnumTest {
                                 }
                             }
                         }
-                        """);
+                        """;
+        compile("Order", order);
         compile("Status", "public enum Status { SHIPPED, OPEN, PAID }");
 
+        assertThatThrownBy(this::run).rootCause()
+                .isInstanceOf(StaleDefinitionException.class)
+                .hasMessageContainingAll("OPEN, PAID, SHIPPED", "SHIPPED, OPEN, PAID", "Compile app.Order again");
+
+        compile("Order", order);
+        assertThat(run()).isEqualTo("PAID [OPEN, PAID, [SHIPPED]]");
+    }
+
+    private Object run() throws Exception {
         try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.resolve("classes").toUri().toURL()})) {
-            assertThat(loader.loadClass("app.Order").getMethod("run").invoke(null))
-                    .isEqualTo("PAID [OPEN, PAID, [SHIPPED]]");
+            return loader.loadClass("app.Order").getMethod("run").invoke(null);
         }
     }
 

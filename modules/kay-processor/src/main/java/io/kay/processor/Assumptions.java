@@ -132,9 +132,8 @@ final class Assumptions {
         ClassDescription description = new ClassDescription(mirrors, names);
         List<CodeBlock> types = new ArrayList<>();
         for (Use use : uses) {
-            types.add(CodeBlock.of("@$T(name = $S, role = $T.$L$L$L$L)", COMPILED_AGAINST.nestedClass("Type"),
+            types.add(CodeBlock.of("@$T(name = $S, role = $T.$L$L$L)", COMPILED_AGAINST.nestedClass("Type"),
                     names.get(types.size()), COMPILED_AGAINST.nestedClass("Role"), use.role,
-                    use.type.getKind() == ElementKind.ENUM ? ", byName = true" : "",
                     texts("parts", use.role == Role.VALUE ? description.parts(use.type) : List.of()),
                     texts("declarations", description.declarations(use.type, use.role))));
         }

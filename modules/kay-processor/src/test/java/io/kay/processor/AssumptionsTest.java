@@ -307,11 +307,9 @@ class AssumptionsTest {
     }
 
     @Test
-    void reorderedConstantsAreAcceptedUnlessOlderCodeWouldMixThemUp() throws Exception {
+    void reorderedConstantsAreRefused() throws Exception {
         Compiler.Outcome changed = changed("Status", "OPEN, PAID, SHIPPED", "SHIPPED, OPEN, PAID", false);
 
-        assertThat(start(changed, current)).isEqualTo(FITS);
-        assertThat(start(changed, released)).contains("does not fit the loaded class lib.");
-
+        assertThat(start(changed, current)).contains("does not fit the loaded class lib.");
     }
 }

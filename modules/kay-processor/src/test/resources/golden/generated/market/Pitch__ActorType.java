@@ -45,7 +45,7 @@ import org.jspecify.annotations.NullUnmarked;
         @CompiledAgainst.Type(name = "market.Pitch$Place", role = CompiledAgainst.Role.VALUE, parts = {
             "Pitch.Row row",
             "int number"}),
-        @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, byName = true, parts = {
+        @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, parts = {
             "SUNNY",
             "SHADY"}),
         @CompiledAgainst.Type(name = "market.Pitch$Rent", role = CompiledAgainst.Role.MESSAGE, declarations = {

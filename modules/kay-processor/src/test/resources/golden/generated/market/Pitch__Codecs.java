@@ -29,7 +29,7 @@ final class Pitch__Codecs {
             @CompiledAgainst.Type(name = "market.Pitch$Place", role = CompiledAgainst.Role.VALUE, parts = {
                 "Pitch.Row row",
                 "int number"}),
-            @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, byName = true, parts = {
+            @CompiledAgainst.Type(name = "market.Pitch$Row", role = CompiledAgainst.Role.VALUE, parts = {
                 "SUNNY",
                 "SHADY"})})
     static final class Rent__Codec extends MessageCodec<Pitch.Rent> {

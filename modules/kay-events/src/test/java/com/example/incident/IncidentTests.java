@@ -293,24 +293,18 @@ class IncidentTests {
     }
 
     @Test
-    void aUserWhoMayNotAlterTablesGoesOnUntilTheScriptIsRun(@TempDir Path folder) throws IOException {
+    void aUserWhoMayNotAlterTablesIsRefusedUntilTheScriptIsRun(@TempDir Path folder) throws IOException {
         String inSchema = "set local search_path = clerk;";
         String grant = "grant select, insert, update, delete on all tables in schema clerk to clerk";
         sql.execute("create user clerk password 'test'; create schema clerk; grant all on schema clerk to clerk;"
                 + "alter user clerk set search_path = clerk;" + inSchema + resource("stored/history-elm.sql") + grant);
-        assertThatThrownBy(() -> run(Shop.class, "clerk", folder.resolve("shop")))
-                .hasStackTraceContaining("would lose the arguments of [Purse");
+        assertThatThrownBy(() -> run(Bank.class, "clerk", folder.resolve("refused")))
+                .hasStackTraceContaining("can neither use nor create version 2");
 
+        sql.execute(inSchema + resource("io/kay/events/history-2.sql") + grant);
         try (ConfigurableApplicationContext bank = run(Bank.class, "clerk", folder.resolve("bank"))) {
-            Account ann = bank.getBean(ActorSystem.class).actors(Account.class).of("ann");
             History own = bank.getBean(History.class);
-            bank.publishEvent(new CorrectionBegins("correction:3", "", "why").calling("Account", "Book", List.of()));
-            ann.close();
-            assertThat(own.erase(Account.class, "ann")).isEqualTo(2);
-            assertThat(own.of(Account.class, "ann", 9)).isEmpty();
-
-            sql.execute(inSchema + resource("io/kay/events/history-2.sql") + grant);
-            ann.write("x");
+            bank.getBean(ActorSystem.class).actors(Account.class).of("ann").write("x");
             awaitWritten(bank);
             assertThat(own.calls(Long.MAX_VALUE, Account.class, "ann", 9)).hasSize(2)
                     .allMatch(call -> "1.4.0".equals(call.version()) && call.arguments() == null);

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 import io.kay.Actors;
@@ -13,15 +12,12 @@ import io.kay.KeyAddress;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.events.changes.ErasureTable.Subject;
 import io.kay.events.changes.ErasureTable.Tombstone;
-import io.kay.events.lane.Lanes;
 import io.kay.events.runtime.EventsRuntime;
 
 /** Erases the history of an instance, with the changes that have not reached the table yet. */
-record Eraser(HistoryTable table, EventsRuntime runtime, Supplier<Lanes> lanes) {
+record Eraser(HistoryTable table, EventsRuntime runtime) {
 
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration WRITER_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration POLL = Duration.ofMillis(20);
 
     /** Returns the number of deleted rows. The name of an id is known only once a row has it, so it is read late. */
     int erase(ActorTypeDefinition<?> type, Object instance, Supplier<Optional<String>> name) {
@@ -32,9 +28,6 @@ record Eraser(HistoryTable table, EventsRuntime runtime, Supplier<Lanes> lanes) 
             throw new IllegalStateException("The history of this " + type.name() + " was not erased, as a transaction"
                     + " with the isolation repeatable read or serializable does not see its newest rows. Use"
                     + " Isolation.READ_COMMITTED, or erase after that transaction");
-        }
-        if (!table.schema().isCurrent()) {
-            return eraseWithoutTombstone(type.name(), name);
         }
         boolean dead = isDead(type.type(), instance);
         Instant now = Instant.now();
@@ -59,29 +52,5 @@ record Eraser(HistoryTable table, EventsRuntime runtime, Supplier<Lanes> lanes) 
         } catch (RuntimeException _) {
             return false;
         }
-    }
-
-    /** Version 1 of the tables has no place for a tombstone, so the waiting changes must be written first. */
-    private int eraseWithoutTombstone(String type, Supplier<Optional<String>> name) {
-        Instant begun = Instant.now();
-        long deadline = System.nanoTime() + WRITER_TIMEOUT.toNanos();
-        while (hasChangesUpTo(begun)) {
-            if (!runtime.isRunning() || System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
-                throw new IllegalStateException("The history of this " + type + " was not erased, as changes wait for "
-                        + HistoryWriter.NAME + ". Try again later, or upgrade the tables. "
-                        + HistorySchema.HOW_TO_UPGRADE);
-            }
-            LockSupport.parkNanos(POLL.toNanos());
-        }
-        return name.get().map(known -> table.delete(type, known)).orElse(0);
-    }
-
-    private boolean hasChangesUpTo(Instant time) {
-        return lanes.get()
-                .backlogs()
-                .stream()
-                .filter(backlog -> backlog.name().equals(HistoryWriter.NAME))
-                .flatMap(backlog -> backlog.oldest().stream())
-                .anyMatch(oldest -> !oldest.isAfter(time));
     }
 }

@@ -27,7 +27,6 @@ final class HistoryExpiry implements SmartLifecycle {
     private final boolean writes;
     private final Instant started = Instant.now();
     private final long startedNanos = System.nanoTime();
-    private final List<String> withArguments;
     private final Map<String, Duration> keep = new TreeMap<>();
     /** Volatile: set by the threads that start and stop the application, read by its own. */
     private volatile @Nullable Thread thread;
@@ -35,7 +34,6 @@ final class HistoryExpiry implements SmartLifecycle {
     HistoryExpiry(HistoryTable table, List<Class<?>> types, Environment environment, boolean writes) {
         this.table = table;
         this.writes = writes;
-        this.withArguments = types.stream().filter(RecordedType::recordsArguments).map(Class::getSimpleName).toList();
         for (Class<?> type : types) {
             String time = environment.resolvePlaceholders(type.getAnnotation(KeepHistory.class).value());
             if (!time.matches("[1-9]\\d{0,4}[smhd]")) {
@@ -59,7 +57,7 @@ final class HistoryExpiry implements SmartLifecycle {
 
     @Override
     public void start() {
-        table.schema().prepare(withArguments);
+        table.schema().prepare();
         Thread purging = Thread.ofVirtual().name("kay-history").unstarted(this::run);
         thread = purging;
         purging.start();

@@ -5,10 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
-import java.util.List;
 import java.util.Objects;
 
-import org.apache.commons.logging.LogFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
@@ -16,20 +14,13 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.SingletonSupplier;
 
-import io.kay.events.history.KeepHistory;
 import io.kay.events.runtime.Postgres;
 import io.kay.events.runtime.SetupException;
 
-/**
- * Creates and upgrades the tables of the history. An application that may not alter the tables of version 1 goes on
- * with those, until somebody else runs the script. Any thread.
- */
+/** Creates and upgrades the tables of the history. A read-only start takes those of version 1 as they are. Any thread. */
 final class HistorySchema {
 
     private static final int VERSION = 2;
-
-    static final String HOW_TO_UPGRADE =
-            "Run " + script(VERSION) + " from the jar of kay-events, and grant the rights that it names.";
 
     /** It asks the catalog, as a statement that fails would end the caller's transaction. */
     private static final String MAY_USE_VERSION_2 = """
@@ -74,8 +65,8 @@ final class HistorySchema {
                 : canRead("kay_history_version");
     }
 
-    /** Refuses the start without tables, or if they have no column for the arguments that the named types record. */
-    void prepare(List<String> withArguments) {
+    /** Refuses the start unless the tables have the current version afterwards. */
+    void prepare() {
         String failure = "a right is missing";
         try {
             if (!hasFirstTables()) {
@@ -91,17 +82,12 @@ final class HistorySchema {
                     "Use PostgreSQL or H2. Run " + script(1) + " and " + script(VERSION)
                             + " from the jar of kay-events, and grant the rights that they name.");
         }
-        if (isCurrent()) {
-            return;
+        if (!isCurrent()) {
+            throw new SetupException(
+                    "kay can neither use nor create version " + VERSION + " of the history's tables (" + failure
+                            + "), so it would lose arguments, and History.erase could miss the latest changes.",
+                    "Run " + script(VERSION) + " from the jar of kay-events, and grant the rights that it names.");
         }
-        String problem = "kay can neither use nor create version " + VERSION + " of the history's tables (" + failure
-                + "), so ";
-        if (!withArguments.isEmpty()) {
-            throw new SetupException(problem + "it would lose the arguments of " + withArguments + ".", HOW_TO_UPGRADE);
-        }
-        LogFactory.getLog(KeepHistory.class)
-                .warn(problem + "rows lack the application's version, and History.erase can miss the latest changes. "
-                        + HOW_TO_UPGRADE);
     }
 
     private boolean hasFirstTables() {

@@ -19,7 +19,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 
 import io.kay.Actors;
-import io.kay.events.lane.Lanes;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.SetupException;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -52,8 +51,8 @@ public final class KayHistoryAutoConfiguration {
     }
 
     @Bean
-    StoredHistory kayHistory(HistoryTable table, EventsRuntime runtime, ObjectProvider<Lanes> lanes) {
-        return new StoredHistory(table, new Eraser(table, runtime, lanes::getObject));
+    StoredHistory kayHistory(HistoryTable table, EventsRuntime runtime) {
+        return new StoredHistory(table, new Eraser(table, runtime));
     }
 
     @Bean

@@ -114,7 +114,7 @@ public final class RecordedType implements CallRecorder {
         return type.isAnnotationPresent(KeepHistory.class);
     }
 
-    static boolean recordsArguments(Class<?> type) {
+    private static boolean recordsArguments(Class<?> type) {
         return type.isAnnotationPresent(KeepArguments.class);
     }
 

@@ -68,8 +68,7 @@ public interface History {
      * @param type an actor class with a history
      * @param instance a key or an id
      * @return how many rows were deleted
-     * @throws IllegalStateException with {@code kay.read-only}, in a transaction with a stricter isolation, or if the
-     *         tables still have version 1 and the waiting changes are not written within 30 seconds
+     * @throws IllegalStateException with {@code kay.read-only}, or in a transaction with a stricter isolation
      */
     int erase(Class<?> type, Object instance);
 }

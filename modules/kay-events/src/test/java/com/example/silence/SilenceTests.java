@@ -13,7 +13,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.context.event.EventListener;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -57,9 +56,6 @@ class SilenceTests {
     @AutoConfigurationPackage
     static class Application {
 
-        @EventListener
-        void bySpring(Rung rung) {}
-
         @Bean
         @Lazy
         Object concealed() {
@@ -78,13 +74,12 @@ class SilenceTests {
     }
 
     @Test
-    void eachListenerThatHearsNothingIsWarnedOf(@TempDir Path directory, CapturedOutput log) {
+    void aTestIsWarnedOfEachListenerThatHearsNothing(@TempDir Path directory, CapturedOutput log) {
         Apps.on(directory, "com.example.silence")
                 .withUserConfiguration(Application.class)
                 .run(context -> assertThat(context).hasNotFailed());
 
         assertThat(log).contains("Rung is published, but no listener takes it",
-                "Application.bySpring has Spring's annotation",
                 NoBean.class.getName(), Concealed.class.getName());
     }
 

@@ -39,11 +39,11 @@ public final class KayEventsAutoConfiguration {
     LateCustomizer kayEventRoutes(ObjectProvider<Destinations> destinations, EventsRuntime runtime,
             ConfigurableApplicationContext context) {
         // Each domain of a pod has a builder. A test slice leaves out beans on purpose.
-        AtomicBoolean warned = new AtomicBoolean(runtime.host().slice());
+        AtomicBoolean checked = new AtomicBoolean(runtime.host().slice());
         return builder -> {
             Routes routes = new Routes(builder.actorTypes(), destinations.orderedStream().toList(), runtime);
-            if (!warned.getAndSet(true)) {
-                new Unheard(context).warn(routes, builder.actorTypes());
+            if (!checked.getAndSet(true)) {
+                new Unheard(context).check(routes);
             }
             builder.events(routes);
         };

@@ -28,7 +28,7 @@ import io.kay.annotation.CheckReturnValue;
  * }</pre>
  *
  * <p>In a {@linkplain io.kay.transaction.Transactions transaction}, and in a handler with the policy undo, sends, spawns
- * and timers take effect with its commit, and not when their method returns. What cannot take part logs a warning.
+ * and timers take effect with its commit, and not when their method returns. What cannot take part throws.
  *
  * <p>Messages from outside are limited. While the recipient's inbox is full, the calling thread waits as long as
  * configured and then gets an {@link InboxFullException}. If it is interrupted while waiting, it gets a

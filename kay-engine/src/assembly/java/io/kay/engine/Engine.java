@@ -208,7 +208,7 @@ public class Engine
     // The handler or lambda of the calling thread
 
     /** The handler or lambda that the calling thread runs on this system, if it may be undone. */
-    private @Nullable OpenWork open() {
+    private @Nullable OpenWork own() {
         if (OpenTransaction.current() instanceof LambdaAttempt lambda) {
             return workOf(lambda);
         }
@@ -216,17 +216,24 @@ public class Engine
     }
 
     private @Nullable OpenWork workOf(LambdaAttempt lambda) {
-        if (lambda.belongsTo(parts.transactions().lambdas)) {
-            return lambda.work();
-        }
-        warnOfAnotherSystem();
-        return null;
+        return lambda.belongsTo(parts.transactions().lambdas) ? lambda.work() : null;
     }
 
-    private void warnOfAnotherSystem() {
-        parts.transactions().lambdas.warnings()
-                .warn("another system", () -> "The open transaction or handler belongs to another system than " + name()
-                        + ", where nothing is undone with it. Use that system afterwards, as in a task");
+    /** As {@link #own}, before something that may change an instance. In a cluster, a domain may be just leaving. */
+    private @Nullable OpenWork open() {
+        if (OpenTransaction.current() == null && !WorkerMarks.isInUndoableHandler()) {
+            return null;
+        }
+        OpenWork own = own();
+        if (own == null) {
+            String problem = "The open transaction or handler belongs to another system than " + name()
+                    + ", where nothing is undone with it. Use that system afterwards, as in a task";
+            if (parts.endpoint == null || OpenTransaction.current() != null) {
+                throw new IllegalStateException(problem);
+            }
+            parts.transactions().lambdas.warnings().warn("another system", () -> problem);
+        }
+        return own;
     }
 
     private @Nullable OpenWork undoableHandler() {
@@ -237,7 +244,6 @@ public class Engine
                         parts.transactions().lambdas.warnings());
             }
         }
-        warnOfAnotherSystem();
         return null;
     }
 
@@ -247,10 +253,18 @@ public class Engine
     }
 
     /** See {@link OpenWork#staysOutside}. */
-    final void staysOutside(String method, @Nullable Object to) {
+    private void staysOutside(String method) {
+        OpenWork own = own();
+        if (own != null) {
+            own.staysOutside(method);
+        }
+    }
+
+    /** See {@link OpenWork#refusal}. */
+    final void requireOutside(String method) {
         OpenWork open = open();
         if (open != null) {
-            open.staysOutside(method, to);
+            throw open.refusal(method);
         }
     }
 
@@ -259,8 +273,10 @@ public class Engine
     @Override
     public <A> void send(Id<A> to, Message<? super A> message) {
         OpenWork open = openFor(message);
-        if (open == null || !open.send(to, message)) {
+        if (open == null) {
             sendNow(to, message);
+        } else {
+            open.send(to, message);
         }
     }
 
@@ -344,8 +360,7 @@ public class Engine
     @Override
     public <A> Id<A> spawn(Spawning<A> spawning) {
         OpenWork open = openFor(spawning);
-        Id<A> joined = open == null ? null : open.spawn(spawning);
-        return joined != null ? joined : spawnNow(spawning);
+        return open == null ? spawnNow(spawning) : open.spawn(spawning);
     }
 
     <A> Id<A> spawnNow(Spawning<A> spawning) {
@@ -359,8 +374,7 @@ public class Engine
 
     private <A> CompletableFuture<Id<A>> spawnAndTell(Object birth, byte kind) {
         OpenWork open = openFor(birth);
-        CompletableFuture<Id<A>> joined = open == null ? null : open.spawn(birth, kind);
-        return joined != null ? joined : spawnAndTellNow(birth, kind);
+        return open == null ? spawnAndTellNow(birth, kind) : open.spawn(birth, kind);
     }
 
     <A> CompletableFuture<Id<A>> spawnAndTellNow(Object birth, byte kind) {
@@ -370,8 +384,10 @@ public class Engine
     @Override
     public <A> void send(KeyAddress<A> to, Message<? super A> message) {
         OpenWork open = openFor(message);
-        if (open == null || !open.send(to, message)) {
+        if (open == null) {
             sendNow(to, message);
+        } else {
+            open.send(to, message);
         }
     }
 
@@ -382,8 +398,10 @@ public class Engine
     @Override
     public <A> void send(KeyedSpawning<A> birth, Message<? super A> message) {
         OpenWork open = openFor(message);
-        if (open == null || !open.send(birth, message)) {
+        if (open == null) {
             sendNow(birth, message);
+        } else {
+            open.send(birth, message);
         }
     }
 
@@ -394,7 +412,7 @@ public class Engine
 
     @Override
     public <A> CompletableFuture<Optional<Id<A>>> find(KeyAddress<A> key) {
-        OpenWork open = open();
+        OpenWork open = own();
         if (open == null || !open.finds(key)) {
             return findNow(key);
         }
@@ -474,14 +492,14 @@ public class Engine
     @Internal
     @Override
     public <A, R> WatchedQuestion<R> watched(Id<A> to, Question<? super A, R> question) {
-        staysOutside("watchAnswers", to);
+        staysOutside("watchAnswers");
         return parts.rechecks.watched(to, limits.checked(question));
     }
 
     @Internal
     @Override
     public <A, R> WatchedQuestion<R> watched(KeyAddress<A> to, Question<? super A, R> question) {
-        staysOutside("watchAnswers", to);
+        staysOutside("watchAnswers");
         return parts.rechecks.watched(parts.registry.recipient(to), limits.checked(question));
     }
 
@@ -517,7 +535,7 @@ public class Engine
     public <A, R, X> CompletableFuture<X> collect(Id<A> to, Question<? super A, R> question,
             Collector<? super R, ?, X> collector) {
         OutsideCalls.note(question);
-        staysOutside("collect", to);
+        requireOutside("collect");
         return parts.asks.collect(to, limits.checked(question), collector);
     }
 
@@ -535,7 +553,7 @@ public class Engine
     public <A, R> CompletableFuture<AnswerPage<R>> askNext(Id<A> to, Question<? super A, R> question, long cursor,
             int limit) {
         OutsideCalls.note(question);
-        staysOutside("askNext or askEach", to);
+        requireOutside("askNext or askEach");
         return parts.asks.askNext(to, limits.checked(question), cursor, limit);
     }
 
@@ -597,7 +615,7 @@ public class Engine
     @Override
     @SuppressWarnings("unchecked") // the public signatures have checked the function
     public <V> Flow.Publisher<V> subscribe(Object to, Class<V> values, @Nullable Object first) {
-        staysOutside("subscribe", to);
+        staysOutside("subscribe");
         Question<?, ?> question = first instanceof Function<?, ?> call && !(first instanceof Question)
                 ? actors(parts.subscribers.typeOf(to).type()).question((Function<Object, ?>) call)
                 : (Question<?, ?>) first;
@@ -746,13 +764,13 @@ public class Engine
 
     @Override
     public CompletableFuture<Long> resume(Predicate<? super Panic> which, ResumeAction action) {
-        staysOutside("resume", null);
+        requireOutside("resume");
         return parts.resolver.resume(which, action);
     }
 
     @Override
     public CompletableFuture<Void> resume(long panic, ResumeAction action) {
-        staysOutside("resume", null);
+        requireOutside("resume");
         return parts.resolver.resume(panic, action);
     }
 
@@ -812,13 +830,13 @@ public class Engine
 
     @Override
     public CompletableFuture<Void> rollBackAndDrop(long panic) {
-        staysOutside("rollBackAndDrop", null);
+        requireOutside("rollBackAndDrop");
         return parts.resolver.rollBackAndDrop(panic);
     }
 
     @Override
     public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
-        staysOutside("rollBackAndDrop", null);
+        requireOutside("rollBackAndDrop");
         return parts.resolver.rollBackAndDrop(which);
     }
 
@@ -858,7 +876,7 @@ public class Engine
     public long stop(Duration drainTimeout) {
         if (OpenTransaction.current() instanceof LambdaAttempt lambda
                 && lambda.belongsTo(parts.transactions().lambdas)) {
-            lambda.work().staysOutside("stop", null);
+            lambda.work().staysOutside("stop");
         }
         return shutdown.stop(drainTimeout);
     }

@@ -322,7 +322,7 @@ public final class Front extends Engine {
 
     @Override
     public CompletableFuture<Long> resume(Predicate<? super Panic> which, ResumeAction action) {
-        staysOutside("resume", null);
+        requireOutside("resume");
         return running().stream()
                 .map(domain -> domain.parts().resolver.resume(which, action))
                 .reduce(CompletableFuture.completedFuture(0L), (sum, next) -> sum.thenCombine(next, Long::sum));
@@ -330,19 +330,19 @@ public final class Front extends Engine {
 
     @Override
     public CompletableFuture<Void> resume(long panic, ResumeAction action) {
-        staysOutside("resume", null);
+        requireOutside("resume");
         return withPanic(panic).parts().resolver.resume(panic, action);
     }
 
     @Override
     public CompletableFuture<Void> rollBackAndDrop(long panic) {
-        staysOutside("rollBackAndDrop", null);
+        requireOutside("rollBackAndDrop");
         return withPanic(panic).parts().resolver.rollBackAndDrop(panic);
     }
 
     @Override
     public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
-        staysOutside("rollBackAndDrop", null);
+        requireOutside("rollBackAndDrop");
         return running().stream()
                 .map(domain -> domain.parts().resolver.rollBackAndDrop(which))
                 .reduce(CompletableFuture.completedFuture(0L), (sum, next) -> sum.thenCombine(next, Long::sum));

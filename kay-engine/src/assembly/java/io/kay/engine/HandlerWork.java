@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import org.jspecify.annotations.Nullable;
-
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
@@ -26,52 +24,40 @@ import io.kay.world.TurnWorld;
  */
 record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits, PlaceWarnings warnings) implements OpenWork {
 
-    /** Null after a warning, if the handler may have no effects. */
-    private @Nullable World world(String what) {
-        if (root.calleeOnlyReads()) {
-            warn(what, "Its transaction only reads; use one that may change");
-            return null;
-        }
+    private World world() {
         return Objects.requireNonNullElse(root.callee(), root);
     }
 
     @Override
     @SuppressWarnings("unchecked") // the signatures of ActorSystem have matched the message with its recipient
-    public boolean send(Object to, Message<?> message) {
-        World world = world("A send");
-        if (world == null) {
-            return false;
-        }
+    public void send(Object to, Message<?> message) {
+        World world = world();
         Message<Object> checked = (Message<Object>) limits.checked(message);
         switch (to) {
             case KeyAddress<?> key -> world.send(key, checked);
             case KeyedSpawning<?> birth -> world.send(limits.checked(birth), checked);
             default -> world.send((Id<?>) to, checked);
         }
-        return true;
     }
 
     @Override
-    public <A> @Nullable Id<A> spawn(Spawning<A> birth) {
-        World world = world("A spawn");
-        return world == null ? null : world.spawn(limits.checked(birth));
+    public <A> Id<A> spawn(Spawning<A> birth) {
+        return world().spawn(limits.checked(birth));
     }
 
     @Override
-    public <A> @Nullable CompletableFuture<Id<A>> spawn(Object birth, byte kind) {
+    public <A> CompletableFuture<Id<A>> spawn(Object birth, byte kind) {
         if (root.callee() != null) {
-            warn(kind == Envelope.TRY_SPAWN ? "trySpawn" : "findOrSpawn",
+            throw refusal(kind == Envelope.TRY_SPAWN ? "trySpawn" : "findOrSpawn",
                     "A callee can keep no future; use world.call(birth) or spawn");
-            return null;
         }
         return root.spawnForBean(limits.checked(birth), kind, domain.results);
     }
 
     @Override
-    public <R> @Nullable CompletableFuture<R> ask(Object to, Question<?, R> question, Duration timeout) {
+    public <R> CompletableFuture<R> ask(Object to, Question<?, R> question, Duration timeout) {
         if (root.callee() != null) {
-            warn("ask", "A callee can keep no future; use world.of or world.send");
-            return null;
+            throw refusal("ask", "A callee can keep no future; use world.of or world.send");
         }
         return root.askForBean(to instanceof KeyedSpawning ? limits.checked(to) : to, limits.checked(question), timeout,
                 domain.results);
@@ -83,14 +69,19 @@ record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits, PlaceW
     }
 
     @Override
-    public void staysOutside(String method, @Nullable Object to) {
-        warn(method, to == null ? "Do it in world.offload or in a task" : "Use world.collect or world.send");
+    public void staysOutside(String method) {
+        warnings.warn(method, () -> method + " is no part of the transaction of the running handler, and happens in each"
+                + " run of that. Do it in world.offload or in a task");
     }
 
     @Override
-    public @Nullable TimerSetter timers() {
-        World world = world("A timer");
-        return world == null ? null : JoiningTimers.of(world);
+    public IllegalStateException refusal(String method) {
+        return refusal(method, "Use world.collect or world.send, or do it in world.offload or in a task");
+    }
+
+    @Override
+    public TimerSetter timers() {
+        return JoiningTimers.of(world());
     }
 
     @Override
@@ -98,9 +89,8 @@ record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits, PlaceW
         return domain.registry.domain();
     }
 
-    private void warn(String what, String wayOut) {
-        warnings.warn(what,
-                () -> what + " is no part of the transaction of the running handler. It takes effect in each"
-                        + " run of that, and is never undone. " + wayOut);
+    private static IllegalStateException refusal(String what, String wayOut) {
+        return new IllegalStateException(what + " cannot be part of the transaction of the running handler, so it would"
+                + " take effect in each run of that, and never be undone. " + wayOut);
     }
 }

@@ -18,7 +18,6 @@ public abstract class CallingWorld extends Caller implements World {
 
     private final CallChecks checks;
     private @Nullable CallingWorld callee;
-    private boolean calleeOnlyReads;
     /** Set while a method with {@link AnswersLater} runs. */
     @Nullable LateCall<?> lateCall;
 
@@ -27,18 +26,13 @@ public abstract class CallingWorld extends Caller implements World {
     }
 
     /** Tells the world of a worker that a callee runs with a world of its own, or with null that it has ended. */
-    public final void standIn(@Nullable CallingWorld ofCallee, boolean onlyReads) {
+    public final void standIn(@Nullable CallingWorld ofCallee) {
         callee = ofCallee;
-        calleeOnlyReads = onlyReads;
     }
 
     /** The world of the callee that this world's worker runs; null if it runs none. */
     public final @Nullable CallingWorld callee() {
         return callee;
-    }
-
-    public final boolean calleeOnlyReads() {
-        return calleeOnlyReads;
     }
 
     public final CallChecks checks() {

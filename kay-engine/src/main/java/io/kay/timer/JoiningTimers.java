@@ -2,7 +2,6 @@ package io.kay.timer;
 
 import java.util.AbstractList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -26,8 +25,7 @@ public final class JoiningTimers extends TimerSetter {
     /** A handler or lambda that may be undone. */
     public interface Work {
 
-        /** Null after a warning, if timers cannot join it. */
-        @Nullable
+        /** Throws if timers cannot join it. */
         TimerSetter timers();
 
         /** The domain that carries out its commands, of which the next is for a recipient. */
@@ -54,11 +52,11 @@ public final class JoiningTimers extends TimerSetter {
     @Override
     Timer set(TimerSpec spec) {
         Work work = open.get();
-        TimerSetter joined = work == null ? null : work.timers();
-        if (work == null || joined == null) {
+        if (work == null) {
             Timer set = outside.set(spec);
             return set instanceof NamedTimer named ? timer(named.name()) : set;
         }
+        TimerSetter joined = work.timers();
         int beside = outside instanceof FrontTimers front ? front.domainFor(spec) : -1;
         if (spec.name() != null || (joined instanceof HandlerTimers && beside < 0)) {
             return joined.set(spec);
@@ -77,7 +75,7 @@ public final class JoiningTimers extends TimerSetter {
     @Override
     void cancel(String name) {
         Work work = open.get();
-        Objects.requireNonNullElse(work == null ? null : work.timers(), outside).cancel(name);
+        (work == null ? outside : work.timers()).cancel(name);
     }
 
     @Override

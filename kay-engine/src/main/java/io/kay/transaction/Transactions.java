@@ -60,8 +60,8 @@ import io.kay.api.Internal;
  * <ul>
  * <li>A lambda's message arrives after all its calls. Across domains, what the thread sends next may overtake it.
  * <li>A lambda's spawn is a call, and a refused one gives {@code Id.none()}.
- * <li>If a lambda also uses {@code ActorSystem.ask}, its spawns and its sends to that recipient may leave early, with a
- *     warning. So does a spawn that cannot take part in a transaction.
+ * <li>A lambda's {@code ActorSystem.ask} is a call too, so its future is complete. It fails if the lambda has sent to
+ *     that recipient before.
  * <li>A future that the outermost handler gets from a bean is cancelled if the handler throws. If the handler runs
  *     again, the future from its earlier run never completes.
  * </ul>

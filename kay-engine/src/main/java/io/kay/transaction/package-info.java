@@ -11,19 +11,17 @@
  * <tr><th>by {@code Actors}, {@code ActorSystem} or the reactive system</th> <th>in a root handler</th> <th>in a
  *     callee</th> <th>in a lambda or method</th></tr>
  * <tr><td>{@code send}, {@code spawn}, timers</td> <td>joins</td> <td>joins</td> <td>joins</td></tr>
- * <tr><td>{@code trySpawn}, {@code findOrSpawn}</td> <td>joins</td> <td>warns</td> <td>joins</td></tr>
- * <tr><td>{@code ask}, {@code run}</td> <td>joins</td> <td>warns</td> <td>{@code Actors} refuses, the others
- *     warn</td></tr>
+ * <tr><td>{@code trySpawn}, {@code findOrSpawn}</td> <td>joins</td> <td>refuses</td> <td>joins</td></tr>
+ * <tr><td>{@code ask}, {@code run}</td> <td>joins</td> <td>refuses</td> <td>{@code Actors} refuses; by the others it is
+ *     a call</td></tr>
  * <tr><td>{@code of}, {@code existing}, {@code create}</td> <td>refuses</td> <td>refuses</td> <td>joins</td></tr>
- * <tr><td>{@code step}</td> <td>refuses</td> <td>refuses</td> <td>refuses</td></tr>
- * <tr><td>{@code collect} by id, {@code askNext}, {@code watchAnswers}, {@code subscribe}, {@code resume}</td>
- *     <td>warns</td>
- *     <td>warns</td> <td>warns</td></tr>
+ * <tr><td>{@code step}, {@code collect} by id, {@code askNext}, {@code resume}</td> <td>refuses</td> <td>refuses</td>
+ *     <td>refuses</td></tr>
+ * <tr><td>{@code watchAnswers}, {@code subscribe}</td> <td>warns</td> <td>warns</td> <td>warns</td></tr>
  * </table>
  *
- * <p>An operation that warns is outside the transaction: it happens at once, again in each run, and is never undone.
- * The same applies to sends in a read-only transaction, and to a lambda's sends beyond 16 MiB. In these two cases, a
- * lambda's {@code Actors.send} is refused.
+ * <p>An operation that warns is outside the transaction: it happens at once, and again in each run. Sends, spawns and
+ * timers are refused in a read-only transaction, beyond 16 MiB in a lambda, and by another system.
  *
  * <h2>What a callee may do</h2>
  *
@@ -48,7 +46,7 @@
  * <p>An essential question passes a lock if it changes nothing. So does a query that takes no locks.
  *
  * <p>The lambda of {@code Transactions} locks all that it has called until it ends. If it reaches such an instance in
- * any other way, as by {@code ActorSystem.ask} or from another thread, it waits for itself until the timeout. What it
+ * any other way, as from another thread, it waits for itself until the timeout. What it
  * reads is certain only once it has ended.
  *
  * <h2>How a call ends</h2>

@@ -161,7 +161,7 @@ public final class Callees {
         }
 
         Result succeed() {
-            ((CallingWorld) turn.world()).standIn(world, readOnly);
+            ((CallingWorld) turn.world()).standIn(world);
             enter();
             Outcome outcome = handle();
             frame.requireAllCalls();
@@ -333,7 +333,7 @@ public final class Callees {
 
         void rollBack() {
             world.end();
-            ((CallingWorld) turn.world()).standIn(null, false);
+            ((CallingWorld) turn.world()).standIn(null);
             restoreRow();
             turn.dispatcher().leave();
             if (target.born && row != InstanceStore.NONE) {

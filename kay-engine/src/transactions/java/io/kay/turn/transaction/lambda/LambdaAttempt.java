@@ -33,7 +33,6 @@ import io.kay.reply.Throttled;
 import io.kay.route.EncodedMessage;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
-import io.kay.timer.TimerSetter;
 import io.kay.turn.Suspended;
 import io.kay.turn.transaction.Attempt;
 import io.kay.turn.transaction.CallSource;
@@ -41,7 +40,6 @@ import io.kay.turn.transaction.DomainTransactions;
 import io.kay.turn.transaction.Invocation;
 import io.kay.turn.transaction.KeySource;
 import io.kay.turn.transaction.Outcome;
-import io.kay.turn.transaction.Progress;
 import io.kay.turn.transaction.Receipt;
 import io.kay.turn.transaction.Retries;
 import io.kay.turn.transaction.Setback;
@@ -86,9 +84,6 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
 
         /** Whether the next attempt that comes to its end is repeated all the same, for a test. */
         boolean forcesRepetition;
-
-        /** Why spawns do not join, with the way out; null while they do. */
-        @Nullable String whySpawnsLeave;
 
         /** How many coordinators could not send the letters, as they run another version. */
         int otherBuilds;
@@ -176,16 +171,16 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
     @Override
     public boolean cancelTimer(Object ofTimer, String name) {
         boolean own = registry.equals(ofTimer) || registry.fronts().contains(registry.domain());
-        TimerSetter timers = own ? sends().timers() : null;
-        if (timers != null) {
-            timers.timer(name).cancel();
+        if (own) {
+            sends().timers().timer(name).cancel();
         }
-        return timers != null;
+        return own;
     }
 
     @Override
     public void send(Object to, Message<?> message) {
-        sends().sendOrRefuse(to, message);
+        OutsideCalls.note(message);
+        sends().send(to, message);
     }
 
     private List<byte[]> letters() {
@@ -334,9 +329,6 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
         EncodedMessage asked = call.question();
         if (question != null && asked != null && UsedRequestIds.isIn(asked) && outcome.kind() == Outcome.Kind.ANSWER) {
             requestIds().note(call.to(), call.suffix(), asked, question);
-        }
-        if (sends != null && outcome.kind() == Outcome.Kind.ILLEGAL && outcome.text().equals(Progress.TOO_MANY)) {
-            sends.callsAreUsedUp();
         }
         if (outcome.kind() == Outcome.Kind.UNAVAILABLE) {
             throw new Throttled.Unavailable(outcome.text()).forAsker();

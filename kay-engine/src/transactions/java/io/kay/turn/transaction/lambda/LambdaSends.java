@@ -3,7 +3,6 @@ package io.kay.turn.transaction.lambda;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.KayException;
 import io.kay.KeyAddress;
 import io.kay.KeyTakenException;
 import io.kay.KeyedSpawning;
@@ -20,11 +20,7 @@ import io.kay.RefusedException;
 import io.kay.Spawning;
 import io.kay.door.Capability;
 import io.kay.door.Input;
-import io.kay.door.Policy;
-import io.kay.failure.HandlerFailedException;
 import io.kay.message.Envelope;
-import io.kay.plain.OpenTransaction;
-import io.kay.plain.OutsideCalls;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.RegisteredType;
@@ -32,18 +28,12 @@ import io.kay.route.Registry;
 import io.kay.timer.StagedTimers;
 import io.kay.timer.TimerSetter;
 import io.kay.turn.Bytes;
-import io.kay.turn.Suspended;
-import io.kay.turn.transaction.Progress;
-import io.kay.turn.transaction.Setback;
 import io.kay.turn.transaction.UsedRequestIds;
 
 /**
  * What one attempt of a lambda sends, spawns and sets by {@code ActorSystem} and {@code Actors}. Messages and timers are
  * written down as letters, which the coordinator installs with its decision. A spawn is a call, as it needs an id at once.
- *
- * <p>Programs of earlier releases may ask within the lambda for what they have sent. Such a message leaves early, with a
- * warning. A birth cannot leave its transaction. So before anything else leaves, an attempt that has spawned begins again,
- * and the next one spawns at once. The lambda's thread only.
+ * So is a question. The lambda's thread only.
  */
 final class LambdaSends implements OpenWork {
 
@@ -57,14 +47,11 @@ final class LambdaSends implements OpenWork {
     private final LambdaAttempt.Series series;
 
     private final List<Held> held = new ArrayList<>();
-
-    /** Whether a spawn or a find has taken a lock, for which a question from outside would wait. */
-    private boolean locks;
     private int counted;
     private long bytes;
 
-    /** One send, as letters and as it would leave early. */
-    private record Held(Recipient recipient, List<byte[]> letters, @Nullable Input birth, Input message) {}
+    /** One send that waits for the commit. */
+    private record Held(Recipient recipient, boolean withBirth) {}
 
     /** The suffix is empty unless a key names the recipient. */
     @SuppressWarnings("ArrayRecordComponent") // compared by mayBe
@@ -89,25 +76,8 @@ final class LambdaSends implements OpenWork {
     }
 
     @Override
-    public boolean send(Object to, Message<?> message) {
-        if (!joins("A send", obstacle())) {
-            return false;
-        }
-        held.add(write(to, message));
-        return true;
-    }
-
-    /** See {@link OpenTransaction#send}. */
-    void sendOrRefuse(Object to, Message<?> message) {
-        String obstacle = obstacle();
-        if (obstacle != null) {
-            throw new IllegalStateException("Actors.send cannot be part of the transaction, as " + obstacle);
-        }
-        OutsideCalls.note(message);
-        var _ = write(to, message);
-    }
-
-    private Held write(Object to, Message<?> message) {
+    public void send(Object to, Message<?> message) {
+        requireJoins("A send");
         KeyedRecipient key = keyOf(to);
         Recipient recipient = recipient(to);
         Input birth = to instanceof KeyedSpawning ? admit(Envelope.SPAWN, recipient.to, key, to) : null;
@@ -123,7 +93,7 @@ final class LambdaSends implements OpenWork {
             attempt.requestIds().note(recipient.to, recipient.suffix, sent, message);
         }
         letters.addAll(written);
-        return new Held(recipient, written, birth, input);
+        held.add(new Held(recipient, birth != null));
     }
 
     private Input admit(byte kind, long to, @Nullable KeyedRecipient key, Object message) {
@@ -146,7 +116,7 @@ final class LambdaSends implements OpenWork {
     }
 
     @Override
-    public <A> @Nullable Id<A> spawn(Spawning<A> birth) {
+    public <A> Id<A> spawn(Spawning<A> birth) {
         try {
             return call(birth);
         } catch (RefusedException _) {
@@ -155,10 +125,9 @@ final class LambdaSends implements OpenWork {
     }
 
     @Override
-    public <A> @Nullable CompletableFuture<Id<A>> spawn(Object birth, byte kind) {
+    public <A> CompletableFuture<Id<A>> spawn(Object birth, byte kind) {
         try {
-            Id<A> born = call(birth);
-            return born == null ? null : CompletableFuture.completedFuture(born);
+            return CompletableFuture.completedFuture(call(birth));
         } catch (KeyTakenException taken) {
             return kind == Envelope.FIND_OR_SPAWN ? CompletableFuture.completedFuture(new Id<>(taken.owner().bits()))
                     : CompletableFuture.failedFuture(taken);
@@ -167,29 +136,21 @@ final class LambdaSends implements OpenWork {
         }
     }
 
-    private <A> @Nullable Id<A> call(Object birth) {
-        if (!joins("A spawn", series.whySpawnsLeave == null ? obstacle() : series.whySpawnsLeave)) {
-            return null;
-        }
-        locks = true;
-        try {
-            return new Id<>(((Id<?>) Objects.requireNonNull(attempt.invoke(birth, null))).bits());
-        } catch (IllegalStateException | HandlerFailedException _) {
-            letSpawnsLeave(spawnedBy(birth).name() + " has failed as a callee. Give it the failure policy undo, and let"
-                    + " its birth use neither ask nor offload");
-            throw Suspended.SIGNAL;
-        }
+    private <A> Id<A> call(Object birth) {
+        requireJoins("A spawn");
+        return new Id<>(((Id<?>) Objects.requireNonNull(attempt.invoke(birth, null))).bits());
     }
 
-    /** The transaction may make no further call. */
-    void callsAreUsedUp() {
-        letSpawnsLeave("that makes at most " + Progress.MAX_CALLS + " calls and spawns. Split the transaction");
-    }
-
+    /** A call that breaks a rule of transactions throws at once, as its future might be ignored. */
     @Override
-    public <R> @Nullable CompletableFuture<R> ask(Object to, Question<?, R> question, Duration timeout) {
-        staysOutside("ask", to);
-        return null;
+    @SuppressWarnings({"unchecked", "NullAway"}) // the question declares its answer, which is null only for Void
+    public <R> CompletableFuture<R> ask(Object to, Question<?, R> question, Duration timeout) {
+        requireNoneHeld("ask", recipient(to), false);
+        try {
+            return CompletableFuture.completedFuture((R) attempt.invoke(to, question));
+        } catch (KayException failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
     }
 
     @Override
@@ -197,59 +158,34 @@ final class LambdaSends implements OpenWork {
         if (registry.possibleRecipient(key) == null) {
             return false;
         }
-        Recipient recipient = recipient(key);
-        if (series.whySpawnsLeave != null
-                || held.stream().anyMatch(each -> each.birth != null && each.recipient.mayBe(recipient))) {
-            staysOutside("find", key);
-            return false;
-        }
-        locks = true;
+        requireNoneHeld("find", recipient(key), true);
         return true;
     }
 
-    @Override
-    public void staysOutside(String method, @Nullable Object to) {
-        letSpawnsLeave("that also uses " + method + ". Call a method of of(key) instead");
-        if (to != null) {
-            sendEarly(recipient(to), method);
+    private void requireNoneHeld(String method, Recipient asked, boolean onlyBirths) {
+        if (held.stream().anyMatch(each -> (each.withBirth || !onlyBirths) && each.recipient.mayBe(asked))) {
+            throw new IllegalStateException(method + " would miss a message that its transaction has sent, as that leaves"
+                    + " with the commit. Make a call in place of the send, or use " + method + " after the transaction");
         }
+    }
+
+    @Override
+    public void staysOutside(String method) {
         system.warnings()
-                .warn(method, () -> method + " is no part of the open transaction. It is repeated with that, never"
-                        + " undone, sees none of its changes, and may wait for its locks. "
-                        + (to == null ? "Do" : "Call a method of of(key), or do") + " it outside the transaction");
-    }
-
-    private void sendEarly(Recipient asked, String method) {
-        for (Iterator<Held> all = held.iterator(); all.hasNext();) {
-            Held next = all.next();
-            if (next.recipient.mayBe(asked)) {
-                warn("A send before this line",
-                        "that goes on to use " + method + " on the recipient. Call a method of of(key) instead");
-                all.remove();
-                letters.removeAll(next.letters);
-                counted = Math.min(counted, letters.size());
-                if (next.birth == null) {
-                    var _ = system.ingress.submit(Policy.USER, next.message);
-                } else {
-                    system.ingress.submit(Policy.USER, next.birth, next.message);
-                }
-            }
-        }
-    }
-
-    /** Precedes all that leaves early, so that beginning again never repeats any of it. */
-    private void letSpawnsLeave(String reason) {
-        attempt.requireNoSetback();
-        series.whySpawnsLeave = Objects.requireNonNullElse(series.whySpawnsLeave, reason);
-        if (locks) {
-            attempt.abort(Setback.WOUNDED);
-            throw Suspended.SIGNAL;
-        }
+                .warn(method, () -> method + " is no part of the open transaction. It is repeated with that, sees none"
+                        + " of its changes, and may wait for its locks. Do it outside the transaction");
     }
 
     @Override
-    public @Nullable TimerSetter timers() {
-        return joins("A timer", obstacle()) ? new StagedTimers(system.timers, this::encode, () -> letters) : null;
+    public IllegalStateException refusal(String method) {
+        return new IllegalStateException(method + " cannot be part of a transaction, so it would be repeated with that,"
+                + " and never be undone. Use calls or a query, or do it before or after the transaction");
+    }
+
+    @Override
+    public TimerSetter timers() {
+        requireJoins("A timer");
+        return new StagedTimers(system.timers, this::encode, () -> letters);
     }
 
     @Override
@@ -257,18 +193,11 @@ final class LambdaSends implements OpenWork {
         return Id.domain(attempt.coordinatorNear(to));
     }
 
-    private boolean joins(String what, @Nullable String obstacle) {
+    private void requireJoins(String what) {
+        String obstacle = obstacle();
         if (obstacle != null) {
-            letSpawnsLeave(obstacle);
-            warn(what, obstacle);
+            throw new IllegalStateException(what + " cannot be part of the transaction, as " + obstacle);
         }
-        return obstacle == null;
-    }
-
-    private void warn(String what, String reason) {
-        system.warnings()
-                .warn(what, () -> what + " takes effect in each attempt, and is never undone. It is no part of the open"
-                        + " transaction, as " + reason);
     }
 
     /** Why nothing can join, with the way out; null if it can. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -58,9 +59,9 @@ class EntryPointsTest {
     private static final String DECISIONS = """
             Actors JOINS JOINS JOINS send(Object,Consumer) spawn(Spawning)
 
-            Actors JOINS WARNS JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
+            Actors JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
 
-            Actors JOINS WARNS REFUSES ask(Object,Function) run(Object,Consumer)
+            Actors JOINS REFUSES REFUSES ask(Object,Function) run(Object,Consumer)
 
             Actors REFUSES REFUSES JOINS of(Object) existing(Object) create() create(Consumer) create(Class,Consumer)
             create(Class,Object,Consumer)
@@ -74,13 +75,13 @@ class EntryPointsTest {
             sendEvery(Duration,Id,Message) sendEvery(Duration,KeyAddress,Message)
             sendAtFixedRate(Duration,Id,Message) sendAtFixedRate(Duration,KeyAddress,Message)
 
-            ActorSystem JOINS WARNS JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
+            ActorSystem JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
 
-            ActorSystem JOINS WARNS WARNS ask(Id,Question) ask(Id,Question,Duration) ask(KeyAddress,Question)
+            ActorSystem JOINS REFUSES JOINS ask(Id,Question) ask(Id,Question,Duration) ask(KeyAddress,Question)
             ask(KeyAddress,Question,Duration) ask(KeyedSpawning,Question) ask(KeyedSpawning,Question,Duration)
             collect(KeyAddress,Question,Collector)
 
-            ActorSystem WARNS WARNS WARNS collect(Id,Question,Collector) askNext(Id,Question,long,int) resume()
+            ActorSystem REFUSES REFUSES REFUSES collect(Id,Question,Collector) askNext(Id,Question,long,int) resume()
             resume(Predicate,ResumeAction) resume(long,ResumeAction) rollBackAndDrop(long) rollBackAndDrop(Predicate)
 
             Actors REFUSES REFUSES REFUSES step(Consumer)
@@ -97,15 +98,17 @@ class EntryPointsTest {
             ReactiveActorSystem JOINS JOINS JOINS send(Id,Message) send(KeyAddress,Message)
             send(KeyedSpawning,Message) spawn(Spawning)
 
-            ReactiveActorSystem JOINS WARNS JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
+            ReactiveActorSystem JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
 
-            ReactiveActorSystem JOINS WARNS WARNS ask(Id,Question) ask(Id,Question,Duration) ask(KeyAddress,Question)
+            ReactiveActorSystem JOINS REFUSES JOINS ask(Id,Question) ask(Id,Question,Duration) ask(KeyAddress,Question)
             ask(KeyAddress,Question,Duration) ask(KeyedSpawning,Question) ask(KeyedSpawning,Question,Duration)
             collect(KeyAddress,Question,Collector) askEach(KeyAddress,Question) askEvery(Id,Question,Duration)
             askEvery(KeyAddress,Question,Duration)
 
-            ReactiveActorSystem WARNS WARNS WARNS collect(Id,Question,Collector) askEach(Id,Question)
-            watchAnswers(Id,Question,Duration) watchAnswers(KeyAddress,Question,Duration)
+            ReactiveActorSystem REFUSES REFUSES REFUSES collect(Id,Question,Collector) askEach(Id,Question)
+
+            ReactiveActorSystem WARNS WARNS WARNS watchAnswers(Id,Question,Duration)
+            watchAnswers(KeyAddress,Question,Duration)
                 subscribe(Id,Class) subscribe(Id,Class,Function) subscribe(Id,Class,Question)
                 subscribe(KeyAddress,Class) subscribe(KeyAddress,Class,Function) subscribe(KeyAddress,Class,Question)
 
@@ -204,15 +207,20 @@ class EntryPointsTest {
                 switch (method.invoke(receiver(), arguments)) {
                     case Tally reference -> reference.bump();
                     case NamedTimer timer when method.getName().equals("timer") -> timer.sendAfter(PERIOD, id, bump);
-                    case Publisher<?> step when method.getName().equals("step") ->
-                        streams.add(Flux.from(step).subscribe(null, refusal -> thrown = refusal));
-                    case Publisher<?> lazy -> streams.add(Flux.from(lazy).take(1).subscribe());
+                    case Publisher<?> lazy -> streams.add(Flux.from(lazy).take(1).subscribe(null, this::failed));
                     case null, default -> {}
                 }
             } catch (InvocationTargetException e) {
                 thrown = e.getCause();
             } catch (IllegalAccessException | RuntimeException e) {
                 thrown = e;
+            }
+        }
+
+        /** The future of a handler that is undone is cancelled, which is no refusal. */
+        private void failed(Throwable failure) {
+            if (!(failure instanceof CancellationException)) {
+                thrown = failure;
             }
         }
 

@@ -11,16 +11,16 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.Actors;
 import io.kay.Id;
 import io.kay.NamedTimer;
+import io.kay.NoSuchInstanceException;
 import io.kay.Question;
 import io.kay.Spawning;
 import io.kay.Timer;
@@ -28,7 +28,6 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.engine.SystemTransactions;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -115,75 +114,72 @@ class JoinedSendsTest {
     }
 
     @Test
-    void aLambdaThatWaitsForWhatItHasSentKeepsWorkingWithAWarningForEachPlace() {
+    void aQuestionOfALambdaIsACall() {
         try (TestBed bed = new TestBed(ActorTestKitBuilder::inOrder)) {
-            ((SystemTransactions) bed.kay.transactions()).repeatEach(false);
-            Actors<Sprout> sprouts = bed.system.actors(Sprout.class);
-            for (int i = 1; i <= 2; i++) {
-                assertThat(bed.kay.transactions().get(() -> {
+            bed.rollBack(Place.LAMBDA, () -> {
+                Id<Tally> id = bed.system.findOrSpawn(Calls.birth(Tally.class, 1L)).join();
+                assertThat(bed.system.ask(id, BUMP)).isCompletedWithValue(1);
+                assertThat(bed.system.ask(bed.tallies.key(1L), BUMP)).isCompletedWithValue(2);
+                assertThat(bed.system.ask(bed.tallies.key(2L), BUMP).exceptionNow())
+                        .isInstanceOf(NoSuchInstanceException.class);
+            });
+            assertThat(bed.effects()).isZero();
+        }
+    }
+
+    @Test
+    void aLambdaCannotAskForWhatItHasSent() {
+        try (TestBed bed = new TestBed(ActorTestKitBuilder::inOrder)) {
+            for (Supplier<?> asking : List.<Supplier<?>>of(() -> bed.system.ask(bed.tallies.key(1L), BUMP),
+                    () -> bed.tallies.find(1L))) {
+                assertThatThrownBy(() -> bed.kay.transactions().get(() -> {
                     bed.system.send(Calls.birth(Tally.class, 1L), BUMP);
-                    Id<Sprout> born = sprouts.spawn(sprouts.birth(sprout -> sprout.plant(10)));
-                    return bed.system.ask(bed.tallies.key(1L), bed.tallies.question(Tally::count)).join()
-                            + bed.system.ask(born, sprouts.question(Sprout::height)).join();
-                })).isEqualTo(10 + i);
+                    assertThat(bed.system.ask(Calls.birth(Tally.class, 2L), BUMP)).isCompletedWithValue(1);
+                    return asking.get();
+                })).hasMessageContaining("would miss a message");
             }
-            assertThat(bed.kay.count(Sprout.class)).isEqualTo(2);
-            assertThat(bed.warnings()).hasSize(4).allMatch(line -> line.contains("JoinedSendsTest.java"));
+            assertThat(bed.effects()).isZero();
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300})
-    void spawnsThatCannotBeCallsStillTakePlace(int count) {
+    void spawnsThatCannotBeCallsFailTheirTransaction(int count) {
         try (TestBed bed = new TestBed(kit -> kit.inOrder().allowFailures())) {
-            ((SystemTransactions) bed.kay.transactions()).repeatEach(false);
             Spawning<Sprout> birth = bed.system.actors(Sprout.class).birth(sprout -> sprout.plant(count - 1));
-            bed.commit(Place.LAMBDA, () -> Collections.nCopies(count, birth).forEach(bed.system::spawn));
-            assertThat(bed.effects()).isEqualTo(count);
-            assertThat(bed.warnings()).singleElement().asString().contains(count == 1 ? "offload" : "at most 256");
+            assertThatThrownBy(
+                    () -> bed.commit(Place.LAMBDA, () -> Collections.nCopies(count, birth).forEach(bed.system::spawn)))
+                    .hasStackTraceContaining(count == 1 ? "offload" : "256");
+            assertThat(bed.effects()).isZero();
         }
     }
 
     @Test
-    void aTransactionThatOnlyReadsRefusesASendOrWarnsOfIt() {
+    void aTransactionThatOnlyReadsRefusesEachSend() {
         try (TestBed bed = new TestBed(ActorTestKitBuilder::inOrder)) {
-            Consumer<Runnable> read = code -> bed.kay.transactions().read(() -> {
-                code.run();
-                return true;
-            });
-            assertThatThrownBy(() -> read.accept(() -> bed.tallies.send(1L, Tally::bump)))
-                    .hasMessageContaining("only reads");
-            read.accept(() -> bed.system.send(Calls.birth(Tally.class, 1L), BUMP));
             bed.commit(Place.ROOT, () -> {});
-            read.accept(() -> bed.commit(Place.ROOT, () -> bed.tallies.send(2L, Tally::bump)));
-            assertThat(List.of(1L, 2L)).allMatch(key -> bed.tallies.of(key).count() > 0);
-            assertThat(bed.warnings()).hasSize(2).allMatch(line -> line.contains("only reads"));
-        }
-    }
-
-    @Test
-    void onlyWhatIsAskedForLeavesEarly() {
-        try (TestBed bed = new TestBed(kit -> kit.machines(2).inOrder())) {
-            ((SystemTransactions) bed.kay.transactions()).repeatEach(false);
-            bed.rollBack(Place.LAMBDA, () -> {
-                bed.system.send(Calls.birth(Tally.class, 1L), BUMP);
-                bed.system.send(Calls.birth(Tally.class, 2L), BUMP);
-                bed.system.send(bed.tallies.key(1L), BUMP);
-                assertThat(bed.system.ask(bed.tallies.key(1L), BUMP).join()).isEqualTo(3);
-                bed.system.send(bed.tallies.key(1L), BUMP);
-            });
-            assertThat(bed.effects()).as("one birth and three bumps").isEqualTo(4);
+            for (Runnable send : List.<Runnable>of(() -> bed.tallies.send(1L, Tally::bump),
+                    () -> bed.system.send(Calls.birth(Tally.class, 1L), BUMP),
+                    () -> bed.system.sendAfter(SECOND, bed.tallies.key(1L), BUMP),
+                    () -> bed.commit(Place.ROOT, () -> bed.tallies.send(2L, Tally::bump)))) {
+                assertThatThrownBy(() -> bed.kay.transactions().read(() -> {
+                    send.run();
+                    return true;
+                })).hasMessageContaining("only reads");
+            }
+            assertThat(bed.effects()).isZero();
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void anotherSystemSaysThatItDoesNotJoin(Place place) {
+    void anotherSystemRefusesASend(Place place) {
         try (TestBed bed = new TestBed(ActorTestKitBuilder::inOrder);
                 ActorTestKit other = ActorTestKit.of(Tally.class).failurePolicy(FailurePolicy.UNDO).inOrder()) {
-            bed.commit(place, () -> other.system().send(Calls.birth(Tally.class, 1L), BUMP));
-            assertThat(bed.effects()).isZero();
-            assertThat(bed.warnings()).singleElement().asString().contains("another system");
+            bed.commit(place, () -> assertThatThrownBy(() -> other.system().send(Calls.birth(Tally.class, 1L), BUMP))
+                    .hasMessageContaining("another system"));
+            other.run();
+            assertThat(other.count(Tally.class)).isZero();
         }
     }
 

@@ -220,9 +220,10 @@ public class Engine
     }
 
     /** As {@link #own}, before something that may change an instance. In a cluster, a domain may be just leaving. */
-    private @Nullable OpenWork open() {
+    private @Nullable OpenWork openFor(@Nullable Object message) {
         if (OpenTransaction.current() == null && !WorkerMarks.isInUndoableHandler()) {
-            return null;
+            String reason = OutsideCalls.whyOnlyReads(message);
+            return reason == null ? null : new ReadingWork(this, reason);
         }
         OpenWork own = own();
         if (own == null) {
@@ -247,9 +248,8 @@ public class Engine
         return null;
     }
 
-    private @Nullable OpenWork openFor(Object message) {
-        OutsideCalls.note(message);
-        return open();
+    private @Nullable OpenWork open() {
+        return openFor(null);
     }
 
     /** See {@link OpenWork#staysOutside}. */
@@ -344,7 +344,6 @@ public class Engine
     }
 
     private <A> void add(SendBatch batch, Id<A> to, Message<? super A> message) {
-        OutsideCalls.note(message);
         MessageType type = finder.find(message.getClass());
         limits.check(type, message);
         if (!batch.add(to.bits(), type, message)) {
@@ -534,25 +533,23 @@ public class Engine
     @Override
     public <A, R, X> CompletableFuture<X> collect(Id<A> to, Question<? super A, R> question,
             Collector<? super R, ?, X> collector) {
-        OutsideCalls.note(question);
         requireOutside("collect");
         return parts.asks.collect(to, limits.checked(question), collector);
     }
 
     @Override
     public <A> CompletableFuture<Void> step(Id<A> all, Message<? super A> message, Duration limit) {
-        OutsideCalls.note(message);
         if (isInHandler() || OpenTransaction.current() != null) {
             throw new IllegalStateException("A handler or a transaction cannot begin a step, as it could neither wait"
                     + " for it nor undo it. Send an ordinary broadcast, or begin the step outside");
         }
+        requireOutside("A step");
         return parts.steps.begin(all, limits.checked(message), limit);
     }
 
     @Override
     public <A, R> CompletableFuture<AnswerPage<R>> askNext(Id<A> to, Question<? super A, R> question, long cursor,
             int limit) {
-        OutsideCalls.note(question);
         requireOutside("askNext or askEach");
         return parts.asks.askNext(to, limits.checked(question), cursor, limit);
     }

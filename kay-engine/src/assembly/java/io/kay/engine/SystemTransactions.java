@@ -80,7 +80,8 @@ public final class SystemTransactions extends Caller implements Transactions {
 
     private <R extends @Nullable Object> R runLambda(boolean readOnly, Object lambda, Supplier<R> calls) {
         Framework known = framework;
-        return execute(new Options(readOnly, null), known == null ? calls : known.around(lambda, calls));
+        return execute(new Options(readOnly, null).asAllowed(),
+                known == null ? calls : known.around(lambda, calls));
     }
 
     /** Whether the calling thread runs a handler that the methods of {@code ActorSystem} join. */

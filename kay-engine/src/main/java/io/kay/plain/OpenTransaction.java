@@ -30,8 +30,20 @@ public abstract class OpenTransaction extends Caller {
      * How a lambda is run. A nested one ignores them, as in Spring.
      *
      * @param timeout shortens that of the system
+     * @param whyReadOnly completes the word "but" where a change is refused; null if the user has asked for that
      */
-    public record Options(boolean readOnly, @Nullable Duration timeout) {}
+    public record Options(boolean readOnly, @Nullable Duration timeout, @Nullable String whyReadOnly) {
+
+        public Options(boolean readOnly, @Nullable Duration timeout) {
+            this(readOnly, timeout, null);
+        }
+
+        /** These options, or read-only ones if the calling thread {@linkplain OutsideCalls may only read}. */
+        public Options asAllowed() {
+            String reason = readOnly ? null : OutsideCalls.whyOnlyReads(null);
+            return reason == null ? this : new Options(true, timeout, reason);
+        }
+    }
 
     /** How an attempt has ended. */
     public enum End {

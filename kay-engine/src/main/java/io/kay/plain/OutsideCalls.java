@@ -1,30 +1,38 @@
 package io.kay.plain;
 
-import java.util.function.Consumer;
-
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a framework what threads send, ask and spawn outside kay's transactions, so that it can warn where a
- * transaction of its own seems to cover them. Any thread.
+ * Lets a framework allow a thread only to read instances, while it is in a transaction whose rollback could not undo a
+ * change. Any thread.
  */
 public final class OutsideCalls {
 
     /** Volatile: set when an application starts, and read by each sender. */
-    private static volatile @Nullable Consumer<Object> observer;
+    private static volatile @Nullable Rule rule;
+
+    /** Runs on the sender's thread. */
+    public interface Rule {
+
+        /**
+         * Returns null if the thread may change instances, and otherwise a reason that completes the word "but".
+         *
+         * @param message what it hands to kay; null if that is not one message
+         */
+        @Nullable
+        String whyOnlyReads(@Nullable Object message);
+    }
 
     private OutsideCalls() {}
 
-    /** Sets the one observer of this process. It runs on the sender's thread. */
-    public static void observe(Consumer<Object> messages) {
-        observer = messages;
+    /** Sets the one rule of this process. */
+    public static void follow(Rule only) {
+        rule = only;
     }
 
-    /** Reports a message, question or birth that the current thread hands to kay. */
-    public static void note(Object message) {
-        Consumer<Object> current = observer;
-        if (current != null) {
-            current.accept(message);
-        }
+    /** See {@link Rule#whyOnlyReads}. */
+    public static @Nullable String whyOnlyReads(@Nullable Object message) {
+        Rule current = rule;
+        return current == null ? null : current.whyOnlyReads(message);
     }
 }

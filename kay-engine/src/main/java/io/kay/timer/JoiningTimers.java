@@ -10,7 +10,6 @@ import io.kay.Id;
 import io.kay.NamedTimer;
 import io.kay.Timer;
 import io.kay.World;
-import io.kay.plain.OutsideCalls;
 import io.kay.route.EncodedMessage;
 
 /**
@@ -45,7 +44,6 @@ public final class JoiningTimers extends TimerSetter {
 
     @Override
     EncodedMessage encode(Object message, byte[] key) {
-        OutsideCalls.note(message);
         return outside.encode(message, key);
     }
 

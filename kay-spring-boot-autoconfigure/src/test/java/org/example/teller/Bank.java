@@ -1,6 +1,5 @@
 package org.example.teller;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -9,7 +8,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
@@ -119,12 +117,8 @@ record Bank(ConfigurableApplicationContext context, AtomicInteger intercepted) {
 
     /** Has each place warned of again. */
     void forgetWarnings() {
-        var foreign = context.getBean("kayForeignTransactions", SmartInitializingSingleton.class);
-        foreign.afterSingletonsInstantiated(); // a process has one observer, which is that of its last start
-        for (Object warnings : List.of(ReflectionTestUtils.getField(foreign, "warnings"),
-                transactions().read(() -> OpenTransaction.current().warnings()))) {
-            ((Set<?>) ReflectionTestUtils.getField(warnings, "warned")).clear();
-        }
+        ((Set<?>) ReflectionTestUtils.getField(transactions().read(() -> OpenTransaction.current().warnings()), "warned"))
+                .clear();
     }
 
     Teller teller() { return context.getBean(Teller.class); }

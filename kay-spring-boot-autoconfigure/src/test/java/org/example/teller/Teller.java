@@ -73,6 +73,9 @@ class Teller {
     @Transactional
     void unqualified(Runnable work) { work.run(); }
 
+    @Transactional(propagation = Propagation.NOT_SUPPORTED)
+    void outside(Runnable work) { work.run(); }
+
     @TransactionalEventListener
     void committed(Booked event) { heard.add("committed " + event.text()); }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,18 +23,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import org.example.teller.Bank.Way;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.UnexpectedRollbackException;
@@ -47,6 +46,7 @@ import org.springframework.ui.Model;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
+import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.engine.SystemTransactions;
@@ -58,7 +58,6 @@ import io.kay.transaction.Transactions;
 @FromTier(Tier.CI)
 @ParameterizedClass(name = "{0}")
 @EnumSource(Bank.Sql.class)
-@ExtendWith(OutputCaptureExtension.class)
 class TransactionalTests {
 
     private final Bank bank;
@@ -415,32 +414,57 @@ class TransactionalTests {
     }
 
     @Test
-    void anUnqualifiedAnnotationIsKaysOnlyWithoutADatabase(CapturedOutput log) {
-        assertThatThrownBy(() -> teller.unqualified(this::refusedTransfer)).hasMessage("Too little");
+    void anUnqualifiedAnnotationIsKaysOnlyWithoutADatabase() {
+        assertThatThrownBy(() -> teller.unqualified(this::refusedTransfer))
+                .hasMessageContaining(database ? "Teller.unqualified has another manager" : "Too little");
 
-        assertThat(ann.balance()).isEqualTo(database ? 5 : 0);
-        assertThat(log.getAll().contains("Account.book is not part of the transaction of org.example.teller.Teller"))
-                .isEqualTo(database);
+        assertThat(ann.balance()).isZero();
         assertThat(List.of(injected.usual().isPresent(), injected.template().isPresent())).containsOnly(database);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void onlyAChangeUnderAnotherManagerIsWarnedOfOnceForEachPlace(Way way, CapturedOutput log) {
-        for (int i = 0; i < 2; i++) {
-            bank.run(way, () -> ann.book(1));
-            teller.unqualified(() -> {
-                ann.balance();
-                var _ = accounts.message(account -> account.book(1));
-                context.publishEvent((Runnable) () -> ann.book(1));
-                ann.note("asked");
-                accounts.send(number, account -> account.note("sent"));
-                bank.run(way, () -> ann.note("in kay's transaction"));
-            });
+    @Test
+    void aTransactionOfADatabaseOnlyReadsActors() {
+        assumeTrue(database);
+        ActorSystem system = context.getBean(ActorSystem.class);
+        ann.book(1);
+
+        for (Runnable change : List.<Runnable>of(() -> ann.note("asked"), () -> ann.book(1),
+                () -> accounts.run(number, account -> account.book(1)).join(),
+                () -> accounts.send(number, account -> account.book(1)),
+                () -> system.sendAfter(Duration.ZERO, accounts.key(number), accounts.message(it -> it.book(1))),
+                () -> system.collect(accounts.all(), accounts.question(it -> it.book(1)), Collectors.counting())
+                        .join(),
+                () -> teller.run(() -> ann.book(1)), () -> transactions.run(() -> ann.book(1)),
+                () -> transactions.run(() -> accounts.send(number, account -> account.book(1))),
+                () -> teller.book(number, number.toString(), 1))) {
+            assertThatThrownBy(() -> teller.unqualified(change)).isInstanceOf(IllegalStateException.class)
+                    .hasMessageContainingAll("Teller.unqualified", "TransactionalSender", "NOT_SUPPORTED");
         }
 
-        assertThat(log.getAll().lines().filter(line -> line.contains("is not part of"))).hasSize(database ? 3 : 0)
-                .allMatch(line -> line.contains("Account.note"));
+        teller.unqualified(() -> {
+            assertThat(List.of(ann.balance(), teller.intercepted(ann::balance), transactions.get(ann::balance)))
+                    .containsOnly(1L);
+            assertThatThrownBy(() -> ann.book(-2)).isInstanceOf(RefusedException.class);
+            assertThatThrownBy(accounts.existing(UUID.randomUUID())::balance)
+                    .isInstanceOf(NoSuchInstanceException.class);
+        });
+    }
+
+    @Test
+    void aTransactionOfADatabaseChangesActorsAfterItsCommitOrWhileItIsSuspended() {
+        assumeTrue(database);
+
+        teller.unqualified(() -> {
+            teller.outside(() -> ann.book(1));
+            with(Propagation.REQUIRES_NEW, () -> ann.book(2));
+            context.publishEvent((Runnable) () -> ann.book(4));
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() { ann.book(8); }
+            });
+        });
+
+        assertThat(ann.balance()).isEqualTo(15);
     }
 
     @ParameterizedTest
@@ -453,7 +477,7 @@ class TransactionalTests {
 
         assertThatThrownBy(() -> teller.unqualified(() -> {
             context.publishEvent(new Teller.Booked("sql"));
-            bank.run(way, () -> book("kay"));
+            bank.run(way, () -> context.publishEvent(new Teller.Booked("kay")));
             sql.update("insert into slip values (1)");
             throw new RefusedException("No");
         })).hasMessage("No");

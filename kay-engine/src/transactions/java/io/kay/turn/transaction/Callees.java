@@ -172,8 +172,8 @@ public final class Callees {
             if (readOnly && (changed || world.emits || !world.writes.isEmpty())) {
                 return new Result(Outcome.text(Outcome.Kind.ILLEGAL,
                         turn.type().name() + " changes or sends something for "
-                                + Objects.requireNonNull(runningMessage()).getSimpleName()
-                                + ", but the transaction only reads; use run or get instead of read"),
+                                + Objects.requireNonNull(runningMessage()).getSimpleName() + ", but "
+                                + Outcome.ONLY_READS),
                         null);
             }
             if (changed || target.needsBirth()) {

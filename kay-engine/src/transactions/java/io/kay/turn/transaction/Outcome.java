@@ -38,6 +38,9 @@ import io.kay.turn.Bytes;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Outcome(Kind kind, byte[] bytes, @Nullable Throwable original) {
 
+    /** Ends the text of a change in a read-only transaction. */
+    public static final String ONLY_READS = "the transaction only reads; use run or get instead of read";
+
     /** Their order is part of the protocol. */
     public enum Kind {
         ANSWER, ID, REFUSED, NO_INSTANCE, KEY_TAKEN, FAILED,

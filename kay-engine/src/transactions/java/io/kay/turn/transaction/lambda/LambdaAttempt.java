@@ -28,7 +28,6 @@ import io.kay.message.Envelope;
 import io.kay.plain.Creation;
 import io.kay.plain.LambdaRequest;
 import io.kay.plain.OpenTransaction;
-import io.kay.plain.OutsideCalls;
 import io.kay.reply.Throttled;
 import io.kay.route.EncodedMessage;
 import io.kay.route.RegisteredType;
@@ -40,7 +39,6 @@ import io.kay.turn.transaction.DomainTransactions;
 import io.kay.turn.transaction.Invocation;
 import io.kay.turn.transaction.KeySource;
 import io.kay.turn.transaction.Outcome;
-import io.kay.turn.transaction.Receipt;
 import io.kay.turn.transaction.Retries;
 import io.kay.turn.transaction.Setback;
 import io.kay.turn.transaction.UsedRequestIds;
@@ -116,6 +114,11 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
         return series.options.readOnly();
     }
 
+    /** Completes the word "but" where a change is refused. */
+    String whyReadOnly(String ifAskedFor) {
+        return Objects.requireNonNullElse(series.options.whyReadOnly(), ifAskedFor);
+    }
+
     @Override
     public boolean isRollbackOnly() {
         return rollbackOnly;
@@ -179,7 +182,6 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
 
     @Override
     public void send(Object to, Message<?> message) {
-        OutsideCalls.note(message);
         sends().send(to, message);
     }
 
@@ -257,8 +259,8 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
     public <R extends @Nullable Object> R once(LambdaRequest request, Supplier<R> calls) {
         system.requireReceipts(request);
         if (isReadOnly()) {
-            throw new IllegalStateException(
-                    request + " has a request id, but its transaction only reads; remove one of the two");
+            throw new IllegalStateException(request + " has a request id, but "
+                    + whyReadOnly("its transaction only reads; remove one of the two"));
         }
         Receipts receipt = new Receipts(request);
         long[] known = receipt.read(this);
@@ -305,6 +307,9 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
     public @Nullable Object invoke(Object to, @Nullable Object question) {
         requireNoSetback();
         domain.lifeCycle.requireBefore(LifeCycle.Phase.STOPPED); // a system that has stopped has no memory for the call
+        if (question == null && isReadOnly()) {
+            throw new IllegalStateException("A spawn makes an instance, but " + whyReadOnly(Outcome.ONLY_READS));
+        }
         if (to instanceof Creation creation) {
             Object key = system.keys.create(creation, this);
             if (creation.request() != null) {
@@ -319,9 +324,6 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
         if (question != null) {
             series.check.accept(question);
         }
-        if (!(to instanceof Receipt.Open)) {
-            OutsideCalls.note(question == null ? recipient : question);
-        }
         Invocation call =
                 Invocation.of(registry, system.blocks, to instanceof Spawning ? birthplace() : registry.domain(),
                         to, question);
@@ -329,6 +331,9 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
         EncodedMessage asked = call.question();
         if (question != null && asked != null && UsedRequestIds.isIn(asked) && outcome.kind() == Outcome.Kind.ANSWER) {
             requestIds().note(call.to(), call.suffix(), asked, question);
+        }
+        if (outcome.kind() == Outcome.Kind.ILLEGAL && outcome.text().endsWith(Outcome.ONLY_READS)) {
+            throw new IllegalStateException(outcome.text().replace(Outcome.ONLY_READS, whyReadOnly(Outcome.ONLY_READS)));
         }
         if (outcome.kind() == Outcome.Kind.UNAVAILABLE) {
             throw new Throttled.Unavailable(outcome.text()).forAsker();

@@ -28,6 +28,7 @@ import io.kay.route.Registry;
 import io.kay.timer.StagedTimers;
 import io.kay.timer.TimerSetter;
 import io.kay.turn.Bytes;
+import io.kay.turn.transaction.Outcome;
 import io.kay.turn.transaction.UsedRequestIds;
 
 /**
@@ -195,6 +196,10 @@ final class LambdaSends implements OpenWork {
 
     private void requireJoins(String what) {
         String obstacle = obstacle();
+        if (attempt.isReadOnly()) {
+            throw new IllegalStateException(
+                    what + " may change an instance, but " + attempt.whyReadOnly(Outcome.ONLY_READS));
+        }
         if (obstacle != null) {
             throw new IllegalStateException(what + " cannot be part of the transaction, as " + obstacle);
         }
@@ -206,9 +211,7 @@ final class LambdaSends implements OpenWork {
         while (counted < letters.size()) {
             bytes += letters.get(counted++).length;
         }
-        if (attempt.isReadOnly()) {
-            return "that only reads. Use one that may change";
-        } else if (system.ingress.durability().obstacleTo(Capability.UNDO).isPresent()) {
+        if (system.ingress.durability().obstacleTo(Capability.UNDO).isPresent()) {
             return "the journal has no transactions. Use commits";
         }
         return bytes > MAX_BYTES ? "that has sent more than " + (MAX_BYTES >> 20) + " MiB. Split it" : null;

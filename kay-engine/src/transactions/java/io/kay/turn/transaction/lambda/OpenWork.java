@@ -3,6 +3,8 @@ package io.kay.turn.transaction.lambda;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.Message;
@@ -25,7 +27,8 @@ public interface OpenWork extends JoiningTimers.Work {
     /** The kind is {@link Envelope#TRY_SPAWN} or {@link Envelope#FIND_OR_SPAWN}. */
     <A> CompletableFuture<Id<A>> spawn(Object birth, byte kind);
 
-    <R> CompletableFuture<R> ask(Object to, Question<?, R> question, Duration timeout);
+    /** Null if the caller is to ask as outside any transaction. */
+    <R> @Nullable CompletableFuture<R> ask(Object to, Question<?, R> question, Duration timeout);
 
     /** Whether a query of the transaction is to find the key. */
     boolean finds(KeyAddress<?> key);

@@ -1,67 +1,53 @@
 package io.kay.spring.boot.transaction;
 
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-import io.kay.engine.SystemTransactions;
-import io.kay.guard.PlaceWarnings;
-import io.kay.plain.OpenTransaction;
 import io.kay.plain.OutsideCalls;
 
-/** Warns of a change to an actor within a transaction of another manager, whose rollback will not undo it. Any thread. */
-final class ForeignTransactions implements SmartInitializingSingleton {
+/** Lets a transaction of another manager only read actors, as its rollback could not undo a change. Any thread. */
+final class ForeignTransactions implements SmartInitializingSingleton, OutsideCalls.Rule {
 
-    /** How often the stack is walked for one message in one transactional method. A loop may send millions. */
-    private static final int WALKS = 100;
-    /** Bounds the memory if an application gives each transaction another name. */
-    private static final int NAMES = 10_000;
-
-    private final PlaceWarnings warnings = new PlaceWarnings();
-    private final Map<List<String>, AtomicInteger> walks = new ConcurrentHashMap<>();
+    private static final String AFTER_COMMIT = "invokeAfterCommit";
+    private static final Set<String> AROUND_TRANSACTIONS =
+            Set.of("org.springframework.transaction.interceptor.TransactionAspectSupport",
+                    "org.springframework.transaction.support.TransactionTemplate");
 
     @Override
     public void afterSingletonsInstantiated() {
-        OutsideCalls.observe(this::note);
+        OutsideCalls.follow(this);
     }
 
     /**
-     * The name of the thread's transaction, or null if it has none that deserves a warning. One that has ended takes no
-     * synchronizations. That of a {@code @KayListener} is repeated until it succeeds, which its author knows.
+     * A transaction that has ended takes no synchronizations. That of a {@code @KayListener} is repeated until it succeeds,
+     * which its author knows. The messages of kay-events only report on a task.
      */
-    static @Nullable String current() {
+    @Override
+    public @Nullable String whyOnlyReads(@Nullable Object message) {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()) {
             return null;
         }
-        String name = TransactionSynchronizationManager.getCurrentTransactionName();
-        return name == null ? "a TransactionTemplate" : name.startsWith(Synchronizations.PREFIX) ? null : name;
+        String name = Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(),
+                "a TransactionTemplate");
+        if (name.startsWith(Synchronizations.PREFIX)
+                || (message != null && message.getClass().getName().startsWith("io.kay.events.")) || isAfterCommit()) {
+            return null;
+        }
+        return "the transaction of " + name + " has another manager than kay's, and could not take that back. For one"
+                + " transaction of actors, write @Transactional(\"kay\") there. To change an actor together with SQL, use"
+                + " TransactionalSender. Or do it after the commit, in a @TransactionalEventListener; or by itself, in a"
+                + " method with @Transactional(propagation = NOT_SUPPORTED)";
     }
 
-    private void note(Object message) {
-        OpenTransaction open = OpenTransaction.current();
-        String foreign = open != null && open.listener() instanceof Synchronizations own ? own.foreign() : current();
-        if (foreign == null || (open != null && open.isReadOnly()) || !Changes.isLikely(message.getClass())
-                || walks.size() >= NAMES || SystemTransactions.isInUndoableHandler()) {
-            return;
-        }
-        AtomicInteger count = walks.computeIfAbsent(List.of(foreign, message.getClass().getName()),
-                _ -> new AtomicInteger());
-        if (count.get() < WALKS && count.incrementAndGet() <= WALKS && !isAfterCommit()) {
-            warnings.warn("foreign", () -> Changes.describe(message.getClass()) + " is not part of the transaction of "
-                    + foreign + ", which has another manager than kay's: its rollback will not undo the change. For one"
-                    + " transaction of actors, write @Transactional(\"kay\"). To change an actor together with SQL, use"
-                    + " TransactionalSender");
-        }
-    }
-
+    /** Spring marks a transaction as active while it calls {@code afterCommit}, which may also begin another one. */
     private static boolean isAfterCommit() {
         return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("invokeAfterCommit")));
+                .walk(frames -> frames.takeWhile(frame -> !AROUND_TRANSACTIONS.contains(frame.getClassName()))
+                        .anyMatch(frame -> frame.getMethodName().equals(AFTER_COMMIT)));
     }
 }

@@ -88,10 +88,12 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
         }
         var options = new OpenTransaction.Options(definition.isReadOnly(),
                 definition.getTimeout() < 0 ? null : Duration.ofSeconds(definition.getTimeout()));
+        boolean byItself = definition.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW;
         Inputs inputs = outermost ? given.get() : Inputs.NESTED;
         Outcome outcome;
         try {
-            outcome = transactions.get().execute(options, () -> attempt(name, outermost, inputs, code));
+            outcome = transactions.get()
+                    .execute(byItself ? options : options.asAllowed(), () -> attempt(name, outermost, inputs, code));
         } catch (Undo undo) {
             return undo.result;
         }

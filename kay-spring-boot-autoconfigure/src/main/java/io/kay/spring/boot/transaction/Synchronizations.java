@@ -54,7 +54,6 @@ final class Synchronizations implements OpenTransaction.Listener {
     private final String name;
     private final boolean readOnly;
     private final Inputs inputs;
-    private final @Nullable String foreign = ForeignTransactions.current();
     private final List<TransactionSynchronization> kept = new ArrayList<>();
     private final IdentityHashMap<Cache, PendingCache> caches = new IdentityHashMap<>(0);
     private int bindings;
@@ -135,12 +134,6 @@ final class Synchronizations implements OpenTransaction.Listener {
 
     boolean hasEnded() {
         return ended;
-    }
-
-    /** The name of another manager's transaction around this one; null if there is none. */
-    @Nullable
-    String foreign() {
-        return foreign;
     }
 
     /** Runs code that finds this transaction in Spring's {@code TransactionSynchronizationManager}. */

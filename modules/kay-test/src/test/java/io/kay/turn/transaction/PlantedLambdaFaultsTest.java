@@ -26,7 +26,7 @@ class PlantedLambdaFaultsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
-            a handler sends at once,         engine.Engine#open,               isInUndoableHandler, never
+            a handler sends at once,         engine.Engine#openFor,            isInUndoableHandler, never
             a lambda spawns at once,         engine.Engine#workOf,                    belongsTo,    never
             the coordinator drops letters,   turn.transaction.lambda.LambdaRoots$Root,       commitSends,
             an answer precedes its commit,   turn.transaction.lambda.LambdaRoots$Root,       afterCommit,  atOnce

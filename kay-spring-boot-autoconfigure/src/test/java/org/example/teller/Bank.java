@@ -1,7 +1,6 @@
 package org.example.teller;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -25,7 +24,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportResource;
-import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -33,7 +31,6 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.city.SharedApplications;
 import io.kay.engine.SystemTransactions;
-import io.kay.plain.OpenTransaction;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;
 import io.kay.transaction.Transactions;
@@ -93,7 +90,6 @@ record Bank(ConfigurableApplicationContext context, AtomicInteger intercepted) {
         bank.transactions().repeatEach(false);
         bank.teller().heard().clear();
         bank.intercepted.set(0);
-        bank.forgetWarnings();
         return bank;
     }
 
@@ -113,12 +109,6 @@ record Bank(ConfigurableApplicationContext context, AtomicInteger intercepted) {
         inner.setMappedName("intercepted");
         ((Advised) bank.teller()).addAdvisor(inner);
         return bank;
-    }
-
-    /** Has each place warned of again. */
-    void forgetWarnings() {
-        ((Set<?>) ReflectionTestUtils.getField(transactions().read(() -> OpenTransaction.current().warnings()), "warned"))
-                .clear();
     }
 
     Teller teller() { return context.getBean(Teller.class); }

@@ -2,6 +2,7 @@ package org.example.teller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.lang.reflect.Proxy;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 
 import com.zaxxer.hikari.HikariDataSource;
 import jakarta.persistence.EntityManager;
@@ -18,15 +20,14 @@ import org.example.teller.Bank.Way;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.context.request.ServletWebRequest;
@@ -36,20 +37,21 @@ import org.springframework.web.context.request.WebRequestInterceptor;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-/** JPA's changes within kay's transaction are written, refused or warned of. */
+/** JPA's changes within kay's transaction are written by a transaction of their own, or refused. */
 @FromTier(Tier.CI)
 @ParameterizedClass(name = "{0}, open in view: {1}")
 @CsvSource({"ANNOTATION, false", "ANNOTATION, true", "LAMBDA, false", "LAMBDA, true"})
-@ExtendWith(OutputCaptureExtension.class)
 class EntityTests {
 
-    private static final String WARNING = "The JPA entity org.example.teller.Invoice was changed in ";
+    private static final String CHANGED = "The JPA entity org.example.teller.Invoice was changed in ";
 
     @Parameter(0) private Way way;
     @Parameter(1) private boolean openInView;
     private final Bank bank = Bank.with(Bank.Sql.JPA);
     private final EntityManager entities = bank.context().getBean("entityManager", EntityManager.class);
-    private final TransactionTemplate jpa = bank.context().getBean(TransactionTemplate.class);
+    private final TransactionTemplate plain = bank.context().getBean(TransactionTemplate.class);
+    private final TransactionTemplate jpa = new TransactionTemplate(plain.getTransactionManager(),
+            new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW));
     private final HikariDataSource pool = bank.context().getBean(HikariDataSource.class);
     private final JdbcTemplate sql = new JdbcTemplate(pool);
     private final WebRequestInterceptor view = bank.context().getBean(WebRequestInterceptor.class);
@@ -84,45 +86,82 @@ class EntityTests {
     @Test
     void aWriteWithoutATransactionOfJpaIsRefused() {
         for (Runnable write : List.<Runnable>of(() -> entities.persist(new Invoice()),
-                () -> entities.merge(new Invoice()), () -> entities.remove(find()))) {
+                () -> entities.merge(new Invoice()), () -> entities.remove(find()),
+                () -> plain.execute(_ -> entities.merge(new Invoice())))) {
             assertThatThrownBy(() -> bank.run(way, () -> {
                 ann.book(1);
                 write.run();
-            })).isInstanceOf(TransactionRequiredException.class).hasMessageContainingAll(way.origin, "@Transactional");
+            })).isInstanceOf(TransactionRequiredException.class).hasMessageContainingAll(way.origin, "REQUIRES_NEW");
         }
 
         assertThat(ann.balance()).isZero();
     }
 
     @Test
-    void aChangeThatNobodyWritesIsWarnedOf(CapturedOutput log) {
-        List<Runnable> changes = List.of(() -> find().cents++, () -> query().lines.add("plum"),
+    void aChangeThatNobodyWritesRollsTheTransactionBack() {
+        for (Runnable change : List.<Runnable>of(() -> find().cents++, () -> query().lines.add("plum"),
                 () -> find().parts.add(new Invoice()), () -> find().correction = new Invoice(),
-                () -> jpa.execute(_ -> find()).cents++, () -> jpa.execute(_ -> entities.merge(new Invoice())).cents++,
-                () -> assertThat(++find().cents).isEqualTo(find().cents));
-
-        for (int i = 0; i < changes.size(); i++) {
-            entities.clear();
-            bank.forgetWarnings();
-            bank.run(way, changes.get(i));
-            assertThat(log.getAll().lines().filter(line -> line.contains(WARNING + way.origin))).hasSize(i + 1);
+                () -> plain.execute(_ -> find().cents++), () -> assertThat(++find().cents).isEqualTo(find().cents))) {
+            assertThatThrownBy(() -> bank.run(way, () -> {
+                ann.book(1);
+                change.run();
+            })).hasMessageContainingAll(CHANGED + way.origin, "detach", "REQUIRES_NEW");
         }
+
+        plain.executeWithoutResult(_ -> entities.flush());
+        assertThat(List.of(stored(), ann.balance())).containsOnly(0L);
+    }
+
+    @Test
+    void aDetachedEntityMayBeChanged() {
+        bank.run(way, () -> {
+            Invoice invoice = find();
+            entities.detach(invoice);
+            invoice.cents++;
+            jpa.execute(_ -> find()).cents++;
+            ann.book(1);
+        });
+
+        assertThat(List.of(stored(), ann.balance())).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void aReadHoldsNoConnectionThatAnInnerTransactionWouldWaitBeside() {
+        IntSupplier connections = pool.getHikariPoolMXBean()::getActiveConnections;
+
+        bank.run(way, () -> {
+            assertThat(query().lines).containsExactly("pear");
+            assertThat(connections.getAsInt()).isEqualTo(openInView ? 1 : 0);
+            jpa.executeWithoutResult(_ -> {
+                find().cents++;
+                assertThat(connections.getAsInt()).isOne();
+            });
+        });
+
+        assertThat(connections.getAsInt()).isZero();
+    }
+
+    @Test
+    void aNativeQueryThatWritesIsRefused() {
+        assumeFalse(openInView);
+        String update = "select cents from final table (update Invoice set cents = 9)";
+
+        assertThatThrownBy(() -> bank.run(way, () -> entities.createNativeQuery(update).getResultList()))
+                .hasMessageContaining("may write");
         assertThat(stored()).isZero();
     }
 
     @Test
-    void anEntityFromBeforeCountsOnlyIfItIsManagedAndChangedWithin(CapturedOutput log) {
+    void anEntityFromBeforeCountsOnlyIfItIsManagedAndChangedWithin() {
         Invoice invoice = find();
         invoice.cents++;
 
         bank.run(way, () -> assertThat(find().cents).isEqualTo(openInView ? 1 : 0));
-        assertThat(log).doesNotContain(WARNING);
-        bank.run(way, () -> invoice.cents++);
-        assertThat(log.getAll().contains(WARNING)).isEqualTo(openInView);
+        assertThat(catchThrowable(() -> bank.run(way, () -> invoice.cents++)) != null).isEqualTo(openInView);
     }
 
     @Test
-    void whatATransactionOfJpaWritesGetsNoWarning(CapturedOutput log) {
+    void aTransactionOfJpaWritesByItself() {
         bank.run(way, () -> jpa.executeWithoutResult(_ -> {
             find().cents += 1;
             find().lines = new ArrayList<>(List.of("plum"));
@@ -141,20 +180,17 @@ class EntityTests {
         }));
 
         assertThat(stored()).isEqualTo(7);
-        assertThat(log).doesNotContain(WARNING);
     }
 
     @Test
-    void anyUseOfAnotherProviderIsWarnedOf(CapturedOutput log) throws ClassNotFoundException {
+    void anyUseOfAnotherProviderIsRefused() throws ClassNotFoundException {
         assumeFalse(openInView);
         EntityManager other = ReflectionTestUtils.invokeMethod(
                 Class.forName("org.springframework.orm.jpa.SharedEntityManagerCreator"), "createSharedEntityManager",
                 idle(EntityManagerFactory.class));
 
-        bank.run(way, this::find);
-        assertThat(log).doesNotContain("JPA is used");
-        bank.run(way, () -> other.persist(new Invoice()));
-        assertThat(log).contains("JPA is used in " + way.origin);
+        assertThatThrownBy(() -> bank.run(way, () -> other.persist(new Invoice())))
+                .hasMessageContaining("JPA is used in " + way.origin);
     }
 
     /** Stands for a provider that accepts everything. */
@@ -174,26 +210,25 @@ class EntityTests {
         long[] seen = {-1, -1};
         AtomicInteger runs = new AtomicInteger();
 
-        bank.run(way, () -> seen[runs.getAndIncrement()] = find().cents++);
+        assertThatThrownBy(() -> bank.run(way, () -> seen[runs.getAndIncrement()] = find().cents++))
+                .hasMessageContaining(CHANGED);
 
         assertThat(seen).containsExactly(0L, 0L);
     }
 
     @Test
-    void aReadSeesWhatWasWrittenSinceTheLastOne(CapturedOutput log) {
+    void aReadSeesWhatWasWrittenSinceTheLastOne() {
         bank.run(way, () -> {
             Invoice first = query();
             jpa.executeWithoutResult(_ -> find().cents = 5);
             assertThat(query().cents).isEqualTo(5);
 
-            sql.update("update Invoice set cents = 6 where id = ?", id);
+            jpa.execute(_ -> sql.update("update Invoice set cents = 6 where id = ?", id));
             assertThat(find().cents).isEqualTo(6);
             assertThat(first.lines).containsExactly("pear");
 
             jpa.executeWithoutResult(_ -> entities.remove(find()));
             assertThat(find()).isNull();
         });
-
-        assertThat(log).doesNotContain(WARNING);
     }
 }

@@ -73,6 +73,9 @@ class Teller {
     @Transactional
     void unqualified(Runnable work) { work.run(); }
 
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    void byItself(Runnable work) { work.run(); }
+
     @Transactional(propagation = Propagation.NOT_SUPPORTED)
     void outside(Runnable work) { work.run(); }
 

@@ -25,10 +25,14 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
 import reactor.core.publisher.Mono;
 
 import io.kay.ActorSystem;
@@ -117,6 +121,54 @@ class TransactionalSetUpsTests {
                 .withUserConfiguration(Managed.class)
                 .run(context -> assertThat(context).getFailure()
                         .hasMessageContainingAll("Managed.pay would have no effect", "@Transactional(\"kay\")"));
+    }
+
+    /** Stands for the manager of a store that kay does not know. */
+    @SuppressWarnings("serial")
+    static class OtherStore extends AbstractPlatformTransactionManager {
+
+        int commits;
+
+        @Override
+        protected Object doGetTransaction() { return this; }
+
+        @Override
+        protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+        @Override
+        protected void doCommit(DefaultTransactionStatus status) { commits++; }
+
+        @Override
+        protected void doRollback(DefaultTransactionStatus status) {}
+    }
+
+    @EnableTransactionManagement
+    static class Documents {
+
+        @Transactional
+        void save() {}
+
+        @Transactional(readOnly = true)
+        void load() {}
+
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        void log() {}
+    }
+
+    @Test
+    void anyOtherManagerMayOnlyReadWithinKaysTransactionOrWriteByItself() {
+        runner.withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
+                .withBean(OtherStore.class)
+                .withUserConfiguration(Documents.class)
+                .run(context -> {
+                    Transactions kay = context.getBean(Transactions.class);
+                    Documents documents = context.getBean(Documents.class);
+
+                    assertThatThrownBy(() -> kay.run(documents::save)).hasMessageContaining("OtherStore may write");
+                    kay.run(documents::load);
+                    kay.run(documents::log);
+                    assertThat(context.getBean(OtherStore.class).commits).isEqualTo(2);
+                });
     }
 
     @ContextConfiguration(classes = KayTransactionAutoConfiguration.class)

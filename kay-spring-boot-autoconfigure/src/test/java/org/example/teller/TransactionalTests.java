@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -469,26 +470,53 @@ class TransactionalTests {
 
     @ParameterizedTest
     @EnumSource
-    void sqlKeepsItsOwnTransactionsAndGivesItsConnectionsBack(Way way) {
+    void sqlThatWritesIsRefusedUnlessItHasItsOwnTransaction(Way way) {
         assumeTrue(database);
         HikariDataSource pool = context.getBean(HikariDataSource.class);
         JdbcTemplate sql = new JdbcTemplate(pool);
         sql.execute("drop table if exists slip; create table slip (id int)");
+        Supplier<List<Integer>> slips = () -> sql.queryForList("select id from slip order by id", Integer.class);
+        Runnable insert = () -> sql.update("insert into slip values (?)", 9);
 
+        for (Runnable write : List.<Runnable>of(insert, () -> sql.execute("delete from slip"),
+                () -> sql.batchUpdate("update slip set id = 9"), () -> teller.unqualified(insert),
+                () -> sql.queryForList("select id from final table (insert into slip values (9))"),
+                () -> injected.template().orElseThrow().executeWithoutResult(_ -> insert.run()),
+                () -> context.publishEvent((Teller.Work) insert::run))) {
+            assertThatThrownBy(() -> bank.run(way, () -> {
+                ann.book(1);
+                write.run();
+            })).hasMessageContainingAll(way.origin, "REQUIRES_NEW", "TransactionalSender");
+        }
         assertThatThrownBy(() -> teller.unqualified(() -> {
             context.publishEvent(new Teller.Booked("sql"));
-            bank.run(way, () -> context.publishEvent(new Teller.Booked("kay")));
             sql.update("insert into slip values (1)");
-            throw new RefusedException("No");
-        })).hasMessage("No");
+            bank.run(way, () -> assertThat(slips.get()).containsExactly(1));
+            bank.run(way, insert);
+        })).hasMessageContaining("may write");
         bank.run(way, () -> {
-            sql.update("insert into slip values (2)");
-            teller.unqualified(() -> bank.run(way, () -> sql.update("insert into slip values (3)")));
+            teller.byItself(() -> sql.update("insert into slip values (2)"));
+            teller.outside(() -> sql.update("insert into slip values (3)"));
+            teller.unqualified(() -> assertThat(slips.get()).containsExactly(2, 3));
+            assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() { sql.update("insert into slip values (4)"); }
+            });
         });
 
-        assertThat(teller.heard()).containsExactly("committed kay", "undone sql");
-        assertThat(sql.queryForList("select id from slip", Integer.class)).containsExactly(2, 3);
+        assertThat(ann.balance()).isZero();
+        assertThat(teller.heard()).containsExactly("undone sql");
+        assertThat(slips.get()).containsExactly(2, 3, 4);
         assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
         assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+    }
+
+    @Test
+    void anInnerUnqualifiedMethodThatThrowsUndoesTheWholeTransaction() {
+        assertThatThrownBy(() -> teller.run(() -> assertThatThrownBy(() -> teller.unqualified(this::refusedTransfer))))
+                .isInstanceOf(UnexpectedRollbackException.class);
+
+        assertThat(ann.balance()).isZero();
     }
 }

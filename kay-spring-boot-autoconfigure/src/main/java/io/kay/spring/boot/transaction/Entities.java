@@ -1,15 +1,15 @@
 package io.kay.spring.boot.transaction;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.EntityNotFoundException;
 import jakarta.persistence.TransactionRequiredException;
 import org.hibernate.Hibernate;
@@ -21,28 +21,26 @@ import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.support.ResourceHolderSupport;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.vendor.HibernateJpaDialect;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ReflectionUtils;
-
-import io.kay.guard.PlaceWarnings;
 
 /**
  * The JPA entities that one run of a transaction has met. Spring delivers transactional events only where a transaction
  * is marked as active. JPA takes that mark for a transaction of its own: it accepts changes that nobody will flush, and
- * keeps what it has read. This class refuses or reports those changes, and reads again. The run's thread only.
+ * keeps what it has read. This class refuses those changes, and reads again. The run's thread only.
  */
-final class Entities {
-
-    private static final String WAY_OUT = "Read and change the entity in one method with a plain @Transactional, or"
-            + " save it by a repository. That is not undone with kay's transaction, and is repeated with it; to tie the"
-            + " two together, use events or TransactionalSender";
+final class Entities implements TransactionSynchronization {
 
     private final String origin;
     private final IdentityHashMap<Object, State> states = new IdentityHashMap<>(2);
     /** The sessions that have loaded an entity without a transaction of JPA. */
     private final Set<SessionImplementor> readers = new LinkedHashSet<>(2);
+    private final IdentityHashMap<EntityManagerFactory, ReadingSession> standIns = new IdentityHashMap<>(2);
+    /** What a transaction of JPA has written. It is read again once that has given back its connection. */
+    private final List<EntityKey> outdated = new ArrayList<>(0);
 
     /**
      * An entity as it was last read or written.
@@ -57,80 +55,96 @@ final class Entities {
         this.origin = origin;
     }
 
-    /** Returns a callback for each session that the thread has open without a transaction, as by open-in-view. */
-    List<TransactionSynchronization> adoptOpenSessions() {
-        List<TransactionSynchronization> callbacks = new ArrayList<>(0);
-        sessionsOfThread().forEach((session, holder) -> {
-            if (!holder.isSynchronizedWithTransaction() && !session.isTransactionInProgress()) {
-                rememberAll(session, true);
-                callbacks.add(new OpenSession(session, holder));
+    /**
+     * Stands in for each factory of Hibernate, but for one whose transaction is open around kay's.
+     *
+     * @return whether this must hear of the run's end
+     */
+    boolean bindAll(StandIns all) {
+        for (JpaTransactionManager manager : Databases.all(JpaTransactionManager.class)) {
+            EntityManagerFactory factory = manager.getEntityManagerFactory();
+            if (factory == null || !(manager.getJpaDialect() instanceof HibernateJpaDialect)) {
+                continue;
             }
-        });
-        return callbacks;
+            Object bound = TransactionSynchronizationManager.getResource(factory);
+            SessionImplementor open = bound instanceof ReadingSession ? null : sessionOf(bound);
+            if (open != null && open.isTransactionInProgress()) {
+                all.bind(factory, (EntityManagerHolder) Objects.requireNonNull(bound), () -> {});
+                continue;
+            }
+            ReadingSession standIn = standIns.get(factory);
+            if (standIn == null) {
+                standIn = new ReadingSession(factory,
+                        open != null && bound instanceof EntityManagerHolder held ? held.getEntityManager() : null, origin);
+                standIns.put(factory, standIn);
+                if (open != null) {
+                    rememberAll(open, true);
+                }
+            }
+            all.bind(factory, standIn, () -> {});
+        }
+        return !standIns.isEmpty();
     }
 
-    /**
-     * Keeps a session usable by the transactions of JPA within kay's. Spring would mark it as synchronized at its first
-     * use, and then give each of them another one, whose writes would leave this one stale.
-     */
-    private final class OpenSession implements TransactionSynchronization {
+    /** Precedes the commit and each inner transaction, so that a thread never waits for a second connection. */
+    @Override
+    public void suspend() {
+        standIns.values().forEach(ReadingSession::releaseConnection);
+    }
 
-        private final SessionImplementor session;
-        private final ResourceHolderSupport holder;
+    @Override
+    public void resume() {
+        List<EntityKey> keys = List.copyOf(outdated);
+        outdated.clear();
+        List.copyOf(readers)
+                .stream()
+                .filter(SessionImplementor::isOpen)
+                .forEach(reader -> keys.forEach(key -> refresh(reader, key)));
+    }
 
-        OpenSession(SessionImplementor session, ResourceHolderSupport holder) {
-            this.session = session;
-            this.holder = holder;
-        }
-
-        @Override
-        public void resume() {
-            holder.setSynchronizedWithTransaction(true);
-        }
-
-        @Override
-        public void suspend() {
-            holder.setSynchronizedWithTransaction(false);
-        }
-
-        /** Neither a repetition nor a later flush may find the changes of a run that is undone. */
-        @Override
-        public void afterCompletion(int status) {
-            suspend();
-            if (status != STATUS_COMMITTED && hasChanges(session)) {
+    /** Neither a repetition nor a later flush may find the changes of a run that is undone. */
+    @Override
+    public void afterCompletion(int status) {
+        for (ReadingSession standIn : standIns.values()) {
+            SessionImplementor session = standIn.session();
+            if (session != null && standIn.isAdopted() && status != STATUS_COMMITTED && hasChanges(session)) {
                 session.clear();
             }
+            standIn.close();
         }
     }
 
-    /** The sessions behind Spring's shared {@code EntityManager}s. The class of their holders is in spring-orm. */
-    private static Map<SessionImplementor, ResourceHolderSupport> sessionsOfThread() {
-        Map<SessionImplementor, ResourceHolderSupport> sessions = new HashMap<>();
-        TransactionSynchronizationManager.getResourceMap().values().forEach(resource -> {
-            Method getter = ReflectionUtils.findMethod(resource.getClass(), "getEntityManager");
-            try {
-                if (getter != null && resource instanceof ResourceHolderSupport holder
-                        && ReflectionUtils.invokeMethod(getter, holder) instanceof EntityManager bound && bound.isOpen()
-                        && bound.getDelegate() instanceof SessionImplementor session) {
-                    sessions.put(session, holder);
-                }
-            } catch (IllegalStateException _) {
-                // It holds only a stateless session.
-            }
-        });
-        return sessions;
+    /** The session of Hibernate in one of the thread's resources; null if that has none. */
+    private static @Nullable SessionImplementor sessionOf(@Nullable Object resource) {
+        if (resource instanceof ReadingSession standIn) {
+            return standIn.session();
+        }
+        try {
+            return resource instanceof EntityManagerHolder holder && holder.getEntityManager().isOpen()
+                    && holder.getEntityManager().getDelegate() instanceof SessionImplementor session ? session : null;
+        } catch (IllegalStateException _) { // it holds only a stateless session
+            return null;
+        }
+    }
+
+    /** The sessions behind Spring's shared {@code EntityManager}s. */
+    private static Stream<SessionImplementor> sessionsOfThread() {
+        return TransactionSynchronizationManager.getResourceMap()
+                .values()
+                .stream()
+                .flatMap(resource -> Stream.ofNullable(sessionOf(resource)));
     }
 
     /** Whether a shared {@code EntityManager} of this thread is Hibernate's. */
     boolean hasSession() {
-        return !sessionsOfThread().isEmpty();
+        return sessionsOfThread().findAny().isPresent();
     }
 
     /** Refuses what Spring would refuse without kay's transaction. */
     void requireTransaction(SessionImplementor session, String operation) {
-        if (!session.isTransactionInProgress() && sessionsOfThread().containsKey(session)) {
+        if (!session.isTransactionInProgress() && sessionsOfThread().anyMatch(session::equals)) {
             throw new TransactionRequiredException("EntityManager." + operation + " needs a transaction of JPA, and "
-                    + origin + " has only kay's, which would never write the entity. " + WAY_OUT);
+                    + origin + " has only kay's, which would never write the entity. " + Databases.WAYS_OUT);
         }
     }
 
@@ -158,10 +172,7 @@ final class Entities {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCommit() {
-                    List.copyOf(readers)
-                            .stream()
-                            .filter(SessionImplementor::isOpen)
-                            .forEach(reader -> keys.forEach(key -> refresh(reader, key)));
+                    outdated.addAll(keys);
                 }
             });
         }
@@ -190,12 +201,15 @@ final class Entities {
     }
 
     /** A transaction of JPA around kay's will still write its own entities. */
-    void warnOfChanges(PlaceWarnings warnings) {
+    void requireUnchanged() {
         states.forEach((entity, state) -> {
-            if (!state.session.isTransactionInProgress() && isChanged(entity, state)) {
-                String name = state.persister.getEntityName();
-                warnings.warn(name, () -> "The JPA entity " + name + " was changed in " + origin + ", but kay's"
-                        + " transaction does not write it. " + WAY_OUT);
+            SessionImplementor session = state.session;
+            if (session.isOpen() && !session.isTransactionInProgress()
+                    && session.getPersistenceContext().isEntryFor(entity) && !session.isReadOnly(entity)
+                    && isChanged(entity, state)) {
+                throw new TransactionRequiredException("The JPA entity " + state.persister.getEntityName()
+                        + " was changed in " + origin + ", but kay's transaction would never write it. If the change is"
+                        + " not to be stored, detach the entity. " + Databases.WAYS_OUT);
             }
         });
     }

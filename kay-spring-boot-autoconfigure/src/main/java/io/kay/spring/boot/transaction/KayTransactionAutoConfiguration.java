@@ -36,6 +36,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.AbstractTransactionManagementConfiguration;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 import io.kay.ActorSystem;
 import io.kay.engine.SystemTransactions;
@@ -72,6 +73,11 @@ public final class KayTransactionAutoConfiguration {
     }
 
     @Bean
+    Databases kayDatabases(ConfigurableListableBeanFactory beans) {
+        return new Databases(beans);
+    }
+
+    @Bean
     ForeignTransactions kayForeignTransactions() {
         return new ForeignTransactions();
     }
@@ -99,6 +105,8 @@ public final class KayTransactionAutoConfiguration {
             } else if (bean instanceof BeanFactoryCacheOperationSourceAdvisor advisor
                     && advisor.getAdviceBeanName() == null && advisor.getAdvice() instanceof CacheInterceptor own) {
                 advisor.setAdvice(new TransactionalCaching(own, obtainApplicationContext()));
+            } else if (bean instanceof AbstractPlatformTransactionManager manager) {
+                InnerTransactions.watch(manager);
             }
             return bean;
         }

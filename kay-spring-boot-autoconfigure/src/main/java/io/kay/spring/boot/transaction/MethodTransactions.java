@@ -2,6 +2,7 @@ package io.kay.spring.boot.transaction;
 
 import java.lang.reflect.Method;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -89,13 +90,21 @@ final class MethodTransactions extends TransactionInterceptor {
                         _ -> TransactionalMethod.of(called, type, attributes, beans))
                 .orElse(null);
         if (method == null) {
-            return others.invoke(invocation);
+            return isByItself(called, type) ? InnerTransactions.byItself(others, invocation) : others.invoke(invocation);
         }
         return manager.get()
                 .run(method.attribute(), method.name(),
                         () -> Inputs.ofMethod(method.name(), called, type, invocation.getArguments()),
                         scope -> method.once(invocation.getArguments(), requestNames.get(),
                                 () -> proceed((ProxyMethodInvocation) invocation, scope)));
+    }
+
+    /** Whether a method of another manager is called within kay's transaction, and says that it is no part of that. */
+    private boolean isByItself(Method called, Class<?> type) {
+        TransactionAttribute attribute = Synchronizations.current() == null ? null
+                : Objects.requireNonNull(getTransactionAttributeSource()).getTransactionAttribute(called, type);
+        return attribute != null && (attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                || attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
     }
 
     private @Nullable Object proceed(ProxyMethodInvocation invocation, Scope scope) {

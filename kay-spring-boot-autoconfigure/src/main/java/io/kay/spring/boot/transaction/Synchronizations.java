@@ -22,6 +22,8 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
@@ -39,8 +41,9 @@ final class Synchronizations implements OpenTransaction.Listener {
     /** Begins the name of each transaction that kay has begun, also for a listener's SQL. */
     static final String PREFIX = "kay ";
 
+    private static final boolean JDBC = isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
     private static final boolean HIBERNATE =
-            ClassUtils.isPresent("org.hibernate.Session", Synchronizations.class.getClassLoader());
+            JDBC && isPresent("org.hibernate.Session") && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
     private static final String OF_EVENTS = TransactionalEventListener.class.getPackageName();
     private static final String OF_JPA = "org.springframework.orm.jpa.EntityManagerFactoryUtils";
     /** Unlike Spring's own marks, it stays while a transaction of another manager runs within kay's. */
@@ -48,6 +51,7 @@ final class Synchronizations implements OpenTransaction.Listener {
 
     /** Null without Hibernate. */
     final @Nullable Entities entities;
+    final StandIns standIns = new StandIns();
 
     private final OpenTransaction attempt;
     private final String origin;
@@ -96,9 +100,10 @@ final class Synchronizations implements OpenTransaction.Listener {
         this.readOnly = attempt.isReadOnly();
         this.inputs = inputs;
         this.entities = HIBERNATE ? new Entities(origin) : null;
-        if (entities != null) {
-            kept.addAll(entities.adoptOpenSessions());
-        }
+    }
+
+    private static boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, Synchronizations.class.getClassLoader());
     }
 
     /** The outermost method or lambda comes first, so its name and inputs count. */
@@ -145,15 +150,20 @@ final class Synchronizations implements OpenTransaction.Listener {
         Synchronizations around = CURRENT.get();
         CURRENT.set(this);
         bindings++;
+        int standInsAround = standIns.count();
         try {
             Binding own = new Binding(List.copyOf(kept), name, readOnly, null, true);
             kept.clear();
             own.resume();
+            if (!ended) {
+                bindStandIns();
+            }
             return code.get();
         } finally {
             bindings--;
             CURRENT.set(around);
             try {
+                standIns.unbindFrom(standInsAround);
                 kept.addAll(0, Objects.requireNonNullElse(Binding.suspend().callbacks, List.of()));
             } finally {
                 if (isSynchronizationActive()) { // a callback has thrown
@@ -164,24 +174,37 @@ final class Synchronizations implements OpenTransaction.Listener {
         }
     }
 
+    private void bindStandIns() {
+        if (JDBC) {
+            ReadingConnection.bindAll(standIns, origin);
+        }
+        if (entities != null && entities.bindAll(standIns)) {
+            registerSynchronization(entities);
+        }
+    }
+
     @Override
     public void beforeCommit() {
         trigger(() -> {
             TransactionSynchronizationUtils.triggerBeforeCommit(readOnly);
-            warnOfUnwatchedJpa();
+            requireWatchedJpa();
         });
-        if (entities != null) {
-            entities.warnOfChanges(attempt.warnings());
+        if (standIns.isRollbackOnly()) {
+            throw new UnexpectedRollbackException(origin + " is rolled back, as a transactional method within it has thrown"
+                    + " or asked for that. Let the exception pass, or name it in noRollbackFor there");
+        } else if (entities != null && !readOnly) {
+            entities.requireUnchanged();
         }
     }
 
     /** Spring registers a callback for each {@code EntityManager} that it opens. Only Hibernate's can be watched. */
-    private void warnOfUnwatchedJpa() {
-        if (getSynchronizations().stream().anyMatch(callback -> callback.getClass().getName().startsWith(OF_JPA))
+    private void requireWatchedJpa() {
+        if (!readOnly
+                && getSynchronizations().stream().anyMatch(callback -> callback.getClass().getName().startsWith(OF_JPA))
                 && (entities == null || !entities.hasSession())) {
-            attempt.warnings()
-                    .warn("JPA", () -> "JPA is used in " + origin + ", but kay's transaction writes no entity, and may"
-                            + " show stale ones. Use the EntityManager in a method with a plain @Transactional");
+            throw new IllegalTransactionStateException("JPA is used in " + origin + ", but kay's transaction would write no"
+                    + " entity, and sees changes only with Hibernate. Use the EntityManager in a method with"
+                    + " @Transactional(propagation = REQUIRES_NEW)");
         }
     }
 

@@ -15,6 +15,8 @@ import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.util.function.SingletonSupplier;
 
+import io.kay.plain.OpenTransaction;
+
 /**
  * Stands before Spring's interceptor for caches. Within a transaction of kay, a copy of that interceptor works on
  * {@link PendingCache}s. Any thread.
@@ -52,6 +54,8 @@ final class TransactionalCaching implements MethodInterceptor {
     @SuppressWarnings("NullAway") // the interface lacks the annotation, but a method may return null
     public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
         Synchronizations run = Synchronizations.current();
-        return (run == null || run.hasEnded() ? usual : pending.get()).invoke(invocation);
+        // While the run waits, the test kit runs listeners on its thread, which are no part of it.
+        boolean within = run != null && !run.hasEnded() && OpenTransaction.current() != null;
+        return (within ? pending.get() : usual).invoke(invocation);
     }
 }

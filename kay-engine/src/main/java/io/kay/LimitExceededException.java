@@ -3,9 +3,9 @@ package io.kay;
 import io.kay.api.Internal;
 
 /**
- * A value does not fit: a text or a collection exceeds its {@link io.kay.annotation.MaxLength}, a key is too long, or a decimal has too
- * many digits. The call that throws it has not sent the value. The message names the limit, never the value, and may be
- * shown to the client that sent it.
+ * A value does not fit: a text or a collection exceeds its {@link io.kay.annotation.MaxLength}, a key is too
+ * long, or a decimal has too many digits. The call that throws it has not sent the value. The message names the limit,
+ * never the value, and may be shown to the client that sent it.
  *
  * <p>In a handler it is no panic if the handled message may have brought the value, because it has a component of variable
  * size. The instance is rolled back. An asker gets a {@link RefusedException}; a message that was only sent becomes a
@@ -35,7 +35,7 @@ public sealed class LimitExceededException extends IllegalArgumentException
         super(message);
     }
 
-    /** An argument, a result or state breaks a constraint of Bean Validation. A message of any size may have brought it. */
+    /** A value breaks a constraint of Bean Validation. A message of any size may have brought it. */
     @Internal
     @SuppressWarnings("doclint:missing")
     public static final class Violation extends LimitExceededException {

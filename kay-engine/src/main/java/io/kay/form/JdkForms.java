@@ -189,7 +189,7 @@ public final class JdkForms {
         static BigInteger fromStored(BigDecimal stored) { return stored.toBigIntegerExact(); }
     }
 
-    /** The instant of any date, with the nanoseconds of a {@code Timestamp}. A query compares by it, and stores nothing. */
+    /** The instant of any date, with the nanoseconds of a {@code Timestamp}. Queries compare by it. */
     public static Instant instantOf(Date date) {
         try {
             return date.toInstant();

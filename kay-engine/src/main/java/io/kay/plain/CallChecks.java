@@ -21,7 +21,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 
 /**
  * The constraints of one application's plain classes. The arguments of a call are checked where it is made, and never
- * where it is delivered. So its caller hears of a violation, and no message that was accepted is refused for them later.
+ * where it is delivered. So its caller hears of a violation, and no accepted message is refused for them later.
  * Generated handlers have their results and their state checked before they return. Any thread.
  */
 public final class CallChecks {

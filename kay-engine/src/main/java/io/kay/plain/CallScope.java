@@ -92,7 +92,7 @@ public final class CallScope {
         return !Arrays.equals(codec.encode(value), before);
     }
 
-    /** Whether two immutable values are known to be stored alike. The {@code equals} of a user's class may omit a field. */
+    /** Whether two immutable values are known to be stored alike. A user's {@code equals} may omit a field. */
     public static boolean isSame(@Nullable Object value, @Nullable Object stored) {
         return value == null ? stored == null
                 : (value.getClass().getClassLoader() == null || value instanceof Id) && !(value instanceof Optional)

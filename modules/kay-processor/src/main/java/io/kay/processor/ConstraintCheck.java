@@ -25,8 +25,8 @@ final class ConstraintCheck {
 
     private static final ClassName VALIDATED = ClassName.get("org.springframework.validation.annotation", "Validated");
 
-    private static final String OF_ACCESSOR = "kay validates fields, and no accessors; make it a field of a plain class,"
-            + " or throw a RefusedException in the handler";
+    private static final String OF_ACCESSOR = "kay validates fields, and no accessors; make it a field of a plain"
+            + " class, or throw a RefusedException in the handler";
     private static final String OF_RECORD = "kay validates only the calls of a plain class's public methods; move it"
             + " to such a method, or throw a RefusedException in the handler";
 

@@ -42,7 +42,9 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
             """;
     /** The removal of a range passes by the other methods of a view. */
     private static final String DELETE_RANGE = """
-                @java.lang.Override protected void deleteRange(int from, int to) { #changessuper.deleteRange(from, to); }
+                @java.lang.Override protected void deleteRange(int from, int to) {
+                    #changes super.deleteRange(from, to);
+                }
             """;
 
     private static final String MAP_VIEW = """
@@ -60,7 +62,9 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
                 }
                 @java.lang.Override protected java.lang.Object row() { return #row; }
                 @java.lang.Override protected #first key(java.lang.Object key) { return #loadedKey; }
-                @java.lang.Override protected void write(#first key, #last value) { #changes#row.put(#storedKey, #value); }
+                @java.lang.Override protected void write(#first key, #last value) {
+                    #changes#row.put(#storedKey, #value);
+                }
                 @java.lang.Override protected void delete(#first key) { #changes#row.remove(#storedKey); }
                 @java.lang.Override protected void deleteAll() { #changes#row.clear(); }
             }

@@ -73,7 +73,9 @@ final class ValidationCode {
                 .flatMap(method -> Stream.<Element>concat(Stream.of(method), method.getParameters().stream()))
                 .filter(constraints::areOn)).distinct().toList();
         return constrained.isEmpty() ? "" : """
-                @java.lang.Override default java.util.List<java.lang.String> constraints() { return java.util.List.of(%s); }
+                @java.lang.Override default java.util.List<java.lang.String> constraints() {
+                    return java.util.List.of(%s);
+                }
                 @java.lang.Override default boolean validatesAfterCalls() { return %s; }
                 """.formatted(join(constrained, ", ", each -> '"' + describe(each) + '"'),
                 checksState() || actor.calls().stream().anyMatch(this::checksResult));

@@ -46,7 +46,8 @@ class CallChecksTest {
         try (ActorSystem system = builder.start()) {
             system.actors(Relay.class).of(1).pass();
         }
-        builder.callChecks(new CallChecks(() -> CallChecks.Rules.ofArguments(Map.of(Calls.message(Relay.class, Relay::hear).getClass(), _ -> {
+        Class<?> hear = Calls.message(Relay.class, Relay::hear).getClass();
+        builder.callChecks(new CallChecks(() -> CallChecks.Rules.ofArguments(Map.of(hear, _ -> {
             throw new LimitExceededException.Violation("too loud");
         }))));
 

@@ -3,11 +3,12 @@ package io.kay.processor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -126,25 +127,25 @@ final class FieldFlow {
         if (file == null || file.getKind() != JavaFileObject.Kind.CLASS) {
             return new Effect(state, Set.of());
         }
-        List<Instruction> code = new ArrayList<>();
+        List<CodeElement> code;
         try (InputStream in = file.openInputStream()) {
-            ClassFile.of()
+            code = ClassFile.of()
                     .parse(in.readAllBytes())
                     .methods()
                     .stream()
                     .filter(each -> each.methodName().equalsString(method.getSimpleName().toString())
                             && each.methodTypeSymbol().parameterCount() == method.getParameters().size())
                     .flatMap(each -> each.code().stream())
-                    .forEach(body -> body.elementStream()
-                            .filter(Instruction.class::isInstance)
-                            .forEach(each -> code.add((Instruction) each)));
+                    .flatMap(CodeModel::elementStream)
+                    .filter(Instruction.class::isInstance)
+                    .toList();
         } catch (IOException | IllegalArgumentException _) {
             return new Effect(state, Set.of());
         }
         Set<String> assigned = new HashSet<>();
         for (int i = 1; i < code.size(); i++) {
             if (code.get(i) instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD
-                    && code.get(i - 1).opcode() != Opcode.ACONST_NULL
+                    && ((Instruction) code.get(i - 1)).opcode() != Opcode.ACONST_NULL
                     && supertype(field.owner().asInternalName()).isPresent()) {
                 assigned.add(field.name().stringValue());
             } else if (code.get(i) instanceof InvokeInstruction call) {

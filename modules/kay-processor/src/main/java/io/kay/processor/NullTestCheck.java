@@ -11,7 +11,6 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Name;
-import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
 
@@ -50,6 +49,10 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
     private static final Pattern BLANK = Pattern.compile("0(\\.0)?[LF]?|\"\"|false|BigDecimal\\.ZERO"
             + "|new [\\w.]*(List|Set|Map)(<.*>)?\\(\\)|\\w*(List|Set|Map)::(new|of)|new [\\w.]+\\[0]"
             + "|(List|Set|Map)\\.of\\(\\)|(Collections|Optional|Stream)\\.empty\\w*\\(\\)");
+
+    /** The statements that do nothing if the collection {@code #} is empty. */
+    private static final String IDLE_IF_EMPTY =
+            "(?s)#\\.(forEach|remove|retain|clear|sort|stream|values|ifPresent).*|.*\\.(add|put)All\\(#\\);";
 
     /** A field or parameter, and the tested part of it: itself, or a component of its record at any depth. */
     private record Place(Element root, Element part, String path) {}
@@ -221,8 +224,9 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
     }
 
     /**
-     * Whether the code does the same for null as for the empty collection with which the field begins in kay. That holds
-     * for {@code x == null || x.isEmpty()}, {@code x == null ? 0 : x.size()} and {@code if (x == null) x = new HashSet<>()}.
+     * Whether the code does the same for null as for the empty collection with which the field begins in kay. That
+     * holds for {@code x == null || x.isEmpty()}, {@code x == null ? 0 : x.size()}, a loop behind the test, and
+     * {@code if (x == null) x = new HashSet<>()}.
      */
     private boolean treatsEmptyAlike(TreePath test, TreePath value, Element field) {
         String x = value.getLeaf().toString();
@@ -275,9 +279,7 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
     private static boolean doesNothingIfEmpty(Tree statement, String collection) {
         return statement instanceof EnhancedForLoopTree loop
                 ? loop.getExpression().toString().matches("(?s)" + collection + "\\b.*")
-                : statement.toString()
-                        .matches("(?s)#\\.(forEach|remove|retain|clear|sort|stream|values|ifPresent).*|.*\\.(add|put)All\\(#\\);"
-                                .replace("#", collection));
+                : statement.toString().matches(IDLE_IF_EMPTY.replace("#", collection));
     }
 
     private static boolean adds(Tree statement, String collection) {

@@ -23,7 +23,8 @@ record ValueInputs(Mirrors mirrors, SourceIndex source) {
     private static final Pattern VARYING_IN_JDK =
             Pattern.compile("java\\.(time\\.\\w+\\.now|time\\.(Clock|InstantSource)\\.(instant|millis)"
                     + "|lang\\.(System\\.(currentTimeMillis|nanoTime)|(Strict)?Math\\.random)|util\\.UUID\\.randomUUID"
-                    + "|.*Random\\w*\\.(next|generate)\\w*|util\\.concurrent\\.atomic\\.\\w+\\.(getAnd\\w+|\\w+AndGet))");
+                    + "|.*Random\\w*\\.(next|generate)\\w*"
+                    + "|util\\.concurrent\\.atomic\\.\\w+\\.(getAnd\\w+|\\w+AndGet))");
     /** The usual names of other methods that give another value at each call. */
     private static final Pattern VARYING =
             Pattern.compile(".*\\.(now|(random|next|generate|getAnd)([A-Z]\\w*)?|\\w+AndGet|new(Id|Uuid|UUID))");

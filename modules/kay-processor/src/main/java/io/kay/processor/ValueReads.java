@@ -1,7 +1,6 @@
 package io.kay.processor;
 
 import java.util.regex.Pattern;
-import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.type.TypeKind;
 
@@ -15,9 +14,9 @@ import com.sun.source.util.TreePath;
 /** Recognizes the uses of a mutable object that plainly leave it as it is. Any other use may change it. */
 record ValueReads(SourceIndex source, MutableTypes types) {
 
-    private static final Pattern READS = Pattern.compile("(get(?!And)|is|has|contains|to)([A-Z]\\w*)?|size|indexOf"
+    private static final Pattern READS = Pattern.compile("(get(?!And|Next|OrCreate)|is|has|contains|to)([A-Z]\\w*)?"
             + "|(floor|ceiling|higher|lower|first|last)(Key|Entry)?|keySet|values|length|equals|hashCode|compareTo"
-            + "|format|parse|before|after");
+            + "|size|indexOf|format|parse|before|after");
     private static final Pattern READS_ARGUMENTS = Pattern.compile("java\\.util\\.(Objects\\.(equals|hash\\w*)"
             + "|Arrays\\.(binarySearch|equals|toString|copyOf\\w*|stream)|\\w+\\.copyOf)|java\\.lang\\.String\\..*");
 
@@ -45,7 +44,6 @@ record ValueReads(SourceIndex source, MutableTypes types) {
     /** Whether the name of a method says that it changes nothing. */
     static boolean isReader(ExecutableElement method) {
         return method.getReturnType().getKind() != TypeKind.VOID && (READS.matcher(method.getSimpleName()).matches()
-                || Members.declaring(method).getKind() == ElementKind.RECORD
                 || (method.getParameters().isEmpty() && Members.declaring(method)
                         .getEnclosedElements()
                         .stream()

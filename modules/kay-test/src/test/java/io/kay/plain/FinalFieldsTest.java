@@ -26,6 +26,9 @@ class FinalFieldsTest {
                     static class Address { String street; Address(String street) { this.street = street; } }
                     static class Lines { final List<String> all = new ArrayList<>(); }
                     static class Client { Clock clock; Client(Clock clock) { this.clock = clock; } }
+                    static class Numbers { int last; int getNextNumber() { return ++last; } }
+                    private final Numbers numbers = new Numbers();          // this Numbers
+                    public int draw() { return numbers.getNextNumber(); }
                     record Box(List<String> items) {}
                     private static final AtomicLong NEXT = new AtomicLong();
                     private static final Instant STARTED = Instant.now();

@@ -29,6 +29,10 @@ import io.kay.annotation.CheckReturnValue;
  * }
  * }</pre>
  *
+ * <p>A lambda that names a call runs at once, on a stand-in without state. It may compute the arguments and choose among
+ * calls. If it uses the result or makes a second call, the build fails, or else the method that takes it throws an
+ * {@link IllegalArgumentException}.
+ *
  * @param <A> the actor type
  */
 public interface Actors<A> {

@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a method whose result must not be dropped, or a class of such methods. The annotation processor of kay warns of
- * calls that drop it. Other checkers, such as Error Prone, recognize annotations of this simple name.
+ * calls that drop it, and refuses those that drop a publisher, as nothing would happen. Other checkers, such as Error
+ * Prone, recognize annotations of this simple name.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.TYPE})

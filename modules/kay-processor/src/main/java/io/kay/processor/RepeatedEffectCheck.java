@@ -37,6 +37,12 @@ final class RepeatedEffectCheck {
 
     private static final Pattern TAKES_TRANSACTION =
             Pattern.compile("io\\.kay\\.transaction\\.Transactions(\\.Request)?\\.(run|get|read)");
+    private static final Set<String> MANAGER = Set.of("value", "transactionManager");
+    private static final List<String> OTHER_MANAGERS =
+            Stream.of("jdbc.support.JdbcTransactionManager", "r2dbc.connection.R2dbcTransactionManager",
+                    "data.mongodb.MongoTransactionManager", "data.neo4j.core.transaction.Neo4jTransactionManager")
+                    .map("org.springframework."::concat)
+                    .toList();
 
     /**
      * Code that may begin a transaction.
@@ -51,6 +57,8 @@ final class RepeatedEffectCheck {
     private final Map<Element, Deeds> methods = new HashMap<>();
     private final Map<Element, Set<Root>> waiting = new HashMap<>();
     private final Set<Tree> reported = new HashSet<>();
+    /** Whether a {@code @Transactional} that names no manager is kay's. The search for missing classes takes long. */
+    private @Nullable Boolean isOnlyManager;
 
     RepeatedEffectCheck(Mirrors mirrors, ActorParts parts, Findings findings) {
         this.mirrors = mirrors;
@@ -107,14 +115,26 @@ final class RepeatedEffectCheck {
     }
 
     /** The annotation of a method replaces that of its class. */
-    private static boolean isTransactional(ExecutableElement method) {
+    private boolean isTransactional(ExecutableElement method) {
         return Stream.<Element>of(method, Members.declaring(method))
                 .filter(_ -> !method.getModifiers().contains(Modifier.PRIVATE))
                 .flatMap(marked -> marked.getAnnotationMirrors().stream())
                 .filter(mark -> mark.getAnnotationType().asElement().getSimpleName().contentEquals("Transactional"))
                 .limit(1)
-                .flatMap(mark -> mark.getElementValues().values().stream())
-                .anyMatch(value -> "kay".equals(value.getValue()));
+                .anyMatch(mark -> mark.getElementValues()
+                        .entrySet()
+                        .stream()
+                        .filter(member -> MANAGER.contains(member.getKey().getSimpleName().toString()))
+                        .findFirst()
+                        .map(manager -> "kay".equals(manager.getValue().getValue()))
+                        .orElseGet(this::isOnlyManager));
+    }
+
+    private boolean isOnlyManager() {
+        if (isOnlyManager == null) {
+            isOnlyManager = OTHER_MANAGERS.stream().allMatch(name -> mirrors.elements().getTypeElement(name) == null);
+        }
+        return isOnlyManager;
     }
 
     private void check(Root root) {

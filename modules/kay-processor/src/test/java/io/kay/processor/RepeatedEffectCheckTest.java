@@ -122,13 +122,15 @@ class RepeatedEffectCheckTest {
                             public void charge() { gateway.charge(1); } // Order.checkOut calls Card.charge in a transaction
                             public void byMethod() { gateway.charge(2); } // Till.pay calls Card.byMethod
                             public void byLambda() { gateway.charge(3); } // Till.run calls Card.byLambda
+                            public void byDefault() { gateway.charge(5); } // Till.plain calls Card.byDefault
                             public void outside() { gateway.charge(4); }
                         }""", """
                         class Till {
                             Actors<Card> cards; Gateway gateway;
                             @Transactional("kay") void pay() { cards.of(1L).byMethod(); cards.send(1L, Card::outside); }
                             void run(io.kay.transaction.Transactions all) { all.run(() -> cards.of(1L).byLambda()); }
-                            @Transactional void sql() { cards.of(1L).outside(); }
+                            @Transactional void plain() { cards.of(1L).byDefault(); }
+                            @Transactional("jpa") void sql() { cards.of(1L).outside(); }
                         }""");
         assertFindings(reversed ? files.reversed() : files);
     }

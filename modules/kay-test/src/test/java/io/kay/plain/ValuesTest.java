@@ -198,6 +198,7 @@ class ValuesTest {
         public String totals() { return totals + " " + totals.containsKey(YearMonth.of(2030, 1)); }
     }
 
+    @SuppressWarnings("kay") // it counts runs
     private static final AtomicLong NOTES_READ = new AtomicLong();
     private static final String NOTHING = "[null, null, Optional.empty, null, null, null]";
 

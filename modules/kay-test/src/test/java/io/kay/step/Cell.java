@@ -48,6 +48,7 @@ public class Cell {
         }
     }
 
+    @SuppressWarnings("kay") // the witness is to see each run
     private final Witness witness;
     private World world;
     private Id<Cell> id;

@@ -59,6 +59,7 @@ final class LambdaRun implements AutoCloseable {
     @ActorType
     public static class Shelf {
 
+        @SuppressWarnings("kay") // what it sends joins the transaction
         private final Courier courier;
         private World world;
         @Key private int number;

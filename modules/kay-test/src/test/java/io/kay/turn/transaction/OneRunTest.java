@@ -35,6 +35,7 @@ import io.kay.value.GeneratedKey;
 /** A handler that only sets unique values runs once, and all that it has done counts or is dropped together. */
 class OneRunTest {
 
+    @SuppressWarnings("kay") // it counts runs
     private static final AtomicInteger RUNS = new AtomicInteger();
 
     @ActorType

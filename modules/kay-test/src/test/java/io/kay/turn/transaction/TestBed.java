@@ -37,6 +37,7 @@ final class TestBed implements AutoCloseable {
     @ActorType
     public static class Host {
 
+        @SuppressWarnings("kay") // tests let the bean act in each run
         private final Bean bean;
         private World world;
         @Key private String name;

@@ -61,9 +61,9 @@ class RepetitionTests {
     }
 
     @ActorType
-    @SuppressWarnings("kay") // its runs are meant to differ
     public static class Buyer {
 
+        @SuppressWarnings("kay") // the runs are meant to differ
         private static final AtomicInteger RUNS = new AtomicInteger();
 
         private World world;

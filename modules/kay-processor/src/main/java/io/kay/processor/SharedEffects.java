@@ -72,14 +72,20 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
                 && ACCUMULATES.matcher(invoked(use)).matches()) {
             return true;
         } else if (isHarmless(type, new HashSet<>())) {
-            return false;
+            // A record whose method returns nothing is a service, whatever its components are.
+            return type.getKind() == TypeKind.DECLARED && mirrors.isRecord(mirrors.element(type)) && isInjected(field)
+                    && returnsNothing(use);
         } else if (isInjected(field) || isA(type, OUTSIDE)) {
             return true;
         }
         return !invoked(use).isEmpty() && !invoked(use).startsWith("java.")
-                && (!field.getModifiers().contains(Modifier.FINAL) || holdsOutside(type)
-                        || (source.element(use.getParentPath()) instanceof ExecutableElement method
-                                && method.getReturnType().getKind() == TypeKind.VOID));
+                && (!field.getModifiers().contains(Modifier.FINAL) || holdsOutside(type) || returnsNothing(use));
+    }
+
+    private boolean returnsNothing(TreePath receiver) {
+        return !invoked(receiver).isEmpty()
+                && source.element(receiver.getParentPath()) instanceof ExecutableElement method
+                && method.getReturnType().getKind() == TypeKind.VOID;
     }
 
     private static boolean isCounted(TreePath use) {

@@ -2,6 +2,8 @@ package io.kay.plain;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.World;
+
 /**
  * Records the one call of a lambda, and is used again for the next lambda. A generated reference first offers its message
  * to {@link #write}, where it does not escape, so that the JIT allocates no object for it. Only if that is declined, the
@@ -62,7 +64,7 @@ public abstract class CallWriter<A> implements Reference.Route {
 
     /** Refuses the call that is being made if its lambda does not mean what is recorded. */
     protected final void requireRightLambda(Class<?> message) {
-        IllegalArgumentException refusal = check == null ? null : check.refusal(plain, message);
+        IllegalArgumentException refusal = check == null ? null : check.refusal(plain.standIn, message, World.class);
         if (refusal != null) {
             throw refuse(refusal);
         }

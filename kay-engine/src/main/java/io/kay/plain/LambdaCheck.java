@@ -48,18 +48,22 @@ final class LambdaCheck {
         return known == Known.RIGHT;
     }
 
-    /** Returns the refusal of the lambda that is calling its stand-in on this thread; null if there is no reason. */
+    /**
+     * Returns the refusal of the lambda that is calling its stand-in on this thread; null if there is no reason.
+     *
+     * @param runner the type whose method runs the lambda
+     */
     @Nullable
-    IllegalArgumentException refusal(PlainType<?> type, Class<?> message) {
+    IllegalArgumentException refusal(StandIn standIn, Class<?> message, Class<?> runner) {
         Known before = known;
-        if (before == Known.RIGHT || (before == Known.DELEGATES && !type.hasResult(message))) {
+        if (before == Known.RIGHT || (before == Known.DELEGATES && !standIn.hasResult(message))) {
             return null;
         }
         String found = mistake;
         if (found == null) {
-            found = scan(new LambdaScan(type, lambda, asks), before == Known.NOTHING);
+            found = scan(new LambdaScan(standIn, lambda, asks, runner), before == Known.NOTHING);
         }
-        return found == null ? null : type.misused(found, null);
+        return found == null ? null : standIn.misused(found, null);
     }
 
     private @Nullable String scan(LambdaScan scan, boolean isFirst) {

@@ -51,20 +51,22 @@ final class LambdaScan {
         RETURNED, DROPPED, PERHAPS_RETURNED, USED, UNREADABLE, CAUGHT
     }
 
-    private final PlainType<?> type;
+    private final StandIn standIn;
     private final Class<?> lambda;
     private final boolean asks;
     /** From the method of the stand-in outwards, to the one that kay has called. */
     private final List<StackFrame> frames;
 
-    /** @param asks whether the lambda must return the result of its call */
-    LambdaScan(PlainType<?> type, Class<?> lambda, boolean asks) {
-        this.type = type;
+    /**
+     * @param asks whether the lambda must return the result of its call
+     * @param runner the type whose method runs the lambda
+     */
+    LambdaScan(StandIn standIn, Class<?> lambda, boolean asks, Class<?> runner) {
+        this.standIn = standIn;
         this.lambda = lambda;
         this.asks = asks;
         this.frames = STACK.walk(all -> all.dropWhile(frame -> !isOfStandIn(frame))
-                .takeWhile(frame -> frame.getDeclaringClass() != PlainType.class
-                        && !CallingWorld.class.isAssignableFrom(frame.getDeclaringClass()))
+                .takeWhile(frame -> !runner.isAssignableFrom(frame.getDeclaringClass()))
                 .toList());
     }
 
@@ -96,17 +98,17 @@ final class LambdaScan {
         return false;
     }
 
-    private boolean checkUses(Class<?> owner, ValueTrace standIn) {
+    private boolean checkUses(Class<?> owner, ValueTrace method) {
         boolean isComplete = true;
-        for (Map.Entry<Integer, List<Holds>> use : standIn.uses.entrySet()) {
+        for (Map.Entry<Integer, List<Holds>> use : method.uses.entrySet()) {
             List<Holds> operands = use.getValue();
             boolean isReceiver =
                     operands.getFirst() == Holds.YES && operands.stream().skip(1).allMatch(Holds.NO::equals);
-            switch (standIn.code.get(use.getKey())) {
+            switch (method.code.get(use.getKey())) {
                 case InvokeInstruction call when isReceiver && call.opcode() != Opcode.INVOKESTATIC ->
-                    checkCall(owner, standIn, use.getKey(), call);
+                    checkCall(owner, method, use.getKey(), call);
                 case FieldInstruction field when isReceiver && field.opcode() != Opcode.PUTSTATIC ->
-                    throw new Finding("uses the field " + type.member(field.name().stringValue()));
+                    throw new Finding("uses the field " + standIn.member(field.name().stringValue()));
                 case BranchInstruction _,TypeCheckInstruction _ -> {}
                 default -> isComplete = false;
             }
@@ -118,10 +120,10 @@ final class LambdaScan {
         String name = call.name().stringValue();
         if (OF_OBJECT.contains(name)) {
             return;
-        } else if (!type.hasOnReference(name)) {
-            throw new Finding("calls " + type.member(name) + ", which is no handler");
+        } else if (!standIn.overrides(name)) {
+            throw new Finding("calls " + standIn.member(name) + ", which is no handler");
         } else if (method.ofResult(at).reaches(at)) {
-            throw new Finding("calls " + type.member(name) + " in a loop");
+            throw new Finding("calls " + standIn.member(name) + " in a loop");
         }
         require(outcome(owner, method, at), ValueTrace.resultSlots(call) > 0, name, owner);
     }
@@ -131,7 +133,7 @@ final class LambdaScan {
         String name = frames.getFirst().getMethodName();
         boolean hasResult = !frames.getFirst().getDescriptor().endsWith(")V");
         if (hasResult && !frames.getLast().getDeclaringClass().isAssignableFrom(lambda)) {
-            throw new Finding("leaves the call of " + type.member(name) + " to another lambda or thread");
+            throw new Finding("leaves the call of " + standIn.member(name) + " to another lambda or thread");
         }
         for (int i = 1; i < frames.size(); i++) {
             StackFrame frame = frames.get(i);
@@ -152,7 +154,7 @@ final class LambdaScan {
     }
 
     private void require(Outcome outcome, boolean hasResult, String name, Class<?> owner) {
-        String call = type.member(name);
+        String call = standIn.member(name);
         if (outcome == Outcome.CAUGHT) {
             throw new Finding("catches the failure of " + call);
         } else if (hasResult && outcome == Outcome.USED) {

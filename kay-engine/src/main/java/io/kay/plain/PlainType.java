@@ -4,7 +4,6 @@ import java.lang.IllegalArgumentException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,10 +43,7 @@ public final class PlainType<A> {
     private final ActorTypeDefinition<A> actors;
     private final @Nullable GeneratedKey generated;
     private final Reference prototype;
-    /** The names of the methods that a reference overrides. */
-    private final Set<String> onReference = new HashSet<>();
-    /** The simple names of the messages whose methods are not void. */
-    private final Set<String> withResults = new HashSet<>();
+    final StandIn standIn;
 
     private PlainType(ActorTypeDefinition<A> actors) {
         if (!(actors instanceof PlainDefinition plain)) {
@@ -60,13 +56,7 @@ public final class PlainType<A> {
         this.actors = actors;
         this.generated = Creation.declaredBy(actors).orElse(null);
         this.prototype = withoutConstructor(plain.referenceClass());
-        for (Method method : plain.referenceClass().getDeclaredMethods()) {
-            String name = method.getName();
-            onReference.add(name);
-            if (method.getReturnType() != void.class) {
-                withResults.add(Character.toUpperCase(name.charAt(0)) + name.substring(1));
-            }
-        }
+        this.standIn = new StandIn(type, plain.referenceClass());
     }
 
     @SuppressWarnings("unchecked") // it was made for this class
@@ -133,29 +123,14 @@ public final class PlainType<A> {
         try {
             result = lambda.apply(reference(null, recorder::add));
         } catch (NullPointerException e) {
-            throw recorder.message == null ? e : misused("unboxes the result of " + name(recorder.only().getClass()), e);
+            throw recorder.message == null ? e
+                    : standIn.misused("unboxes the result of " + name(recorder.only().getClass()), e);
         }
         Message<A> question = message(recorder.only());
         if (!Objects.equals(result, recorder.blank)) {
-            throw misused("returns another value than the result of " + name(question.getClass()), null);
+            throw standIn.misused("returns another value than the result of " + name(question.getClass()), null);
         }
         return (Question<A, R>) question;
-    }
-
-    /** @param deed what a lambda does, such as "uses the result of Sheep.energy" */
-    IllegalArgumentException misused(String deed, @Nullable Throwable cause) {
-        String actor = type.getSimpleName();
-        return new IllegalArgumentException("The lambda " + deed + "; it runs at once on a stand-in without state, only"
-                + " to name one call that comes later. Move its code into a public method of " + actor
-                + ", and pass a lambda that only calls that, such as " + actor + "::update", cause);
-    }
-
-    boolean hasOnReference(String method) {
-        return onReference.contains(method);
-    }
-
-    boolean hasResult(Class<?> message) {
-        return withResults.contains(message.getSimpleName());
     }
 
     @SuppressWarnings("unchecked") // a reference of this type has made it
@@ -269,11 +244,7 @@ public final class PlainType<A> {
 
     String name(Class<?> message) {
         String record = message.getSimpleName();
-        return member(Character.toLowerCase(record.charAt(0)) + record.substring(1));
-    }
-
-    String member(String name) {
-        return type.getSimpleName() + "." + name;
+        return type.getSimpleName() + "." + Character.toLowerCase(record.charAt(0)) + record.substring(1);
     }
 
     /** The route to one instance. It equals those with the same key or the same id, as entities do. */
@@ -353,7 +324,7 @@ public final class PlainType<A> {
         Object add(Object called, @Nullable Object result) {
             if (refusal == null) {
                 refusal = message != null ? twoCalls(message.getClass(), called.getClass())
-                        : check.refusal(PlainType.this, called.getClass());
+                        : check.refusal(standIn, called.getClass(), PlainType.class);
             }
             if (refusal != null) {
                 throw refusal;

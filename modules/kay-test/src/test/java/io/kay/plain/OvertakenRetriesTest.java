@@ -48,6 +48,7 @@ class OvertakenRetriesTest {
     @ActorType
     static class Resident {
 
+        @SuppressWarnings("kay") // it only checks
         private final Atlas atlas;
         @Key private String name;
         private String street = "Home";
@@ -89,6 +90,7 @@ class OvertakenRetriesTest {
     @OnFailure(value = FailurePolicy.UNDO, retryOvertaken = true)
     static class Tourist {
 
+        @SuppressWarnings("kay") // it only checks
         private final Atlas atlas;
         @Key private String name;
         private int letters;

@@ -62,7 +62,7 @@ final class UnknownProperties {
             return;
         }
         ConfigurationProperty property = source.getConfigurationProperty(name);
-        String text = name.toString().replaceFirst("(\\[\\d+])+$", "");
+        String text = name.toString().replaceFirst("^kay\\[(\\w+)]", "kay.$1").replaceFirst("(\\[\\d+])+$", "");
         if (property == null || isHarmless(text, property, variable) || fillsAPlaceholder(name)
                 || !reported.add(text)) {
             return;
@@ -128,7 +128,7 @@ final class UnknownProperties {
 
     private String nearest(ConfigurationPropertyName name, String text) {
         List<String> ofEntry = settings.declared().stream().flatMap(map -> map.namesOfEntry(name).stream()).toList();
-        String ending = text.substring(text.lastIndexOf('.'));
+        String ending = text.substring(Math.max(0, text.lastIndexOf('.')));
         return (ofEntry.isEmpty() ? names() : ofEntry.stream())
                 .min(Comparator.comparing((String known) -> !known.equals(text + ".enabled"))
                         .thenComparing(known -> !NameLikeness.isNear(text, known))

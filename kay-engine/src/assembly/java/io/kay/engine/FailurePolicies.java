@@ -20,13 +20,9 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Capability;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.plain.Creation;
-import io.kay.plain.OnlineMigration;
-import io.kay.plain.PlainDefinition;
 import io.kay.route.Registry;
 import io.kay.route.TypeNames;
 import io.kay.storage.start.Persistence;
-import io.kay.turn.transaction.rule.UniqueRule;
 
 /**
  * Which actor types undo the calls that fail, and what a panic pauses.
@@ -67,7 +63,8 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
         }
 
         /**
-         * The policies of the types. A setting for one type overrides its annotation, and that the setting for all.
+         * The policies of the types. A setting for one type overrides its annotation, and that the setting for all,
+         * which does not apply to a type that needs undo.
          *
          * @throws UnknownActorTypeException if a setting names another type
          */
@@ -82,24 +79,19 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
             for (ActorTypeDefinition<?> type : types) {
                 OnFailure declared = type.type().getAnnotation(OnFailure.class);
                 String name = type.name();
-                boolean unique = !UniqueRule.of(type).isEmpty();
-                boolean migrates = !OnlineMigration.of(type).isEmpty();
-                boolean validates = type instanceof PlainDefinition plain && plain.validatesAfterCalls();
-                boolean needsUndo = unique || migrates || validates || Creation.declaredBy(type).isPresent();
+                Optional<String> need = UndoNeeds.of(type, types);
                 if (policyOf.getOrDefault(name,
-                        declared != null ? declared.value() : needsUndo ? FailurePolicy.UNDO : ofAll)
+                        declared != null ? declared.value() : need.isPresent() ? FailurePolicy.UNDO : ofAll)
                         == FailurePolicy.UNDO) {
                     found.undoing.add(name);
                     if (orderOf.getOrDefault(name, declared != null && declared.keepOrder())) {
                         found.ordered.add(name);
                     }
-                } else if (needsUndo) {
-                    throw new IllegalArgumentException(name
-                            + " has " + (unique ? "a @Unique field"
-                                    : migrates ? "an online @Migration"
-                                            : validates ? "a constraint on its state or a result"
-                                                    : "a @GeneratedKey field")
-                            + ", which needs the failure policy undo; remove its policy panic");
+                } else if (need.isPresent()) {
+                    throw new IllegalArgumentException(name + " " + need.get() + ", which needs the failure policy"
+                            + " undo; remove its policy panic, from " + (policyOf.containsKey(name)
+                                    ? "kay.failures.types." + name + ".policy (builder: failurePolicy)"
+                                    : "its @OnFailure"));
                 }
             }
             return found;

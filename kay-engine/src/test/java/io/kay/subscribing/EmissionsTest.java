@@ -249,12 +249,10 @@ class EmissionsTest {
     }
 
     @Test
-    void aTypeWithoutUndoAndAnAddressOfManyAreRefused() {
-        try (ActorTestKit kay = builder.failurePolicy(FailurePolicy.PANIC).inOrder()) {
+    void anAddressOfManyIsRefused() {
+        try (ActorTestKit kay = builder.inOrder()) {
             Actors<Room> rooms = kay.actors(Room.class);
             Subscriptions subscriptions = Subscriptions.of(kay.system());
-            assertThatThrownBy(() -> Listener.to(subscriptions.subscribe(rooms.key("a"), Line.class)))
-                    .hasMessageContaining("undo");
             assertThatThrownBy(() -> Listener.to(subscriptions.subscribe(rooms.all(), Line.class)))
                     .hasMessageContaining("not one instance");
         }

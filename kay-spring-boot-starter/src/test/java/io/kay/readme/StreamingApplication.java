@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 import io.kay.fixtures.FreePorts;
 
@@ -27,7 +28,7 @@ final class StreamingApplication implements AutoCloseable {
                 }
             }
             """;
-    private static final String OF_BOTH = "kay-events|spring-web|spring-boot-(web-server|jackson)"
+    private static final String OF_BOTH = "spring-web|spring-boot-(web-server|jackson)"
             + "|jackson-annotations|jackson-(core|databind)(?=-3)";
 
     /** What a starter of Spring Boot brings. */
@@ -48,6 +49,7 @@ final class StreamingApplication implements AutoCloseable {
     private final Path classes;
     private final Path folder;
     private final Web web;
+    private final boolean withAgent;
     private final int port = FreePorts.two();
     private Process process;
 
@@ -56,6 +58,7 @@ final class StreamingApplication implements AutoCloseable {
         this.classes = classes;
         this.folder = folder;
         this.web = web;
+        this.withAgent = Files.exists(classes.resolve("com/example/Agent.class"));
         process = launch();
     }
 
@@ -65,8 +68,17 @@ final class StreamingApplication implements AutoCloseable {
 
     /** Compiles the guide's classes into a folder, which also gets its pages. */
     static void build(Path classes) throws IOException {
+        build(classes, StreamingApplication::isOfChatOrAgent);
+    }
+
+    /** The chat alone gets neither kay-events nor a storage. */
+    static void buildChat(Path classes) throws IOException {
+        build(classes, source -> source.contains("Chat"));
+    }
+
+    private static void build(Path classes, Predicate<String> wanted) throws IOException {
         List<String> sources = new ArrayList<>(Documentation.blocks(GUIDE, "java"));
-        sources.removeIf(source -> !isOfChatOrAgent(source));
+        sources.removeIf(wanted.negate());
         sources.add(MAIN);
         Documentation.compile(sources, classes, "-parameters"); // as Spring Boot has it
         Path pages = Files.createDirectories(classes.resolve("static"));
@@ -76,12 +88,14 @@ final class StreamingApplication implements AutoCloseable {
 
     private Process launch() throws IOException {
         List<Path> libraries = new ArrayList<>(Programs.starter());
-        libraries.addAll(Programs.artifacts(OF_BOTH + "|" + web.artifacts));
-        Process started = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        libraries.addAll(Programs.artifacts((withAgent ? "kay-events|" : "") + OF_BOTH + "|" + web.artifacts));
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", Programs.path(libraries, classes),
-                "com.example.Streaming",
-                "--server.address=127.0.0.1", "--server.port=" + port, "--kay.storage=file:state")
-                .directory(folder.toFile())
+                "com.example.Streaming", "--server.address=127.0.0.1", "--server.port=" + port));
+        if (withAgent) {
+            command.add("--kay.storage=file:state");
+        }
+        Process started = new ProcessBuilder(command).directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();

@@ -72,6 +72,21 @@ class StreamingGuideTest {
         }
     }
 
+    @Test
+    @Timeout(300)
+    void theChatNeedsNoStorage(@TempDir Path classes, @TempDir Path folder) throws Exception {
+        StreamingApplication.buildChat(classes);
+        try (StreamingApplication application = new StreamingApplication(classes, folder, Web.MVC)) {
+            String chat = application.url("/chats/lobby?user=Ann");
+            Events ann = open(chat, 0);
+            send("POST", chat, "one");
+
+            assertThat(ann.through("one")).contains("id:1");
+            assertThat(application.log()).contains("loses all state");
+            application.stopCleanly();
+        }
+    }
+
     private void send(String method, String url, String body) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .header("Content-Type", "text/plain")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,9 @@ import io.kay.query.Query;
 /** A system in which no type has the policy undo makes transactions only if something needs them. */
 class WithoutUndoTest {
 
+    /** A call that the start cannot see, so that the type keeps its policy. */
+    private static final BiFunction<World, String, Long> UNSEEN = (world, key) -> world.of(Sensor.class, key).add(0);
+
     @ActorType
     public static class Sensor {
 
@@ -40,7 +44,7 @@ class WithoutUndoTest {
 
         public String tryToCall(String other) {
             try {
-                return "It has " + world.of(Sensor.class, other).add(0);
+                return "It has " + UNSEEN.apply(world, other);
             } catch (IllegalStateException refusal) {
                 return refusal.getMessage();
             }

@@ -110,8 +110,8 @@ final class MemoryLimit {
     static Optional<String> shortage(long limit, long all, long heap, long jvm) {
         if (all == Long.MAX_VALUE) {
             return limit != OF_PROCESS ? Optional.empty()
-                    : Optional.of("The memory of this machine is unknown, so kay takes any amount. Set kay.memory-limit,"
-                            + " or add the module jdk.management to the runtime");
+                    : Optional.of("The memory of this machine is unknown, so kay takes any amount. Set"
+                            + " kay.memory-limit, or add the module jdk.management to the runtime");
         }
         long room = all - heap - jvm;
         long planned = limit == OF_PROCESS ? Math.max(all / LEAST_SHARE, room) : limit;
@@ -125,7 +125,7 @@ final class MemoryLimit {
         String text = "kay keeps its state outside the heap, and may take " + planned / MEGABYTE + " MB. Of the "
                 + all / MEGABYTE + " MB of this machine or container, the heap may take " + heap / MEGABYTE
                 + " MB, and the JVM needs about " + jvm / MEGABYTE + " MB. "
-                + (planned > room ? "That is too much, so the process may be killed before it reaches its limits. " : "");
+                + (planned > room ? "That is too much, so the process may be killed. " : "");
         return Optional.of(text + (better >= LEAST_HEAP_MEGABYTES ? "Start with -Xmx" + better + "m" : "Add memory")
                 + ", or set a kay.memory-limit that fits");
     }

@@ -89,9 +89,10 @@ final class StreamingApplication implements AutoCloseable {
     private Process launch() throws IOException {
         List<Path> libraries = new ArrayList<>(Programs.starter());
         libraries.addAll(Programs.artifacts((withAgent ? "kay-events|" : "") + OF_BOTH + "|" + web.artifacts));
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", Programs.path(libraries, classes),
-                "com.example.Streaming", "--server.address=127.0.0.1", "--server.port=" + port));
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+                        "-Xmx256m", "-cp", Programs.path(libraries, classes), "com.example.Streaming",
+                        "--server.address=127.0.0.1", "--server.port=" + port));
         if (withAgent) {
             command.add("--kay.storage=file:state");
         }

@@ -103,8 +103,9 @@ class NeededUndoTest {
     }
 
     private static ActorSystemBuilder underPanic(Class<?>... types) {
-        ActorSystemBuilder builder =
-                new ActorSystemBuilder().failurePolicy(FailurePolicy.PANIC).workers(1).askTimeout(Duration.ofMinutes(1));
+        ActorSystemBuilder builder = new ActorSystemBuilder().failurePolicy(FailurePolicy.PANIC)
+                .workers(1)
+                .askTimeout(Duration.ofMinutes(1));
         Stream.of(types).forEach(builder::actorType);
         return builder;
     }

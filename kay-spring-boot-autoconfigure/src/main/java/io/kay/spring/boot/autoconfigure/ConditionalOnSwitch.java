@@ -10,8 +10,8 @@ import org.springframework.context.annotation.Conditional;
 import io.kay.api.Internal;
 
 /**
- * Matches if one of the {@link Switches} is on. Spring Boot's own conditions compare the text with {@code true}, so they
- * would disagree with the bound properties about {@code yes}, {@code on} and {@code 1}.
+ * Matches if one of the {@link Switches} is on. Spring Boot's own conditions compare the text with {@code true}, so
+ * they would disagree with the bound properties about {@code yes}, {@code on} and {@code 1}.
  */
 @Internal
 @Retention(RetentionPolicy.RUNTIME)

@@ -16,8 +16,8 @@ import org.springframework.util.unit.DataSize;
 import io.kay.storage.start.StateLocation;
 
 /**
- * Finds values that Spring binds, but hardly as their author meant. They are refused where they would put the state into
- * a place in which nobody looks for it.
+ * Finds values that Spring binds, but hardly as their author meant. They are refused where they would put the state
+ * into a place in which nobody looks for it.
  */
 record DoubtfulValues(GivenSettings settings, SettingsCheck check) {
 

@@ -89,7 +89,7 @@ final class UnknownProperties {
         return settings.declared().stream().anyMatch(property -> property.covers(name, variable));
     }
 
-    /** The unset property that has a wrong separator or parent here, as a slip of indentation gives spring.kay.storage. */
+    /** The unset property that a name means but for its separators or its parent, as in spring.kay.storage. */
     private Optional<String> misplaced(ConfigurationPropertyName name) {
         String letters = NameLikeness.letters(name.toString())
                 .replaceFirst("^spring", "")

@@ -17,7 +17,7 @@ import org.springframework.util.function.SingletonSupplier;
 import io.kay.events.runtime.Postgres;
 import io.kay.events.runtime.SetupException;
 
-/** Creates and upgrades the tables of the history. A read-only start takes those of version 1 as they are. Any thread. */
+/** Creates and upgrades the tables of the history. A read-only start also takes those of version 1. Any thread. */
 final class HistorySchema {
 
     private static final int VERSION = 2;

@@ -43,8 +43,9 @@ public record Unheard(ConfigurableApplicationContext context) {
             }
         }
         if (!mistakes.isEmpty()) {
-            throw new SetupException("kay would never call these methods:\n\n    - " + String.join(".\n    - ", mistakes)
-                    + ".", "Correct each of them, or remove its annotation.");
+            throw new SetupException(
+                    "kay would never call these methods:\n\n    - " + String.join(".\n    - ", mistakes) + ".",
+                    "Correct each of them, or remove its annotation.");
         }
         heard.forEach((record, taken) -> {
             if (!taken) {

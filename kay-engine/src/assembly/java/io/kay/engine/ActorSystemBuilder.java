@@ -424,8 +424,8 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * Names removed fields whose stored values may be dropped; none by default. With {@linkplain #commits commits}, a
-     * start is refused if an actor type or message class drops other values and also adds a field, as a rename does.
+     * Names the removed fields, migrations and request ids that a start may give up; none by default. A start that
+     * would lose any other is refused.
      *
      * @param value names such as {@code Wallet.balance} or {@code Deposit.note}, as the refusal gives them
      * @return this
@@ -945,8 +945,7 @@ public final class ActorSystemBuilder {
                 new Settings.Failures(policies, park, stuck),
                 new Settings.Observers(List.copyOf(deadLetters), List.copyOf(panicListeners), tracing),
                 commits && !dryRun, commit,
-                new UpgradeSettings(discardFields, reruns, keepBeforeUpgrade, commits, dryRun,
-                        identity != null && hasStore()),
+                new UpgradeSettings(discardFields, reruns, keepBeforeUpgrade, dryRun, identity != null),
                 publishing, new Subscribers.Limits(subscriptions, subscriberBuffer, askTimeout), isReadOnly());
     }
 

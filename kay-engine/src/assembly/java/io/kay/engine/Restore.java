@@ -87,7 +87,7 @@ final class Restore {
         upgrade = new Upgrade(wanted, found, parts.execution);
         history = new MigrationHistory(parts.registry, newest);
         Migrations migrations = new Migrations(history,
-                new Migrations.Settings(parts.settings.place().inCluster(), wanted.discardFields(), wanted.reruns()),
+                new Migrations.Settings(wanted.discardFields(), wanted.reruns()),
                 messages.losses(), parts.dependencies, parts.execution);
         ImageReader reader = newest == null ? null
                 : new ImageReader(parts.routing, parts.partitions, parts.ingress, parts.execution, parts.storage,

@@ -14,7 +14,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -353,14 +352,13 @@ public final class ClassScan {
     }
 
     /**
-     * The value that the initializer of a field gives it; null if it has none, or is a view or a {@code byte[]}.
+     * The value that the initializer of a field gives it; null if it has none.
      *
      * @throws IllegalStateException if that cannot be found out
      */
     public @Nullable Object initial(String name) {
         Field field = fields.get(name);
-        if (field == null || List.of(List.class, Set.class, Collection.class, Map.class, byte[].class)
-                .contains(field.getType())) {
+        if (field == null) {
             return null;
         }
         UserCode.Outcome<Object> value = construction.stream()

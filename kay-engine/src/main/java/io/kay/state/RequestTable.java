@@ -419,8 +419,8 @@ public final class RequestTable {
         return earliest + (latest - earliest) / 4;
     }
 
-    /** The content of a table in which a function has replaced each outcome. */
-    public static byte[] converted(byte[] content, Function<byte[], byte[]> conversion) {
+    /** The content of a table in which a function has replaced each outcome that has not expired at a time. */
+    public static byte[] converted(byte[] content, long now, Function<byte[], byte[]> conversion) {
         if (content.length == 0) {
             return content;
         }
@@ -428,7 +428,7 @@ public final class RequestTable {
         byte[] result = content.clone();
         int end = old.start();
         for (int at = old.start(); at < content.length; at += old.length(at)) {
-            byte[] entry = old.converted(at, conversion);
+            byte[] entry = old.converted(at, old.getLong(at + EXPIRY) <= now ? Function.identity() : conversion);
             if (end + entry.length > result.length) {
                 result = Arrays.copyOf(result, end + end / 2 + entry.length);
             }

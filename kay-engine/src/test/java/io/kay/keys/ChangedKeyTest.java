@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,6 +61,7 @@ class ChangedKeyTest {
         return new ActorSystemBuilder().workers(1)
                 .partitions(partitions)
                 .actorType(version)
+                .discardFields(Set.of("Seat.code"))
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                 .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
     }

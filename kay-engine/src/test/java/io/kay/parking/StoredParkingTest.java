@@ -176,7 +176,7 @@ class StoredParkingTest {
 
         assertThatThrownBy(() -> builder(Second.class, commits).start()).isInstanceOf(SnapshotException.class)
                 .hasMessageContainingAll("First$Stamp", "the parked messages of Till", "discard-messages");
-        builder(Second.class, commits, "Stamp").start().close();
+        builder(Second.class, commits, "Stamp").discardFields(Set.of("Book.text")).start().close();
         try (Engine kay = builder(Second.class, commits).start()) {
             ParkedMessage parked = kay.parked().list(10).join().getFirst();
             assertThat(kay.parked().count().join()).isOne();

@@ -35,7 +35,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-/** A start says so whenever its build would not recognise the retry of a stored request. */
+/** A start is refused if the retry of a remembered request would take effect again, unless a setting allows that. */
 @FromTier(Tier.CI)
 class RequestUpgradesTest {
 
@@ -240,17 +240,38 @@ class RequestUpgradesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void removingTheLastRequestIdIsAWarning(boolean dies) {
+    void removingTheLastRequestIdNeedsTheSetting(boolean dies) {
         storeAll(dies);
 
+        assertThatThrownBy(builder(Without.class, false).discardFields(Set.of())::start)
+                .hasMessageContainingAll("@RequestId", "kay.snapshot.discard-fields=Desk.requests");
         assertThat(warnings(Without.class, false)).anyMatch(line -> line.contains("it remembers are forgotten"));
     }
 
     @Test
-    void removingATypeWithOnlyDeadInstancesIsAWarning() {
+    void removingATypeWithOnlyDeadInstancesNeedsItsSetting() {
         storeAll(true);
 
-        assertThat(warnings(Clerk.class, false)).anyMatch(line -> line.contains("dead instances are forgotten"));
+        assertThatThrownBy(builder(Clerk.class, false)::start)
+                .hasMessageContainingAll("Desk (request ids)", "kay.snapshot.discard-types=Desk");
+        assertThat(builder(Clerk.class, false).snapshots(SnapshotSettings.in(directory).discardTypes(Set.of("Desk")))
+                .dryRun()).anyMatch(line -> line.contains("dead instances are forgotten"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void removingOneRequestIdIsRefusedOnlyIfItsRequestsAreRemembered(boolean dies) {
+        store(false, List.of(new Before.Grown(1)));
+        assertThat(builder(After.class, false).discardFields(Set.of()).dryRun()).noneMatch(it -> it.contains("Removed"));
+        store(false, List.of(new Before.Removed(2), dies ? new Before.Close() : new Before.Added(3)));
+
+        assertThatThrownBy(builder(After.class, false).discardFields(Set.of())::start).hasMessageContainingAll(
+                "1 requests", "Removed, which has no @RequestId", "kay.snapshot.discard-fields=Desk.requests");
+
+        builder(After.class, false).start().close();
+        assertThat(builder(After.class, false).discardFields(Set.of()).actorType(Clerk.class).dryRun())
+                .as("a later release is not asked again")
+                .noneMatch(line -> line.contains("Removed"));
     }
 
     @ParameterizedTest

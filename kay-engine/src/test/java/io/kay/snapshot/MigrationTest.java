@@ -51,6 +51,7 @@ class MigrationTest {
         ActorSystemBuilder builder = new ActorSystemBuilder().workers(2)
                 .partitions(2)
                 .chunkBytes(4096)
+                .discardFields(Set.of("Car.dropped", "Car.droppedToo"))
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false));
         for (Class<?> type : types) {
             builder.actorType(type);
@@ -99,7 +100,7 @@ class MigrationTest {
         state.put("spares", spares);
         state.put("position", Map.of("east", (double) n, "y", (double) -n));
         state.put("added", Id.none());
-        state.put("addedMood", NewMood.GRIM.name());
+        state.put("addedMood", NewMood.CALM.name());
         state.put("addedList", List.of());
         state.put("addedText", "");
         state.put("lamp", false);
@@ -147,7 +148,7 @@ class MigrationTest {
         assertThat(report).contains("Car: 400 instances converted", "Car: note is now called remark",
                 "Car: place.x is now called position.east", "Car: place.y is now called position.y",
                 "Car: tiny was byte and is now short", "Car: count was int and is now double",
-                "Car.dropped: 400 values dropped", "Car.droppedToo: 343 values dropped",
+                "Car.dropped: 400 values dropped", "Car.droppedToo: 400 values dropped",
                 "Car: added is new and starts as zero or empty",
                 "Car: mood was one of [CALM, GLAD, GRIM] and is now one of [GRIM, ANGRY, CALM, GLAD]",
                 "Car: parts: weight is now called grams", "Car: parts: spare is new and starts as zero or empty",
@@ -159,7 +160,7 @@ class MigrationTest {
     @Test
     void aConstantThatIsGoneIsRefusedIfItIsInUse() {
         assertThatThrownBy(() -> builder(FewCar.class, Other.class).start()).isInstanceOf(SnapshotException.class)
-                .hasMessageMatching("Car \\S+: mood is CALM, which is no longer a constant.*");
+                .hasMessageFindingMatch("Car \\S+: mood is CALM, which is no longer a constant");
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.upgrade.Backfill;
 
 /** The same actor type in several versions of a program. */
 final class Versions {
@@ -201,12 +202,14 @@ final class Versions {
 
         abstract void added(Id<NewCar> value);
 
+        @Backfill("CALM")
         abstract NewMood addedMood();
 
         abstract void addedMood(NewMood value);
 
         abstract IntList addedList();
 
+        @Backfill("")
         abstract String addedText();
 
         abstract void addedText(String value);
@@ -217,6 +220,7 @@ final class Versions {
 
         abstract void price(BigDecimal value);
 
+        @Backfill("0")
         abstract BigDecimal addedPrice();
 
         abstract void addedPrice(BigDecimal value);

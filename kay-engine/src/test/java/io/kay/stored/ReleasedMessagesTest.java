@@ -23,6 +23,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Formerly;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.upgrade.Backfill;
 
 /** A program may change its messages in the same step in which it leaves a released version of kay. */
 class ReleasedMessagesTest {
@@ -40,7 +41,7 @@ class ReleasedMessagesTest {
         record Begin(Colour colour, @Formerly("title") String name, long number) implements Spawning<Diary> {}
 
         @Formerly({"Notebook.Note", "Notebook.NoteAndCount"})
-        record Note(String author, long value) implements Message<Diary> {}
+        record Note(@Backfill("unknown") String author, long value) implements Message<Diary> {}
 
         record Show() implements Question<Diary, String> {}
 
@@ -73,6 +74,8 @@ class ReleasedMessagesTest {
 
         try (ActorSystem system = Writing.builder(directory)
                 .snapshots(SnapshotSettings.in(directory).discardMessages(Set.of("Refer", "Burn", "Read")))
+                .discardFields(Set.of("Notebook.colour", "Notebook.refersTo", "Notebook.number", "Notebook.weight",
+                        "Begin.weight"))
                 .actorType(Diary.class)
                 .start()) {
             assertThat(system.ask(new Id<Diary>(given.get(161)), new Diary.Show()).join())

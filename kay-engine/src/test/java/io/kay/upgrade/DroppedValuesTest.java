@@ -36,7 +36,7 @@ import io.kay.upgrade.Wallets.Register;
 import io.kay.upgrade.Wallets.Renamed;
 import io.kay.upgrade.Wallets.Till;
 
-/** A start counts the values that it drops, and with commits refuses what may be a rename. */
+/** A start drops only the values that a setting names, and counts them. */
 class DroppedValuesTest {
 
     private static final Till.Sell SELL = new Till.Sell(1, List.of(new Till.Item(1), new Till.Item(2)),
@@ -88,13 +88,15 @@ class DroppedValuesTest {
     }
 
     @Test
-    void withoutCommitsTheValuesAreDroppedAndCountedButSwitchingThemOnRefuses() {
+    void snapshotsAloneHaveTheSameRule() {
         Engine system = depot.start(depot.builder(Old.class, directory));
         system.findOrSpawn(new Old.Open("ann", 500)).join();
         depot.saveAndStop(system);
 
-        assertRefused(() -> committing(Renamed.class), "Wallet drops balance");
-        assertThat(depot.start(depot.builder(Renamed.class, directory)).restoreReport())
+        assertRefused(() -> depot.builder(Renamed.class, directory), "Wallet drops balance");
+        assertRefused(() -> depot.builder(Emptied.class, directory), "kay.snapshot.discard-fields=Wallet.balance");
+
+        assertThat(depot.builder(Emptied.class, directory).discardFields(Set.of("Wallet.balance")).dryRun())
                 .contains("Wallet.balance: 1 value dropped");
     }
 
@@ -109,10 +111,13 @@ class DroppedValuesTest {
     }
 
     @Test
-    void aFieldThatIsOnlyRemovedNeedsNoSetting() {
+    void aFieldThatIsOnlyRemovedNeedsTheSettingToo() {
         storeWallets(1, 2, 3);
 
-        assertThat(depot.start(committing(Emptied.class)).restoreReport()).contains("Wallet.balance: 3 values dropped");
+        assertRefused(() -> committing(Emptied.class), "Wallet.balance (3 values)",
+                "kay.snapshot.discard-fields=Wallet.balance");
+        assertThat(depot.start(committing(Emptied.class).discardFields(Set.of("Wallet.balance"))).restoreReport())
+                .contains("Wallet.balance: 3 values dropped");
     }
 
     @Test
@@ -163,7 +168,7 @@ class DroppedValuesTest {
         depot.stop(system);
 
         assertRefused(() -> committing(Register.class),
-                "Wallets.Register.Sell drops items.cents (2 values), named.cents (1 value), gift.cents (1 value)",
+                "Wallets.Register.Sell drops items.cents (2 values), named.cents (2 values), gift.cents (1 value)",
                 "and adds items.amount", "@Formerly(\"cents\")");
         assertThat(committing(Register.class).discardFields(Set.of("Sell.items.cents", "Register.Sell.named",
                 "io.kay.upgrade.Wallets$Register$Sell.gift.cents")).dryRun())

@@ -53,7 +53,7 @@ class KeptAnswersTest {
 
         for (int start = 0; start < 2; start++) {
             Engine system = depot.start(depot.builder(Second.class, directory));
-            assertThat(system.ask(BOX, new Second.Price(false, 5)).join()).isEqualTo(new Second.Quote("", 120));
+            assertThat(system.ask(BOX, new Second.Price(false, 5)).join()).isEqualTo(new Second.Quote("USD", 120));
             assertThat(depot.log.handled).noneMatch(Second.Price.class::isInstance);
             depot.saveAndStop(system);
         }

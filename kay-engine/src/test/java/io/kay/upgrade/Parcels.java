@@ -138,7 +138,7 @@ final class Parcels {
                 implements
                 Message<Second> {}
 
-        record Quote(String currency, @Formerly("cents") long amount) {}
+        record Quote(@Backfill("USD") String currency, @Formerly("cents") long amount) {}
 
         @Formerly("Parcels$First$Price")
         record Price(boolean insured, @RequestId long request) implements Question<Second, Quote> {}
@@ -204,6 +204,10 @@ final class Parcels {
 
         @Key
         abstract String code();
+
+        abstract Answer<String> asker();
+
+        abstract void asker(Answer<String> value);
 
         @Spawn
         void pack(Pack pack) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -344,7 +345,8 @@ class StoredMessagesTest {
                 .hasMessageContaining("@Formerly(\"io.kay.upgrade.Parcels.First.Ship\")");
         assertThatThrownBy(builder(Deaf.class).actorType(Crate.class)::dryRun)
                 .hasMessageContainingAll("no longer has a handler", "kay.snapshot.discard-messages");
-        assertThat(builder(Deaf.class, "First.Ship").dryRun()).contains(SHIP + ": 1 messages discarded");
+        assertThat(builder(Deaf.class, "First.Ship").discardFields(Set.of("Box.code")).dryRun())
+                .contains(SHIP + ": 1 messages discarded");
     }
 
     @Test

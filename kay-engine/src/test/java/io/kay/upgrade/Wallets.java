@@ -290,7 +290,7 @@ final class Wallets {
     @ActorType(name = "Till")
     abstract static class Register implements Actor<Register> {
 
-        record Item(long amount) {}
+        record Item(@Backfill("0") long amount) {}
 
         @Formerly("Till.Sell")
         record Sell(long tip, List<Item> items, Map<String, Item> named, Optional<Item> gift)

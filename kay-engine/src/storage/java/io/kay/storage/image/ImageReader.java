@@ -33,7 +33,6 @@ import io.kay.door.Policy;
 import io.kay.inbox.BlockPool;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
-import io.kay.plain.PlainDefinition;
 import io.kay.reply.CommittedReplies;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeySchema;
@@ -163,7 +162,7 @@ public final class ImageReader {
         }
         plan();
         ClockChanges.restore(commits, partitions.timers().ticks());
-        ValueCheck values = new ValueCheck(snapshot, migrations, messages.losses(), report);
+        ValueCheck values = new ValueCheck(snapshot, migrations, messages.losses());
         for (Manifest.Type type : manifest.types()) {
             RegisteredType<?> now = types.get(type.number());
             try {
@@ -339,7 +338,7 @@ public final class ImageReader {
         }
         requests.restore(old, type, key.isChanged());
         for (Partition partition : partitions.of(type)) {
-            messages.answers().convert(partition.store(), type.name());
+            requests.convertAnswers(partition.store(), type.name());
             open.open(partition, messages, blocks, report);
             partition.mailbox().counters().publish(partition.store().count(), partition.store().bytes());
             boolean buildsIndexes = partition.store().indexes().loaded();
@@ -450,9 +449,6 @@ public final class ImageReader {
     private void examine(RegisteredType<?> type, List<InstanceStore> before) {
         TypeMigration migration = migrations.of(type);
         messages.losses().follow(type.name(), migration.losses());
-        if (type.definition() instanceof PlainDefinition) {
-            messages.losses().notePlain(type.name());
-        }
         before.forEach(from -> requests.converting(from, type));
         before.forEach(migration::countDropped);
         migrations.checkOnline(type, before, report);

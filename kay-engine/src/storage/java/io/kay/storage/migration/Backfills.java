@@ -5,6 +5,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +42,7 @@ import io.kay.upgrade.Backfill;
 
 /**
  * Finds what an actor type, a message or an answer says about values that are not stored: its {@link Backfill}s and
- * initializers. It uses reflection, but only for what has changed, and for the {@link StoredBackfills} of a cluster.
+ * initializers. It uses reflection, but only for what has changed, and for the {@link StoredBackfills}.
  * Paths look like {@code lines.[].price}, and values are {@link ValueTrees}. One thread.
  */
 public final class Backfills {
@@ -59,6 +60,8 @@ public final class Backfills {
     /** Null unless the owner stands for a plain class, whose initializers count as backfills. */
     private final @Nullable ClassScan plain;
     private final boolean ofAnswer;
+    /** The fields whose collections do not get the elements of their initializers. */
+    private final Set<String> refilled;
     private final Map<String, Place> places = new HashMap<>();
 
     /** What is declared at a path: the type, and the text of the annotation. */
@@ -73,7 +76,8 @@ public final class Backfills {
         }
     }
 
-    private Backfills(Class<?> owner, boolean ofAnswer) {
+    private Backfills(Class<?> owner, boolean ofAnswer, Set<String> refilled) {
+        this.refilled = refilled;
         this.declared = owner;
         this.owner = ActorClasses.withAccessors(owner);
         this.plain = this.owner == owner ? null : ClassScan.of(owner);
@@ -82,12 +86,12 @@ public final class Backfills {
 
     /** The backfills of an actor type or a message class. */
     public static Backfills of(Class<?> type) {
-        return new Backfills(type, false);
+        return new Backfills(type, false, Set.of());
     }
 
     /** The backfills of the answers to a question. */
     public static Backfills ofAnswer(Class<?> question) {
-        return new Backfills(question, true);
+        return new Backfills(question, true, Set.of());
     }
 
     /** The backfills inside a value that belongs to no message. */
@@ -95,6 +99,11 @@ public final class Backfills {
         Backfills backfills = ofAnswer(Object.class);
         backfills.places.put("", new Place(type, null));
         return backfills;
+    }
+
+    /** The same for a conversion that may leave some stored fields to a migration, which fills their collections. */
+    Backfills refilling(Set<String> fields) {
+        return new Backfills(declared, ofAnswer, fields);
     }
 
     /** The path of a part. A plain element has that of the element. */
@@ -124,6 +133,11 @@ public final class Backfills {
             return mayBeAbsent || parts.values().stream().anyMatch(Objects::nonNull) ? parts : null;
         }
         return tree == null || (!mayBeAbsent && isZero(place.type.type(), tree)) ? null : tree;
+    }
+
+    /** Whether an annotation or an initializer states the whole value at a path, even if that is zero or empty. */
+    boolean isGiven(String path) {
+        return at(path).text != null || ofInitializer(path) != null;
     }
 
     private static boolean isZero(Class<?> type, Object tree) {
@@ -255,7 +269,10 @@ public final class Backfills {
         }
         String parent = parent(path);
         if (parent.isEmpty() && plain != null) {
-            return ValueTrees.of(at(path).type, plain.initial(path));
+            Object value = plain.initial(path);
+            boolean hasElements = value instanceof Collection || value instanceof Map;
+            return hasElements && refilled.contains(path) ? null
+                    : ValueTrees.of(hasElements ? ofField(path) : at(path).type, value);
         }
         Object whole = ofInitializer(parent);
         if (whole != null || !(at(parent).stored() instanceof ValueType.Composite type) || type.type().isRecord()) {
@@ -264,6 +281,11 @@ public final class Backfills {
         // What differs from object to object, such as a random id, must not be given to all of them.
         Object once = ValueTrees.part(ofNewObject(type), name(path));
         return Objects.equals(once, ValueTrees.part(ofNewObject(type), name(path))) ? once : null;
+    }
+
+    /** The type of a field of a plain class. That of its accessor is a view if the field is a collection. */
+    ValueType ofField(String name) {
+        return ValueTypes.ofField(TakenFields.successor(declared, name).orElseThrow(), declared);
     }
 
     /** Null if the class has no constructor without parameters. */
@@ -301,6 +323,10 @@ public final class Backfills {
                 && (paths.size() > found || place.text != null || UserCode.call(() -> initial(path)).value() != null)) {
             paths.add(FieldChanges.shown(path));
         }
+    }
+
+    boolean areOfAnswer() {
+        return ofAnswer;
     }
 
     private boolean hasAccessors() {
@@ -382,7 +408,7 @@ public final class Backfills {
         return path.substring(0, Math.max(0, path.lastIndexOf('.')));
     }
 
-    private static String name(String path) {
+    static String name(String path) {
         return path.substring(path.lastIndexOf('.') + 1);
     }
 }

@@ -47,6 +47,15 @@ final class CodeStamp {
     /** All methods of a class that have one name. */
     private record Methods(Class<?> owner, String name) {}
 
+    /** The stamp of a class and its superclasses, without the code that they call. */
+    static String ofClass(Class<?> type) {
+        CodeStamp stamp = new CodeStamp();
+        for (Class<?> each = type; each != null && each.getClassLoader() != null; each = each.getSuperclass()) {
+            var _ = stamp.read(each);
+        }
+        return stamp.finish();
+    }
+
     /** Whether a record has a constructor that does more than assign its components. */
     static boolean hasOwnConstructor(Class<?> record) {
         return ActorClasses.file(record)

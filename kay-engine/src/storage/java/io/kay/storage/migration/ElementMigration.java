@@ -32,7 +32,6 @@ final class ElementMigration {
 
     private final StateField now;
     private final FieldMigration components;
-    /** The bytes of an element, without its key and its texts. */
     private final int size;
     private final boolean unchanged;
     private final Findings findings;
@@ -58,7 +57,7 @@ final class ElementMigration {
         int known = findings.changes().size();
         List<StateField> parts = FieldSchemas.parts(now);
         components = new FieldMigration(now.name(), FieldSchemas.parts(before), parts, findings);
-        size = parts.stream().mapToInt(part -> part.offset() + part.size()).max().orElse(0);
+        size = size(now);
         boolean plain = FieldSchemas.holdsPlainValues(now);
         if (plain != FieldSchemas.holdsPlainValues(before) && components.steps().isEmpty()) {
             findings.problems()
@@ -76,6 +75,11 @@ final class ElementMigration {
         unchanged = !rezones && oldKey.equals(newKey) && before.kind() == now.kind()
                 && before.elementBytes() == now.elementBytes() && before.element().equals(now.element());
         report();
+    }
+
+    /** The bytes of an element of a list or map, without its key and its texts. */
+    static int size(StateField collection) {
+        return FieldSchemas.parts(collection).stream().mapToInt(part -> part.offset() + part.size()).max().orElse(0);
     }
 
     private void report() {
@@ -201,11 +205,16 @@ final class ElementMigration {
         if (content.length == 0 || unchanged) {
             return content;
         }
-        List<SlottedPage.Entry> entries = entries(before, content).stream().map(this::convertEntry).toList();
+        return content(now, entries(before, content).stream().map(this::convertEntry).toList());
+    }
+
+    /** The way back from {@link #entries}. */
+    static byte[] content(StateField now, List<SlottedPage.Entry> entries) {
         if (now.kind().isSlotted()) {
             return SlottedPage.write(entries);
         }
         byte[] converted = new byte[entries.size() * now.elementBytes()];
+        int size = size(now);
         int at = 0;
         for (SlottedPage.Entry entry : entries) {
             System.arraycopy(entry.key(), 0, converted, at, entry.key().length);

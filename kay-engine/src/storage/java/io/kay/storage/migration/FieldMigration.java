@@ -29,6 +29,8 @@ final class FieldMigration {
     private final Findings findings;
     private final List<FieldStep> steps = new ArrayList<>();
     private final List<FieldConstant> initial = new ArrayList<>();
+    /** The new fields that nothing gives a value, with the paths of their {@link Inventions}. */
+    private final Map<StateField, List<String>> invented = new LinkedHashMap<>();
     /** The old fields without a successor that hold values of the user, by their paths. */
     private final Map<String, StateField> dropped = new LinkedHashMap<>();
     private final FlagMigration flags;
@@ -70,7 +72,7 @@ final class FieldMigration {
         flags = new FlagMigration(whole,
                 old.stream().filter(field -> !field.isFlag() || unreplaced.contains(field)).toList(), now, steps,
                 findings);
-        added.forEach(this::add);
+        added.forEach(field -> add(field, old));
         unpaired.forEach((name, field) -> {
             findings.changes().add(where + name + " is dropped");
             if (holdsValues(field)) {
@@ -106,7 +108,7 @@ final class FieldMigration {
         steps.add(findings.about(path, () -> new FieldStep(name, path, before, field, findings)));
     }
 
-    private void add(StateField field) {
+    private void add(StateField field, List<StateField> old) {
         String name = where + field.name();
         if (field.isHidden()) {
             findings.changes().add(name + " is new");
@@ -119,13 +121,33 @@ final class FieldMigration {
             if (holdsValues(field)) {
                 findings.fields().add(path, tree != null);
             }
-            initial.addAll(FieldConstant.of(field, tree));
+            initial.addAll(tree != null && FieldSchemas.isCollection(field)
+                    ? List.of(InitialElements.of(field, findings.backfills().ofField(path), tree))
+                    : FieldConstant.of(field, tree));
+            List<String> unknown = Inventions.within(Backfills.path(whole, newValue(field, old)), findings.backfills());
+            if (!unknown.isEmpty()) {
+                invented.put(field, unknown);
+            }
             findings.changes()
                     .add(name + " is new and starts as "
                             + (absent ? "absent" : findings.backfills().showInitial(path, false)));
         } catch (SnapshotException e) {
             findings.problems().add(name + " " + e.getMessage());
         }
+    }
+
+    /** The outermost record around a new field that is new as a whole, or else the field. */
+    private String newValue(StateField field, List<StateField> old) {
+        String path = field.name();
+        while (path.contains(".") && !hasStoredParts(Backfills.parent(path), old)) {
+            path = Backfills.parent(path);
+        }
+        return path;
+    }
+
+    private boolean hasStoredParts(String record, List<StateField> old) {
+        return Stream.concat(old.stream(), steps.stream().map(step -> step.now))
+                .anyMatch(field -> field.name().startsWith(record + "."));
     }
 
     /** Companions are never stored, and the engine answers for its own fields. */
@@ -205,6 +227,11 @@ final class FieldMigration {
                 to.set(constant.field(), constant.value());
             }
         }
+        invented.forEach((field, paths) -> {
+            if (FieldBytes.isPresent(field, to.bytes()) && !settled.contains(field.name())) {
+                findings.invented().addAll(paths);
+            }
+        });
         return to;
     }
 }

@@ -17,12 +17,21 @@ import io.kay.SnapshotException;
  * @param changes receives what has changed
  * @param problems receives what cannot be converted
  * @param misfits receives the current names of the outermost fields whose type or value cannot be converted
+ * @param invented receives the paths of the {@link Inventions} as the conversion writes them into a value
  */
 record Findings(Backfills backfills, FieldChanges fields, List<String> changes, List<String> problems,
-        Set<String> misfits) {
+        Set<String> misfits, Set<String> invented) {
 
     Findings(Backfills backfills) {
-        this(backfills, new FieldChanges(), new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>());
+        this(backfills, new FieldChanges(), new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>(),
+                new LinkedHashSet<>());
+    }
+
+    /** What the conversions have invented since this was last called. */
+    List<String> takeInvented() {
+        List<String> paths = List.copyOf(invented);
+        invented.clear();
+        return paths;
     }
 
     /** Compares or converts the value at a path, and notes its field if that finds a problem. */

@@ -53,21 +53,21 @@ public final class KeptAnswers {
         }
     }
 
-    /** Converts what the instances of a partition keep. Reads no row unless a question has changed. */
-    public void convert(InstanceStore store, String type) {
+    /** Converts what the instances of a partition keep beyond a time. Reads no row unless a question has changed. */
+    void convert(InstanceStore store, String type, long now) {
         for (StateField field : store.layout().fields()) {
             if (field.name().equals(RequestTable.FIELD) && !questions.isEmpty()) {
                 for (int row = 0; row < store.count(); row++) {
-                    convert(store, row, field.offset(), type);
+                    convert(store, row, field.offset(), type, now);
                 }
             }
         }
     }
 
-    private void convert(InstanceStore store, int row, int field, String type) {
+    private void convert(InstanceStore store, int row, int field, String type, long now) {
         byte[] table = store.tails().getBytes(store.chunk(row), store.offset(row), field);
         String place = "the requests of " + type + " " + new Id<>(store.id(row));
-        byte[] converted = RequestTable.converted(table, outcome -> outcome(outcome, place));
+        byte[] converted = RequestTable.converted(table, now, outcome -> outcome(outcome, place));
         if (!Arrays.equals(table, converted)) {
             store.touch(row);
             store.tails().setBytes(store.chunk(row), store.offset(row), field, converted);

@@ -1,6 +1,5 @@
 package io.kay.storage.migration;
 
-import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,10 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.form.ValueType;
 import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
 import io.kay.message.schema.ValueSchemas;
 import io.kay.route.PayloadConverter;
-import io.kay.state.RowAccess;
 
 /**
  * Converts the record of a remembered refusal when its request is repeated. It has its schema with it, so unlike for
@@ -26,7 +23,7 @@ public final class KeptRefusals implements PayloadConverter {
     private final Map<List<Object>, VersionRules> rules = new ConcurrentHashMap<>();
 
     @Override
-    public byte[] convertSent(String schema, byte[] payload, MessageCodec<?> codec) {
+    public byte[] convert(String schema, byte[] payload, MessageCodec<?> codec) {
         return rules
                 .computeIfAbsent(List.of(codec.type(), schema),
                         _ -> VersionRules.ofValue(schema, Signature.of(codec).call()))
@@ -38,13 +35,5 @@ public final class KeptRefusals implements PayloadConverter {
         return rules.computeIfAbsent(List.of(type, schema), _ -> VersionRules.ofValue(schema,
                 ValueShape.describe(Objects.requireNonNull(ValueSchemas.of(type)), Backfills.ofValue(type))))
                 .read(type, text);
-    }
-
-    @Override
-    public byte[] convert(String schema, byte[] payload, MessageCodec<?> codec) {
-        return new SchemaMigration(schema, codec.declaredSchema(), Backfills.of(codec.type()))
-                .convert(MemorySegment.ofArray(payload), MessageType.MAX_BYTES)
-                .bytes()
-                .toArray(RowAccess.BYTE);
     }
 }

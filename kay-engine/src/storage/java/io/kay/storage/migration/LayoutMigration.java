@@ -158,6 +158,11 @@ public final class LayoutMigration {
         return rows.steps().stream().filter(step -> step.now.name().equals(name)).allMatch(FieldStep::isPossible);
     }
 
+    /** The paths of the {@link Inventions} that the conversions have made since this was last called. */
+    List<String> takeInvented() {
+        return findings.takeInvented();
+    }
+
     /** Whether a stored field cannot be converted in pieces. Its value was on the heap as a whole when it was set. */
     boolean needsWhole(StateField stored) {
         return rows.wraps(stored) || rows.steps()

@@ -21,10 +21,10 @@ public final class Losses {
 
     /** Begins the paths in the answers to a question. */
     static final String ANSWER = "answer.";
+    private static final String REQUESTS = "request ids; without its @RequestId, a retry takes effect again";
 
     /** By the name of an actor type or message class, and the prefix of its fields. */
     private final Map<Owner, Fields> owners = new LinkedHashMap<>();
-    private final Set<String> plain = new HashSet<>();
     private final Set<String> backfilled;
     /** The actor types that this build has, but without a place for the request ids that they remember. */
     private final Set<String> withoutRequests = new LinkedHashSet<>();
@@ -130,18 +130,22 @@ public final class Losses {
                 .collect(Collectors.toSet()));
     }
 
-    /** Notes that an actor type forgets request ids, as it has no message with one. */
-    void forgetsRequests(String type) {
-        withoutRequests.add(type);
+    /** Notes that an actor type forgets request ids, as it has no message with one. Returns whether that is new. */
+    boolean forgetsRequests(String type) {
+        return withoutRequests.add(type);
     }
 
-    /** Notes that an actor type remembers requests whose ids have another type or component now. */
+    /**
+     * Notes that an actor type remembers requests which this build would not recognize.
+     *
+     * @param change sentences that say what has changed, and how to avoid that
+     */
     void changesRequestIds(String type, String change) {
         changedIds.put(change, type);
     }
 
     /**
-     * Refuses a start after which a repeated request would take effect again, although its class still has an id.
+     * Refuses a start after which a repeated request would take effect again, although its actor type still has ids.
      *
      * @param discardFields as written in the settings
      */
@@ -150,8 +154,8 @@ public final class Losses {
             Owner owner = new Owner(type, "");
             if (discardFields.stream().noneMatch(written -> owner.isNamed("requests", written))) {
                 String name = owner.nameOf("requests");
-                obstacles.add(change + ". So the start is refused, and nothing was changed. Keep the type of the id,"
-                        + " and rename it only with @Formerly. If no client repeats those requests any more, start with"
+                obstacles.add(change + ". The start is refused, and nothing was changed. If no client repeats those"
+                        + " requests any more, start with"
                         + Discard.FIELDS.with(discardFields, Set.of(name)), Discard.FIELDS, name);
             }
         });
@@ -196,7 +200,7 @@ public final class Losses {
      *
      * @param discardFields as written in the settings
      */
-    public void requireUnambiguous(Set<String> discardFields, boolean commits) {
+    public void requireUnambiguous(Set<String> discardFields) {
         StringBuilder findings = new StringBuilder();
         List<String> open = new ArrayList<>();
         String annotation = "";
@@ -208,7 +212,7 @@ public final class Losses {
                     .stream()
                     .filter(path -> discardFields.stream().noneMatch(written -> owner.isNamed(path, written)))
                     .toList();
-            if (paths.isEmpty() || added.isEmpty() || !(commits || plain.contains(owner.name))) {
+            if (paths.isEmpty() || added.isEmpty()) {
                 continue;
             }
             findings.append("\n  ")
@@ -259,9 +263,9 @@ public final class Losses {
         types.forEach(
                 type -> findings.add(type + " (" + String.join(", ", remains.getOrDefault(type, Set.of())) + ")"));
         if (!findings.isEmpty()) {
-            obstacles.add(new SnapshotException("This version has no place for stored data that a newer version may"
-                    + " have written: " + String.join(", ", findings) + ". Nothing was changed. To keep it, run a"
-                    + " version that has it. To drop it, as when you undo a rollout or remove a field, start with"
+            obstacles.add(new SnapshotException("This version has no place for stored data: "
+                    + String.join(", ", findings) + ". Nothing was changed. To keep it, run a version that has it. To"
+                    + " drop it, as when you go back or remove a field, start with"
                     + Discard.FIELDS.with(discardFields, fields) + Discard.TYPES.with(discardTypes, types)));
         }
     }
@@ -272,7 +276,7 @@ public final class Losses {
         List<Lost> lost = new ArrayList<>();
         owners.forEach((owner, fields) -> fields.dropped()
                 .forEach((path, count) -> lost.add(new Lost(owner, path, values(count)))));
-        withoutRequests.forEach(type -> lost.add(new Lost(new Owner(type, ""), "requests", "request ids")));
+        withoutRequests.forEach(type -> lost.add(new Lost(new Owner(type, ""), "requests", REQUESTS)));
         return lost;
     }
 
@@ -284,10 +288,5 @@ public final class Losses {
             shared = Math.max(shared, Arrays.mismatch(names, other.split("\\.", -1)));
         }
         return "@Formerly(\"" + names[Math.min(shared, names.length - 1)] + "\")";
-    }
-
-    /** Notes that an actor type or message is of a plain class. An IDE renames its fields and parameters without a thought of what is stored. */
-    public void notePlain(String owner) {
-        plain.add(owner.replace('$', '.'));
     }
 }

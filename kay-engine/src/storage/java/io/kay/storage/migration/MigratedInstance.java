@@ -19,6 +19,8 @@ final class MigratedInstance {
     final int row;
     /** The stored fields whose values the conversion has not put into the row. */
     final Set<String> unconverted;
+    /** The paths of the {@link Inventions} that the conversion has put into the row. */
+    final List<String> invented;
     /** By name, the components of the records that the migrations have returned. */
     final Map<String, @Nullable Object> returned = new HashMap<>();
     private final InstanceStore store;
@@ -41,7 +43,8 @@ final class MigratedInstance {
     }
 
     MigratedInstance(InstanceBytes stored, InstanceStore store, int row, Set<String> unconverted,
-            Map<String, TakenFields.Part> rejected) {
+            Map<String, TakenFields.Part> rejected, List<String> invented) {
+        this.invented = invented;
         this.stored = stored;
         this.store = store;
         this.row = row;

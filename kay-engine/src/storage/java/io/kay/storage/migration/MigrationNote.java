@@ -1,15 +1,18 @@
 package io.kay.storage.migration;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.kay.store.InstanceStore;
+
 /**
  * What the {@link MigrationHistory} knows about the results of a migration, for the time when a version lacks it.
  *
  * <pre>
- * note/1;fields;lost;shrunk;digest;migrated      names have commas between them, as in: note/1;lines,total;total;true;;
+ * note/1;fields;lost;shrunk;digest;migrated;reason      names have commas between them: note/1;lines,total;total;true;;;
  * </pre>
  *
  * @param fields those that it may have changed; {@link #ANY} if it has last run with Fir, which keeps no notes
@@ -17,16 +20,20 @@ import java.util.stream.Stream;
  * @param shrunk whether a start has dropped any field or actor type since. An online migration may have filled those
  * @param digest of all instances when the method went; empty if that is not known
  * @param migrated the text of an {@link InstanceSet} of the same moment; empty if that is not known
+ * @param reason why the last version has lacked the method: {@link #DELETED}, or the {@link CodeStamp} of its actor
+ *     class if it was older than the migration. It is empty if that is not known. Ginkgo leaves this part out
  */
-record MigrationNote(Set<String> fields, Set<String> lost, boolean shrunk, String digest, String migrated) {
+record MigrationNote(Set<String> fields, Set<String> lost, boolean shrunk, String digest, String migrated,
+        String reason) {
 
+    static final String DELETED = "deleted";
     private static final String VERSION = "note/1";
     private static final Set<String> ANY = Set.of("*");
 
     static final MigrationNote UNKNOWN = of(ANY);
 
     static MigrationNote of(Set<String> fields) {
-        return new MigrationNote(fields, Set.of(), false, "", "");
+        return new MigrationNote(fields, Set.of(), false, "", "", "");
     }
 
     /** A note of a later release counts as none, so the start asks where it would have needed it. */
@@ -34,7 +41,7 @@ record MigrationNote(Set<String> fields, Set<String> lost, boolean shrunk, Strin
         String[] parts = text.split(";", -1);
         return !parts[0].equals(VERSION) ? UNKNOWN
                 : new MigrationNote(names(parts[1]), names(parts[2]), Boolean.parseBoolean(parts[3]), parts[4],
-                        parts[5]);
+                        parts[5], parts.length > 6 ? parts[6] : "");
     }
 
     private static Set<String> names(String text) {
@@ -43,7 +50,7 @@ record MigrationNote(Set<String> fields, Set<String> lost, boolean shrunk, Strin
 
     String text() {
         return String.join(";", VERSION, String.join(",", new TreeSet<>(fields)), String.join(",", new TreeSet<>(lost)),
-                Boolean.toString(shrunk), digest, migrated);
+                Boolean.toString(shrunk), digest, migrated, reason);
     }
 
     boolean knowsFields() {
@@ -56,10 +63,25 @@ record MigrationNote(Set<String> fields, Set<String> lost, boolean shrunk, Strin
     }
 
     MigrationNote withLost(Set<String> now, boolean shrinks) {
-        return new MigrationNote(fields, now, shrunk || shrinks, digest, migrated);
+        return new MigrationNote(fields, now, shrunk || shrinks, digest, migrated, reason);
     }
 
     MigrationNote withInstances(String allValues, String instances) {
-        return new MigrationNote(fields, lost, shrunk, allValues, instances);
+        return new MigrationNote(fields, lost, shrunk, allValues, instances, reason);
+    }
+
+    MigrationNote withReason(String now) {
+        return new MigrationNote(fields, lost, shrunk, digest, migrated, now);
+    }
+
+    /** Whether the last version is known to be older than the migration. */
+    boolean hasGoneBack() {
+        return !reason.isEmpty() && !reason.equals(DELETED);
+    }
+
+    /** Whether all instances have had the migration, and none was created, changed or removed since the method went. */
+    boolean stillHolds(List<InstanceStore> stored) {
+        return !digest.isEmpty() && digest.equals(FieldDigests.ofAll(stored))
+                && (migrated.isEmpty() || InstanceSet.parse(migrated).countOthers(stored) == 0);
     }
 }

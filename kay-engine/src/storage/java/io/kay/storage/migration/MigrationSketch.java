@@ -41,20 +41,29 @@ final class MigrationSketch {
                         .stream()
                         .anyMatch(field -> field.kind() != FieldKind.ALARM && field.kind() != FieldKind.EXTERNAL))
                 .toList();
-        int nextOfClass = backfills.nextMigration();
-        if (values.isEmpty() || nextOfClass == 0) {
+        if (values.isEmpty() || backfills.nextMigration() == 0) {
             return "";
         }
-        int number = Math.max(nextOfClass, past.last + 1);
         MigrationSketch sketch = new MigrationSketch();
         String parameters = values.stream()
                 .map(name -> sketch.declaration(SchemaParser.parse(FieldSchemas.describe(stored, name)), name))
                 .collect(Collectors.joining(", "));
-        String method = "migrate" + capitalized(values.getFirst());
+        return head("migrate" + capitalized(values.getFirst()), backfills, past) + "(" + parameters + ") { ... }"
+                + String.join("", sketch.records);
+    }
+
+    /** The lines of a method that gives values to some fields of a plain class. */
+    static String assigning(List<String> fields, Backfills backfills, Past past) {
+        return head("fill" + capitalized(fields.getFirst()), backfills, past)
+                + fields.stream().map(name -> name + " = ...; ").collect(Collectors.joining("", "() { ", "}"));
+    }
+
+    private static String head(String method, Backfills backfills, Past past) {
+        int nextOfClass = backfills.nextMigration();
+        int number = Math.max(nextOfClass, past.last + 1);
         boolean leavesGap = nextOfClass > 1 && number > nextOfClass;
         return (leavesGap ? "\n    // and " + CLOSE_GAP : "") + "\n    @Migration(" + number + ") void " + method
-                + (past.names.contains(method) ? String.valueOf(number) : "") + "(" + parameters + ") { ... }"
-                + String.join("", sketch.records);
+                + (past.names.contains(method) ? String.valueOf(number) : "");
     }
 
     private String declaration(Schema schema, String name) {

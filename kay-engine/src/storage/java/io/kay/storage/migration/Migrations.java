@@ -32,7 +32,12 @@ public final class Migrations {
      * @param discardFields as written in the settings
      * @param choices see {@link RerunChoice#parse}
      */
-    public record Settings(boolean inCluster, Set<String> discardFields, Map<String, RerunChoice> choices) {}
+    public record Settings(Set<String> discardFields, Map<String, RerunChoice> choices) {
+
+        boolean givesUp(String name) {
+            return discardFields.stream().map(String::strip).anyMatch(name::equals);
+        }
+    }
 
     private record Plan(TypeMigration conversion, Reruns reruns, MissingMigrations missing) {}
 
@@ -75,9 +80,9 @@ public final class Migrations {
         }
     }
 
-    /** Whether {@link #plan} must see the stored instances of a type, as one of its migrations has returned. */
+    /** Whether {@link #plan} must see the stored instances of a type, as a migration has returned or is skipped. */
     public boolean needsInstances(RegisteredType<?> type) {
-        return !Reruns.returning(type, history).isEmpty();
+        return !Reruns.returning(type, history).isEmpty() || MissingMigrations.needsInstances(type, history);
     }
 
     /**
@@ -112,9 +117,10 @@ public final class Migrations {
         reruns.decide(stored);
         MissingMigrations missing = new MissingMigrations(type, history, fates, settings, losses);
         report.addAll(reruns.report());
-        report.addAll(missing.check(reruns));
+        report.addAll(missing.check(reruns, stored));
+        Backfills ofNewFields = backfills.refilling(fates.kept());
         TakenFields.Comparison comparison = (from, to) -> {
-            LayoutMigration layout = new LayoutMigration(type.name(), from, to, backfills,
+            LayoutMigration layout = new LayoutMigration(type.name(), from, to, ofNewFields,
                     StoredSets.read(snapshot, old.name()), past(type));
             layout.marks().limitTo(reruns::runs);
             return layout;
@@ -127,6 +133,10 @@ public final class Migrations {
             dropped.forEach(path -> losses.obstacles().lacks(Discard.FIELDS, type.name() + "." + path));
         }
         planned.put(type.number(), new Plan(conversion, reruns, missing));
+    }
+
+    Settings settings() {
+        return settings;
     }
 
     MigrationSketch.Past past(RegisteredType<?> type) {
@@ -170,7 +180,7 @@ public final class Migrations {
      */
     public void checkOnline(RegisteredType<?> type, List<InstanceStore> stored, List<String> report) {
         Plan plan = plan(type);
-        plan.missing.requireFinished(stored);
+        plan.missing.requireFinished(stored, report);
         long instances = stored.stream().mapToLong(InstanceStore::count).sum();
         for (MigrationMethod method : MigrationMethod.of(type.definition())) {
             long left = !method.online() ? 0
@@ -213,6 +223,10 @@ public final class Migrations {
 
     /** Call it when the instances of a type are as this version begins with them. */
     public void restored(RegisteredType<?> type, List<InstanceStore> instances) {
+        Set<String> invented = of(type).invented();
+        if (!invented.isEmpty()) {
+            losses.obstacles().add(Inventions.inInstances(type.name(), invented, Backfills.of(type.type()), past(type)));
+        }
         plan(type).reruns.verify(instances);
         plan(type).missing.record(instances, shrinks);
     }

@@ -1,6 +1,7 @@
 package io.kay.storage.migration;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,8 +21,12 @@ import io.kay.storage.migration.Obstacles.Discard;
 import io.kay.store.InstanceStore;
 
 /**
- * Answers for the migrations that the instances of one actor type have had, and that this version lacks. It warns or
- * refuses, and keeps their notes up to date, from which {@link Reruns} decides if they return. One thread.
+ * Answers for the migrations that the instances of one actor type have had, and that this version lacks. It keeps
+ * their notes up to date, from which {@link Reruns} decides if they return. One thread.
+ *
+ * <p>A version from before a migration looks just like one that has deleted the method. So the first start without it
+ * needs a setting that says which it is. After going back, each other class that lacks the method is in doubt again:
+ * if it is a later one, the instances that the old version has written would stay unmigrated.
  */
 final class MissingMigrations {
 
@@ -45,10 +50,33 @@ final class MissingMigrations {
         this.fates = fates;
         this.settings = settings;
         this.losses = losses;
+        this.newest = newest(type);
+        this.missing = missing(type, history);
+    }
+
+    private static int newest(RegisteredType<?> type) {
         List<MigrationMethod> declared = MigrationMethod.of(type.definition());
-        this.newest = declared.isEmpty() ? 0 : declared.getLast().number();
-        this.missing = new TreeMap<>(history.of(type));
-        declared.forEach(method -> missing.remove(method.number()));
+        return declared.isEmpty() ? 0 : declared.getLast().number();
+    }
+
+    private static NavigableMap<Integer, Applied> missing(RegisteredType<?> type, MigrationHistory history) {
+        NavigableMap<Integer, Applied> missing = new TreeMap<>(history.of(type));
+        MigrationMethod.of(type.definition()).forEach(method -> missing.remove(method.number()));
+        return missing;
+    }
+
+    /** Whether {@link #check} must see the stored instances. */
+    static boolean needsInstances(RegisteredType<?> type, MigrationHistory history) {
+        return missing(type, history).entrySet()
+                .stream()
+                .anyMatch(entry -> maySkip(type, history, entry.getKey(), entry.getValue().note()));
+    }
+
+    /** Whether the last version may have been older than a missing migration, and this one newer. */
+    private static boolean maySkip(RegisteredType<?> type, MigrationHistory history, int number, MigrationNote note) {
+        return number > history.lastPresent(type) && (number < newest(type)
+                ? !note.reason().equals(MigrationNote.DELETED)
+                : note.hasGoneBack() && !note.reason().equals(CodeStamp.ofClass(type.type())));
     }
 
     private String name(Applied applied) {
@@ -56,7 +84,23 @@ final class MissingMigrations {
     }
 
     private boolean isGivenUp(Applied applied) {
-        return settings.discardFields().stream().map(String::strip).anyMatch(name(applied)::equals);
+        return settings.givesUp(name(applied));
+    }
+
+    private boolean isDeleted(Applied applied) {
+        return settings.choices().get(name(applied)) == RerunChoice.NONE;
+    }
+
+    /** Whether this version lacks the newest migration of the last one, and the user has not called that deleted. */
+    private boolean goesBack() {
+        return missing.tailMap(newest, false)
+                .values()
+                .stream()
+                .anyMatch(applied -> applied.kind() != Kind.MISSING && !isDeleted(applied));
+    }
+
+    private String addNone(Applied applied) {
+        return "add " + RerunChoice.NONE.of(name(applied)) + " to " + RerunChoice.SETTING + " (builder: rerunMigrations)";
     }
 
     private String lacks(int number, Applied applied) {
@@ -64,64 +108,91 @@ final class MissingMigrations {
                 + "), which this version lacks. ";
     }
 
-    /** Returns the lines for the report. */
-    List<String> check(Reruns reruns) {
+    /**
+     * Returns the lines for the report.
+     *
+     * @param stored the instances in their stored layout, if it {@link #needsInstances}
+     */
+    List<String> check(Reruns reruns, List<InstanceStore> stored) {
         List<String> report = new ArrayList<>();
         missing.forEach((number, applied) -> {
             if (number > newest && applied.kind() == Kind.START) {
-                report.add(acceptMissing(number, applied));
-            } else if (newest == 0 || number < newest) { // else this version is older than the migration
-                requireValues(number, applied, reruns, report);
+                report.add(requireReason(number, applied));
+                return;
+            }
+            Set<String> empty = emptyFields(number, reruns);
+            if (!Collections.disjoint(empty, applied.note().lost())) {
+                empty.retainAll(applied.note().lost());
+                requireValues(number, applied, empty, report);
+            } else if (applied.kind() == Kind.MISSING) {
+                requireNotSkipped(number, applied, !empty.isEmpty(), stored);
             }
         });
         return report;
     }
 
-    /** In a cluster, an older version may get a domain without anybody having decided to go back. */
-    private String acceptMissing(int number, Applied applied) {
-        if (settings.inCluster() && !isGivenUp(applied)) {
+    /** Refuses the first start without a migration, unless a setting says why it is gone. Returns a line of the report. */
+    private String requireReason(int number, Applied applied) {
+        if (isDeleted(applied)) {
+            return name(applied) + " counts as deleted. Remove " + RerunChoice.NONE.of(name(applied)) + " from "
+                    + RerunChoice.SETTING + " after this rollout";
+        } else if (!isGivenUp(applied)) {
             losses.obstacles()
-                    .add(lacks(number, applied) + "Nothing was changed. Run a version that has it. To go on with the"
-                            + " migrated values, as when you undo a rollout, add " + name(applied)
-                            + " to kay.snapshot.discard-fields", Discard.FIELDS, name(applied));
+                    .add(lacks(number, applied) + "Nothing was changed. Run a version that has it. If you have only"
+                            + " deleted the method, " + addNone(applied) + ". To go back to an older version, which then"
+                            + " reads the migrated values, add " + name(applied) + " to kay.snapshot.discard-fields",
+                            Discard.FIELDS, name(applied));
         }
         return losses.warnOf(lacks(number, applied)
                 + "It is not undone. If it returns, the start runs it again where that is safe, or asks");
     }
 
-    /** A field that comes back needs the migration that has computed it. */
-    private void requireValues(int number, Applied applied, Reruns reruns, List<String> report) {
-        Set<String> empty = new TreeSet<>(fates.added());
+    /** The new fields that no running migration sets; none if this version may be older than a migration. */
+    private Set<String> emptyFields(int number, Reruns reruns) {
+        Set<String> empty = new TreeSet<>(newest == 0 || number < newest ? fates.added() : Set.of());
         empty.removeAll(fates.kept());
         MigrationMethod.of(type.definition())
                 .stream()
                 .filter(method -> reruns.runs(method.number()))
                 .forEach(method -> empty.removeAll(MigrationEffects.of(method).overwrites()));
-        boolean mayHaveGoneBack = applied.kind() == Kind.MISSING && number > history.lastPresent(type);
-        boolean isUnrecorded = applied.note().equals(MigrationNote.UNKNOWN) && !empty.isEmpty();
-        empty.retainAll(applied.note().lost());
-        String none = RerunChoice.NONE.of(name(applied));
-        if (empty.isEmpty()) {
-            if (mayHaveGoneBack && (number < newest || isUnrecorded)) {
-                report.add(losses.warnOf(lacks(number, applied) + "So did the last version. If that was an older one,"
-                        + " its instances need the migration again: start a version that has it before this one"));
-            }
-        } else if (settings.choices().get(name(applied)) == RerunChoice.NONE) {
+        return empty;
+    }
+
+    /** Refuses to leave the instances unmigrated that an older version has written. */
+    private void requireNotSkipped(int number, Applied applied, boolean addsFields, List<InstanceStore> stored) {
+        MigrationNote note = applied.note();
+        // Fir has not noted which fields it has dropped, so any new one may be a field that comes back.
+        boolean isUnrecorded = addsFields && note.equals(MigrationNote.UNKNOWN) && number > history.lastPresent(type);
+        boolean mayBeOlder = number > newest;
+        if ((isUnrecorded || maySkip(type, history, number, note)) && !isDeleted(applied)
+                && !(mayBeOlder && (isGivenUp(applied) || goesBack())) && !note.stillHolds(stored)) {
+            losses.obstacles()
+                    .add(new SnapshotException(lacks(number, applied) + "So did the last version, and what that has"
+                            + " written may need it. Nothing was changed. Start a version that has " + applied.name()
+                            + " first. If no instance needs it any more, " + addNone(applied) + (!mayBeOlder ? ""
+                                    : ". If this version is older than the migration, add " + name(applied)
+                                            + " to kay.snapshot.discard-fields")));
+        }
+    }
+
+    /** A field that comes back needs the migration that has computed it. */
+    private void requireValues(int number, Applied applied, Set<String> empty, List<String> report) {
+        if (isDeleted(applied)) {
             forgiven.addAll(empty);
             report.add(losses.warnOf(lacks(number, applied) + String.join(", ", empty) + " comes back without it, as "
-                    + RerunChoice.SETTING + " says. Remove " + none + " after this rollout"));
+                    + RerunChoice.SETTING + " says. Remove " + RerunChoice.NONE.of(name(applied))
+                    + " after this rollout"));
         } else {
             losses.obstacles()
                     .add(new SnapshotException(lacks(number, applied) + "It may have computed "
                             + String.join(", ", empty) + ", which an earlier start has dropped and this version brings"
                             + " back. Nothing was changed. Start a version that has " + applied.name()
-                            + " first. To start without those values, add " + none + " to " + RerunChoice.SETTING
-                            + " (builder: rerunMigrations)"));
+                            + " first. To start without those values, " + addNone(applied)));
         }
     }
 
-    /** Refuses to abandon an online migration that some of the stored instances still need. */
-    void requireFinished(List<InstanceStore> stored) {
+    /** Refuses to abandon an online migration that some instances still need, or to go back past one unasked. */
+    void requireFinished(List<InstanceStore> stored, List<String> report) {
         long instances = stored.stream().mapToLong(InstanceStore::count).sum();
         for (Map.Entry<Integer, Applied> entry : new TreeMap<>(missing).reversed().entrySet()) {
             int number = entry.getKey();
@@ -137,6 +208,8 @@ final class MissingMigrations {
                 missing.remove(number); // no instance has had it, so it counts as new if it returns
             } else if (left > 0) {
                 unfinished.put(number, InstanceSet.describe(stored, number));
+            } else if (number > newest && entry.getValue().kind() == Kind.ONLINE) {
+                report.add(requireReason(number, entry.getValue()));
             }
         }
     }
@@ -165,6 +238,11 @@ final class MissingMigrations {
             } else if (number <= present) {
                 String migrated = unfinished.getOrDefault(number, all);
                 note = note.withInstances(migrated.isEmpty() && unfinished.containsKey(number) ? "" : digest, migrated);
+            }
+            if (number < newest || isDeleted(applied)) {
+                note = note.withReason(MigrationNote.DELETED);
+            } else if (note.hasGoneBack() || goesBack()) {
+                note = note.withReason(CodeStamp.ofClass(type.type()));
             }
             history.keep(type, number, applied.name(), note);
         });

@@ -30,7 +30,7 @@ import io.kay.message.schema.SchemaParser;
 /**
  * Maps the stored schema of a message or an answer to its current one, by the rules of {@link LayoutMigration}: components
  * and constants match by name, types change as {@link Conversions} allows, and new components are backfilled, absent,
- * zero or empty. One thread.
+ * zero or empty. Its user must ask whether it has {@linkplain #takeInvented invented} one. One thread.
  */
 public final class SchemaMigration extends Resolver {
 
@@ -140,6 +140,11 @@ public final class SchemaMigration extends Resolver {
         } catch (MalformedMessageException e) {
             throw new SnapshotException("its bytes do not match the stored schema", e);
         }
+    }
+
+    /** The paths of the components that the conversions have made up since this was last called. */
+    List<String> takeInvented() {
+        return findings.takeInvented();
     }
 
     /** Whether a component has no successor, or a set may lose duplicates. */
@@ -273,7 +278,11 @@ public final class SchemaMigration extends Resolver {
             findings.changes()
                     .add(site.shown() + " is new and starts as "
                             + backfills.showInitial(site.declared(), schema instanceof Option));
-            return new Plan.Fill(schema, BackfillValue.ofComponent(schema, tree));
+            Plan fill = new Plan.Fill(schema, BackfillValue.ofComponent(schema, tree));
+            // An answer reports what has happened, so even a primitive's zero or an empty list would be made up.
+            List<String> invented = !backfills.areOfAnswer() ? Inventions.within(site.declared(), backfills)
+                    : ValueShape.isComplete(schema, tree) ? List.of() : List.of(site.declared());
+            return invented.isEmpty() ? fill : new Plan.Checked(fill, _ -> findings.invented().addAll(invented));
         } catch (SnapshotException e) {
             return problem(site.shown() + " " + e.getMessage());
         }

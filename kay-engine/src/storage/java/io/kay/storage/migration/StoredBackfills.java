@@ -18,7 +18,7 @@ import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.SnapshotWriter;
 
 /**
- * The fields with a {@link io.kay.upgrade.Backfill}, as the snapshot of a cluster's domain lists them. An older version
+ * The fields with a {@link io.kay.upgrade.Backfill} or an initializer, as a snapshot lists them. An older version
  * must not take their zeros for no loss: the newer one would backfill them a second time.
  *
  * <p>The section has a line of UTF-8 for each, such as {@code Wallet.overdraft}. It is left out if it has no line.
@@ -48,12 +48,12 @@ public final class StoredBackfills {
         StoredCalls.addFormer(registry, lines);
         if (inCluster) {
             StoredCalls.addSignatures(registry, lines);
-            for (RegisteredType<?> type : registry.types()) {
-                add(type.name(), type.type(), lines);
-            }
-            for (MessageType message : registry.messages().all()) {
-                add(message.codec().name(), message.codec().type(), lines);
-            }
+        }
+        for (RegisteredType<?> type : registry.types()) {
+            add(type.name(), type.type(), lines);
+        }
+        for (MessageType message : registry.messages().all()) {
+            add(message.codec().name(), message.codec().type(), lines);
         }
         byte[] bytes = lines.toString().getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0) {

@@ -105,9 +105,6 @@ public final class StoredClass {
                 components = new SchemaMigration(named(name, schema), named(name(type()), codec.declaredSchema()),
                         Backfills.of(codec.type()));
                 losses.follow(name(type()), components.fields());
-                if (!name(type()).equals(type().codec().type().getName())) {
-                    losses.notePlain(name(type()));
-                }
             }
             String id = codec.requestIdName();
             if (id != null && components.startsAsZero(id)) {
@@ -118,7 +115,13 @@ public final class StoredClass {
                 throw new SnapshotException("the new @RequestId " + id + " would have its @Backfill in all of them, so"
                         + " they would count as repetitions");
             }
-            return components.convert(stored, MessageType.MAX_BYTES);
+            SchemaMigration.Converted converted = components.convert(stored, MessageType.MAX_BYTES);
+            List<String> invented = new ArrayList<>(components.takeInvented());
+            invented.removeIf(path -> path.equals(id)); // an empty text is no id
+            if (!invented.isEmpty()) {
+                throw new SnapshotException(Inventions.inValue(invented, Backfills.of(codec.type())));
+            }
+            return converted;
         } catch (SnapshotException e) {
             throw inconvertible(e.getMessage());
         }
@@ -167,6 +170,10 @@ public final class StoredClass {
                 losses.followAnswers(name(type()), answers.fields());
             }
             MemorySegment converted = answers.convert(stored, MessageType.MAX_BYTES).bytes();
+            List<String> invented = answers.takeInvented();
+            if (!invented.isEmpty()) {
+                throw new SnapshotException(Inventions.inValue(invented, Backfills.ofAnswer(codec.type())));
+            }
             Throwable thrown = UserCode.attempt(() -> codec.readAnswer(new Block(converted), 0));
             if (thrown != null) {
                 throw new SnapshotException(rejection(thrown));

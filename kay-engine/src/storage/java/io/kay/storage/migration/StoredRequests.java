@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
@@ -26,8 +27,8 @@ import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
 /**
- * Restores the tombstones of a snapshot, and warns of each change that keeps this build from recognising the retry of a
- * request from before it. One thread.
+ * Restores the tombstones of a snapshot, and finds each change that keeps this build from recognising the retry of a
+ * request from before it. If the retry of a remembered one would take effect again, the start is refused. One thread.
  */
 public final class StoredRequests {
 
@@ -69,18 +70,26 @@ public final class StoredRequests {
 
     /** Call with the instances of a partition in their old layout, if they are converted. */
     public void converting(InstanceStore before, RegisteredType<?> type) {
-        StateField table = table(before.layout()).orElse(null);
-        if (table == null || table(type.definition().layout()).isPresent()) {
-            return;
+        if (table(before.layout()).isPresent() && table(type.definition().layout()).isEmpty()
+                && !remembered(List.of(before)).isEmpty()) {
+            forget(type);
         }
-        long now = partitions.timers().ticks().resumed() / 1000;
-        Map<Integer, Long> counts = new TreeMap<>();
-        for (int row = 0; row < before.count() && counts.isEmpty(); row++) {
-            new RequestTable(before.tails(), before.chunk(row), before.offset(row), table.offset(), now).count(counts);
+    }
+
+    private void forget(RegisteredType<?> type) {
+        if (losses.forgetsRequests(type.name())) {
+            warn(type.name() + " has no message with a @RequestId any longer, so all requests that it remembers are"
+                    + " forgotten. " + AGAIN);
         }
-        if (!counts.isEmpty()) {
-            losses.forgetsRequests(type.name());
-        }
+    }
+
+    /** Converts the answers that the instances or tombstones of a partition keep. */
+    public void convertAnswers(InstanceStore store, String type) {
+        answers.convert(store, type, now());
+    }
+
+    private long now() {
+        return partitions.timers().ticks().resumed() / 1000;
     }
 
     /** Call when the instances of a type are restored. */
@@ -90,22 +99,19 @@ public final class StoredRequests {
         boolean used = hasTombstones || count(old.number()) > 0;
         if (table(type.definition().layout()).isEmpty()) {
             if (hasTombstones) {
-                losses.forgetsRequests(type.name());
-            }
-            if (hadIds && used) {
-                warn(type.name() + " has no message with a @RequestId any longer, so all requests that it remembers are"
-                        + " forgotten. " + AGAIN);
+                forget(type);
             }
             return;
         }
         for (Manifest.Store store : stores(Tombstones.storedNumber(old.number()))) {
             Tombstones tombstones = tombstones(partitions.of(type).get(store.partition()));
             tombstones.restore(store.image(), loader, changes(store));
-            answers.convert(tombstones.store(), "a dead " + type.name() + ", in tombstone");
+            convertAnswers(tombstones.store(), "a dead " + type.name() + ", in tombstone");
         }
-        if (keyChanged && hasTombstones) {
-            warn(type.name() + ": the key has changed, so the requests of dead instances are known only to their ids."
-                    + " A retry by key takes effect again");
+        List<InstanceStore> dead = partitions.of(type).stream().map(each -> tombstones(each).store()).toList();
+        if (keyChanged && !remembered(dead).isEmpty()) {
+            changed(type.name(), type.name() + ": the key has changed, so the requests of dead instances are known only"
+                    + " to their ids. A retry by key takes effect again", "Keep the key until they have expired");
         }
         if (used && !manifest.messageTypes().equals(StoredMessages.entries(partitions.registry().messages()))) {
             compare(type, hadIds); // reads all tables, so only after an upgrade
@@ -113,7 +119,10 @@ public final class StoredRequests {
     }
 
     private void compare(RegisteredType<?> type, boolean hadIds) {
-        Map<Integer, Long> counts = remembered(type);
+        Map<Integer, Long> counts = remembered(partitions.of(type)
+                .stream()
+                .flatMap(partition -> Stream.of(partition.store(), tombstones(partition).store()))
+                .toList());
         for (MessageCodec<?> codec : type.definition().handled()) {
             long count = counts.entrySet()
                     .stream()
@@ -141,22 +150,26 @@ public final class StoredRequests {
     private void compare(String type, String remembered, MessageCodec<?> codec,
             Optional<Manifest.MessageEntry> stored) {
         RequestRule.Component id = RequestRule.id(codec);
-        if (id == null) {
-            warn(remembered + ", which has no @RequestId any longer. " + AGAIN);
-            return;
-        }
         if (stored.isEmpty()) {
             return;
         }
         RequestRule rule = rules.get(stored.get().className());
+        if (id == null) {
+            if (rule != null || rules.isEmpty()) { // else an earlier start has accepted that
+                changed(type, remembered + ", which has no @RequestId any longer. " + AGAIN, "Keep the @RequestId");
+            }
+            return;
+        }
         RequestRule.Component before = RequestRule.predecessor(codec, stored.get().schema());
         if (before == null || (rule != null && !rule.isContinuedBy(codec))) {
             changed(type,
                     remembered + ", whose @RequestId was another component and is now " + codec.requestIdName() + ". "
-                            + AGAIN + " unless that has the same type and value");
+                            + AGAIN + " unless that has the same type and value",
+                    "Keep the id in its place, and rename it only with @Formerly");
         } else if (!before.type().equals(id.type())) {
             changed(type,
-                    remembered + ", whose @RequestId was " + before.type() + " and is now " + id.type() + ". " + AGAIN);
+                    remembered + ", whose @RequestId was " + before.type() + " and is now " + id.type() + ". " + AGAIN,
+                    "Keep the type of the id");
         } else if (!stored.get().schema().equals(codec.schema())
                 && !new FormerCall(codec, stored.get().schema()).isComparable()) {
             report.add(remembered + ", whose components have changed. Their retries are compared by id and class only");
@@ -173,16 +186,14 @@ public final class StoredRequests {
         }
     }
 
-    /** The requests that live and dead instances remember, by hash of the name of their class. */
-    private Map<Integer, Long> remembered(RegisteredType<?> type) {
-        long now = partitions.timers().ticks().resumed() / 1000;
+    /** The requests in some stores that have not expired, by hash of the name of their class. */
+    private Map<Integer, Long> remembered(List<InstanceStore> stores) {
+        long now = now();
         Map<Integer, Long> counts = new TreeMap<>();
-        for (Partition partition : partitions.of(type)) {
-            for (InstanceStore store : List.of(partition.store(), tombstones(partition).store())) {
-                int field = table(store.layout()).orElseThrow().offset();
-                for (int row = 0; row < store.count(); row++) {
-                    new RequestTable(store.tails(), store.chunk(row), store.offset(row), field, now).count(counts);
-                }
+        for (InstanceStore store : stores) {
+            int field = table(store.layout()).orElseThrow().offset();
+            for (int row = 0; row < store.count(); row++) {
+                new RequestTable(store.tails(), store.chunk(row), store.offset(row), field, now).count(counts);
             }
         }
         return counts;
@@ -223,9 +234,9 @@ public final class StoredRequests {
         return stores(number).stream().mapToLong(store -> StoreChanges.count(store.image(), changes(store))).sum();
     }
 
-    private void changed(String type, String line) {
+    private void changed(String type, String line, String remedy) {
         warn(line);
-        losses.changesRequestIds(type, line);
+        losses.changesRequestIds(type, line + ". " + remedy);
     }
 
     private void warn(String line) {

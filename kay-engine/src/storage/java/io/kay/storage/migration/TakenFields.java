@@ -245,11 +245,12 @@ final class TakenFields {
             left.addAll(rejected.keySet());
             convertWithout(left, stored, to, row);
         }
-        return new MigratedInstance(stored, to, row, left, rejected);
+        return new MigratedInstance(stored, to, row, left, rejected, without(left).layout.takeInvented());
     }
 
     private void convertWithout(Set<String> left, InstanceBytes stored, InstanceStore to, int row) {
         Conversion rest = without(left);
+        var _ = rest.layout.takeInvented(); // an attempt that was given up may have left some
         rest.instances.convert(rest.from.cut(stored), to, row);
     }
 

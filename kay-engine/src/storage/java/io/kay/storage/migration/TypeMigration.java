@@ -3,9 +3,12 @@ package io.kay.storage.migration;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +49,10 @@ public final class TypeMigration {
     private final Reruns reruns;
     private final @Nullable Dependencies beans;
     private final TimeSource time;
+    /** The paths of the {@link Inventions} that the migrations have left in some instance. */
+    private final Set<String> invented = new LinkedHashSet<>();
+    /** By name, the fields of the class that are needed for each instance. */
+    private final Map<String, Field> assignable = new HashMap<>();
     private @Nullable MigrationReport report;
 
     /**
@@ -95,6 +102,14 @@ public final class TypeMigration {
         return steps.isEmpty() && layout().isIdentity();
     }
 
+    /** The paths of the values that the conversion has invented, and that no migration has replaced. */
+    Set<String> invented() {
+        if (steps.isEmpty()) {
+            invented.addAll(layout().takeInvented());
+        }
+        return invented;
+    }
+
     /** Some instances before and after. These lines have values, so they are not for the log. */
     public List<String> examples() {
         return report == null ? List.of() : report.examples();
@@ -142,6 +157,12 @@ public final class TypeMigration {
     }
 
     private void run(MigrationCalls calls, MigratedInstance instance) {
+        Map<String, List<ByteBuffer>> doubtful = new LinkedHashMap<>();
+        for (String path : instance.invented) {
+            if (!invented.contains(path) && !isAlwaysAssigned(Backfills.outermost(path), instance.id())) {
+                doubtful.put(path, bytes(path, instance));
+            }
+        }
         for (MigrationStep step : steps) {
             if (!reruns.runs(step.method.number(), instance.id())) {
                 continue;
@@ -164,6 +185,21 @@ public final class TypeMigration {
                         + " in each instance");
             }
         }
+        // Where the code of the migrations does not prove that they assign a field, its bytes must show it.
+        doubtful.forEach((path, before) -> {
+            if (before.equals(bytes(path, instance))) {
+                invented.add(path);
+            }
+        });
+    }
+
+    private boolean isAlwaysAssigned(String name, long id) {
+        Field field = assignable.computeIfAbsent(name, _ -> TakenFields.successor(type.type(), name).orElseThrow());
+        return steps.stream().anyMatch(step -> reruns.runs(step.method.number(), id) && step.replaces(field));
+    }
+
+    private List<ByteBuffer> bytes(String path, MigratedInstance instance) {
+        return TakenFields.Part.of(now, Set.of(Backfills.outermost(path))).bytes(instance.current());
     }
 
     private SnapshotException refusal(MigratedInstance instance, String reason) {

@@ -41,16 +41,13 @@ public final class ValueCheck {
     private final Set<String> lines;
     private final Migrations migrations;
     private final Losses losses;
-    private final List<String> report;
     private final List<String> refusals = new ArrayList<>();
 
     private record Finding(String what, String wayOut) {}
 
-    /** @param report receives what is only a warning */
-    public ValueCheck(SnapshotReader snapshot, Migrations migrations, Losses losses, List<String> report) {
+    public ValueCheck(SnapshotReader snapshot, Migrations migrations, Losses losses) {
         this.migrations = migrations;
         this.losses = losses;
-        this.report = report;
         this.lines = StoredBackfills.read(snapshot);
     }
 
@@ -94,13 +91,16 @@ public final class ValueCheck {
         String text = type.name() + "." + field.name + " " + found.what + ", first in the instance " + new Id<>(id)
                 + ". " + found.wayOut + (sketch.isEmpty() ? ", or change such values before the upgrade"
                         : ", or set the new value in a method of " + type.name() + ":" + sketch);
-        // Fir and its predecessors wrote no stamps. An application that they have run as it is must still start.
-        if (lines.stream().noneMatch(line -> line.startsWith(field.subject(type))) && FieldSchemas
+        // Fir and its predecessors wrote no stamps, so these very classes may have run with the value.
+        boolean mayBeKnown = lines.stream().noneMatch(line -> line.startsWith(field.subject(type))) && FieldSchemas
                 .describe(old.fields(), field.name)
-                .equals(FieldSchemas.describe(field.fields, field.name))) {
-            report.add(losses.warnOf("Calls that use such a value may fail: " + text));
-        } else {
+                .equals(FieldSchemas.describe(field.fields, field.name));
+        String name = type.name() + "." + field.name;
+        if (!mayBeKnown) {
             refusals.add(text);
+        } else if (!migrations.settings().givesUp(name)) {
+            refusals.add(text + "\n  If these classes have stored it, and the calls that use it may go on failing,"
+                    + " add " + name + " to kay.snapshot.discard-fields for one start. That keeps the values");
         }
     }
 

@@ -146,7 +146,7 @@ final class ValueShape {
     }
 
     /** Whether a tree leaves no part to be zero by default. */
-    private static boolean isComplete(Schema schema, @Nullable Object tree) {
+    static boolean isComplete(Schema schema, @Nullable Object tree) {
         return switch (Conversions.stored(schema)) {
             case Schema.Option option -> tree == null || isComplete(option.element(), tree);
             case Schema.Composite whole -> whole.components()

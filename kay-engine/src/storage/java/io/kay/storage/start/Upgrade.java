@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -31,17 +30,14 @@ import io.kay.storage.migration.StoredMessages;
 import io.kay.storage.snapshot.SnapshotReader;
 
 /**
- * Answers for what one start drops of the stored state: it refuses, or warns and keeps a copy. One thread.
+ * Answers for what one start drops of the stored state: it refuses, or reports the loss and keeps a copy. One thread.
  *
- * <p>A version that has removed a field looks just like one from before it was added. So where another machine may have
- * run the domain last, only what the settings name is dropped.
+ * <p>A version that has removed a field looks just like one from before it was added, or one that has renamed it. So
+ * only what the settings name is dropped.
  */
 public final class Upgrade {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
-
-    /** Not a parameter, as the application's own factory builds the systems of a cluster with directories. */
-    private static final ScopedValue<Boolean> TAKEOVER = ScopedValue.newInstance();
 
     private final UpgradeSettings settings;
     private final Persistence found;
@@ -55,32 +51,24 @@ public final class Upgrade {
         this.time = time;
     }
 
-    /** Builds, on the calling thread, the system of a domain that another machine has run last. */
-    public static <T> T takingOver(Supplier<T> building) {
-        return ScopedValue.where(TAKEOVER, true).call(building::get);
-    }
-
     /**
      * Refuses the start with all obstacles that it has found, if there are any.
      *
      * @param messages through which the start has read
-     * @throws SnapshotException also if a field may have been renamed, or another version may need the values
+     * @throws SnapshotException also if it would lose anything that the settings do not name
      */
     public void requireNoObstacle(StoredMessages messages) {
         Losses losses = messages.losses();
-        boolean isShared = settings.onPod() || TAKEOVER.isBound();
         losses.requireSameRequestIds(settings.discardFields());
-        losses.requireUnambiguous(settings.discardFields(), settings.commits() || found.commits().isPresent());
-        if (isShared) {
-            losses.requireNamed(settings.discardFields(), found.settings().discardTypes());
-            if (!losses.obstacles().isEmpty()) {
-                messages.noteRemovedClasses();
-            }
+        losses.requireUnambiguous(settings.discardFields());
+        losses.requireNamed(settings.discardFields(), found.settings().discardTypes());
+        if (settings.inCluster() && !losses.obstacles().isEmpty()) {
+            messages.noteRemovedClasses();
         }
         losses.obstacles()
                 .requireNone(Map.of(Discard.FIELDS, settings.discardFields(), Discard.TYPES,
                         found.settings().discardTypes(), Discard.MESSAGES, found.settings().discardMessages()),
-                        isShared);
+                        settings.inCluster());
     }
 
     /**
@@ -99,7 +87,7 @@ public final class Upgrade {
         SnapshotReader newest = found.newest();
         // A dry run hands its report to its caller. A start on a remote store makes one too, and must not report twice.
         if (settings.dryRun()) {
-            if (newest != null && (settings.onPod() || StoredCalls.isOfCluster(newest))) {
+            if (newest != null && (settings.inCluster() || StoredCalls.isOfCluster(newest))) {
                 report.addAll(Rollout.of(newest, messages));
             }
             return report;

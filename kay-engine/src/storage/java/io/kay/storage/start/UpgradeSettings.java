@@ -12,12 +12,11 @@ import io.kay.storage.migration.RerunChoice;
  * @param discardFields removed fields, as written in the settings
  * @param reruns where the migrations that return run again
  * @param keep how long the state from before the start is kept if values are dropped
- * @param commits whether the system is to make commits; unlike the system's own setting, also true in its dry run
  * @param dryRun whether nothing may be written
- * @param onPod whether the state is that of a domain which any pod may have run last
+ * @param inCluster whether the same settings must also fit other domains
  */
 public record UpgradeSettings(Set<String> discardFields, Map<String, RerunChoice> reruns, Duration keep,
-        boolean commits, boolean dryRun, boolean onPod) {
+        boolean dryRun, boolean inCluster) {
 
     /** The default of {@link #keep}. */
     public static final Duration KEEP = Duration.ofDays(7);

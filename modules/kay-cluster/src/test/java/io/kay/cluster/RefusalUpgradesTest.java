@@ -47,7 +47,7 @@ class RefusalUpgradesTest {
                     try (ActorSystem system = new ActorSystemBuilder().actorType(Gate.class).workers(1)
                             .snapshots(SnapshotSettings.in(directory).onShutdown(!journal))
                             .journal(journal ? JournalSettings.of(JournalSync.ALWAYS) : null).start()) {
-                        return IntStream.range(0, 7).mapToObj(request -> system
+                        return IntStream.range(0, 8).mapToObj(request -> system
                                 .ask(new Build("main"), new Pass(request), Duration.ofMinutes(1))
                                 .handle((_, e) -> e instanceof RefusedException refused
                                         ? (refused.reason() == null ? "text " : "") + e.getMessage() : "" + e)
@@ -64,9 +64,11 @@ class RefusalUpgradesTest {
             @Refusal record Removed(int count) {}
             @Refusal record Retyped(int count) {}
             @Refusal record Stricter(int count) {}
+            @Refusal record Grown(int count) {}
             @Refusal record Unmarked(int count) {}""", """
             throw new RefusedException(List.<Record>of(new Same("a"), new Changed(1, "b"), new Renamed(2),
-                    new Removed(3), new Retyped(4), new Stricter(5), new Unmarked(6)).get((int) pass.request()));""");
+                    new Removed(3), new Retyped(4), new Stricter(5), new Unmarked(6), new Grown(7))
+                    .get((int) pass.request()));""");
 
     private static final String SECOND = GATE.formatted("""
             @Refusal record Same(String text) {}
@@ -74,6 +76,7 @@ class RefusalUpgradesTest {
             @Refusal @Formerly("Renamed") record Moved(int count) {}
             @Refusal record Retyped(String count) {}
             @Refusal record Stricter(int count) { Stricter { if (count > 0) throw new IllegalStateException(); } }
+            @Refusal record Grown(int count, long missing) {}
             record Unmarked(int count) {}""", "return 0;");
 
     @TempDir private Path temp;
@@ -82,14 +85,14 @@ class RefusalUpgradesTest {
     void aRepetitionGetsTheConvertedRecordOrElseTheText() throws Exception {
         Path first = compile(FIRST);
         List<String> refused = List.of("Same[text=a]", "Changed[count=1, dropped=b]", "Renamed[count=2]",
-                "Removed[count=3]", "Retyped[count=4]", "Stricter[count=5]", "Unmarked[count=6]");
+                "Removed[count=3]", "Retyped[count=4]", "Stricter[count=5]", "Unmarked[count=6]", "Grown[count=7]");
         assertThat(run(first, true)).isEqualTo(refused);
         assertThat(run(first, true)).as("after a replay of the journal").isEqualTo(refused);
         assertThat(run(first, false)).isEqualTo(refused);
 
         assertThat(run(compile(SECOND), false)).isEqualTo(List.of("Same[text=a]", "Changed[unit=EUR, cents=1]",
                 "Moved[count=2]", "text Removed[count=3]", "text Retyped[count=4]", "text Stricter[count=5]",
-                "text Unmarked[count=6]"));
+                "text Unmarked[count=6]", "text Grown[count=7]"));
         assertThat(run(first, false)).as("after going back").isEqualTo(refused);
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actors;
 import io.kay.SnapshotException;
@@ -107,6 +109,12 @@ class GoingBackTest {
         open(release(cart, choices), _ -> {});
     }
 
+    /** Starts an older release, with the setting that gives up the migrations and fields which it lacks. */
+    private void goBack(Class<?> cart, String... lacking) {
+        open(release(cart).discardFields(Stream.of(lacking).map(name -> "Cart." + name).collect(Collectors.toSet())),
+                _ -> {});
+    }
+
     private String refusal(ActorSystemBuilder release) {
         SnapshotException refused = catchThrowableOfType(SnapshotException.class, () -> open(release, _ -> {}));
         assertThat(refused).as("the refusal").isNotNull();
@@ -144,8 +152,9 @@ class GoingBackTest {
         visit(Summed.class);
         assertThat(report).containsOnlyOnce("Cart: total gets its value from migration 1 (sumUp)")
                 .noneMatch(line -> line.contains("starts as"));
-        fill("ann");
+        goBack(Old.class, "sumUp", "total");
         assertThat(report).filteredOn(line -> line.contains("total")).containsExactly("Cart.total: 1 value dropped");
+        fill("ann");
         run(Old.class, all -> all.of("bob").putMany());
 
         assertComputed(Summed.class, 1000, 1_250_025_500);
@@ -168,8 +177,10 @@ class GoingBackTest {
     void laterMigrationsOfThatFieldRunAgainTooAtOnceOrInSteps(boolean inSteps) {
         fill("ann");
         assertComputed(Scaled.class, 5000, 0);
+        goBack(Old.class, "sumUp", "scale", "total");
         fill("bob");
         if (inSteps) {
+            goBack(Summed.class, "scale");
             assertComputed(Summed.class, 500, 500);
         }
         assertComputed(Scaled.class, 5000, 5000);
@@ -182,7 +193,7 @@ class GoingBackTest {
     void aFieldThatWasKeptMayBeOutOfDateSoTheStartAsks() {
         fill("ann");
         visit(Summed.class);
-        run(Unmaintained.class, all -> all.of("ann").put(20));
+        run(Unmaintained.class, all -> all.of("ann").put(20), "Cart.sumUp:none");
 
         assertThat(refusal(release(Summed.class))).contains("Cart.sumUp:all", "Cart.sumUp:rest", "Cart.sumUp:none");
         assertComputed(Summed.class, 520, 0, "Cart.sumUp:all");
@@ -192,12 +203,13 @@ class GoingBackTest {
     void aDroppedFieldDoesNotComeBackWithoutItsMigration() {
         fill("ann");
         visit(Summed.class);
+        goBack(Old.class, "sumUp", "total");
         fill("bob");
 
         assertThat(refusal(release(Unmaintained.class))).contains("Start a version that has sumUp first");
         visit(Summed.class);
-        assertComputed(Unmaintained.class, 500, 500);
-        visit(Old.class);
+        assertComputed(Unmaintained.class, 500, 500, "Cart.sumUp:none");
+        goBack(Old.class, "total");
         assertThat(refusal(release(Unmaintained.class))).contains("Cart.sumUp:none");
         assertComputed(Unmaintained.class, 0, 0, "Cart.sumUp:none");
     }
@@ -216,6 +228,7 @@ class GoingBackTest {
     void aChangeInPlaceRunsWhereTheUserChoosesAndOnlyAtThatStart(String choice, long ann, long bob) {
         fill("ann");
         visit(InCents.class);
+        goBack(Old.class, "toCents");
         fill("bob");
         visit(Old.class);
 
@@ -223,8 +236,72 @@ class GoingBackTest {
                 "Cart.toCents:rest runs it on the 1 that have not had it");
         assertComputed(InCents.class, ann, bob, "Cart.toCents:" + choice);
         assertComputed(InCents.class, ann, bob, "Cart.toCents:" + choice);
-        visit(Old.class);
+        goBack(Old.class, "toCents");
         assertComputed(InCents.class, ann, bob, "Cart.toCents:" + choice);
+    }
+
+    /** It has deleted the migration of {@link InCents}, and has the same fields as {@link Old}. */
+    @ActorType(name = "Cart")
+    static class AfterCents extends Cart {
+        @Override
+        public long computed() { return credit; }
+    }
+
+    @Test
+    void theFirstStartWithoutAMigrationAsksWhyItIsGone() {
+        fill("ann");
+        visit(InCents.class);
+
+        assertThat(refusal(release(Old.class))).contains("add Cart.toCents to kay.snapshot.discard-fields",
+                "add Cart.toCents:none to kay.snapshot.rerun-migrations");
+    }
+
+    @Test
+    void laterReleasesNeedNoSettingForAMigrationThatWasDeleted() {
+        fill("ann");
+        visit(InCents.class);
+        run(AfterCents.class, all -> all.of("bob").pay(200), "Cart.toCents:none");
+
+        run(Unmaintained.class, all -> all.of("bob").pay(100));
+        run(Pruned.class, all -> assertThat(all.of("bob").credit()).isEqualTo(301));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {AfterCents.class, Pruned.class})
+    void whatTheOldVersionHasWrittenDoesNotSkipTheMigration(Class<? extends Cart> later) {
+        fill("ann");
+        visit(InCents.class);
+        goBack(Old.class, "toCents");
+        fill("bob");
+        visit(Old.class);
+
+        assertThat(refusal(release(later))).contains("Start a version that has toCents first", "Cart.toCents:none");
+
+        assertComputed(InCents.class, 300, 300, "Cart.toCents:rest");
+        visit(later, "Cart.toCents:none");
+    }
+
+    @Test
+    void aSkipIsFreeWhileTheOldVersionHasChangedNothing() {
+        fill("ann");
+        visit(InCents.class);
+        goBack(Old.class, "toCents");
+
+        run(Pruned.class, all -> assertThat(all.of("ann").credit()).isEqualTo(301));
+    }
+
+    @Test
+    void aSettingSaysThatAChangedClassIsStillTheOlderOrMaySkip() {
+        fill("ann");
+        visit(InCents.class);
+        goBack(Old.class, "toCents");
+        fill("bob");
+
+        goBack(Unmaintained.class, "toCents");
+        visit(Unmaintained.class);
+        assertThat(refusal(release(AfterCents.class))).contains("Cart.toCents:none");
+        assertComputed(AfterCents.class, 300, 3, "Cart.toCents:none");
+        visit(Pruned.class);
     }
 
     @ActorType(name = "Cart")
@@ -251,7 +328,7 @@ class GoingBackTest {
         Class<? extends Cart> cart = adds ? Charged.class : Emptied.class;
         fill("ann");
         visit(cart);
-        visit(Old.class);
+        goBack(Old.class, "charge", "total");
 
         assertThat(refusal(release(cart))).contains("dropped values of total", "change prices in place")
                 .doesNotContain("Cart.charge:rest");
@@ -272,7 +349,7 @@ class GoingBackTest {
     void norIsOneWhoseInputALaterOneHasChanged() {
         fill("ann");
         visit(CopiedAndScaled.class);
-        visit(Old.class);
+        goBack(Old.class, "copy", "toCents", "total");
 
         assertThat(refusal(release(CopiedAndScaled.class))).contains("A later migration may have changed credit");
     }
@@ -287,7 +364,8 @@ class GoingBackTest {
     void goingBackFromAVersionThatHasRemovedAFieldAndItsMigrationComputesItAgain() {
         fill("ann");
         visit(Summed.class);
-        visit(Pruned.class);
+        open(release(Pruned.class).discardFields(Set.of("Cart.total")), _ -> {});
+        goBack(Summed.class, "tip");
 
         assertComputed(Summed.class, 500, 0);
     }
@@ -297,6 +375,7 @@ class GoingBackTest {
         fill("ann");
         visit(InCents.class);
         run(Pruned.class, all -> all.of("bob").pay(200));
+        goBack(InCents.class, "tip");
 
         assertComputed(InCents.class, 301, 200);
     }
@@ -329,7 +408,7 @@ class GoingBackTest {
     @Test
     void aVersionThatHasDeletedTheMethodAndWhatItTakesIsANewerOne() {
         parseAnn();
-        run(Unmaintained.class, all -> all.of("bob").put(1));
+        run(Unmaintained.class, all -> all.of("bob").put(1), "Cart.parse:none");
 
         assertComputed(Parsed.class, 7, 0);
     }
@@ -337,6 +416,7 @@ class GoingBackTest {
     @Test
     void theRestGetsTheFieldsThatAMigrationTakes() {
         parseAnn();
+        goBack(LabelledWithTotal.class, "parse");
         run(LabelledWithTotal.class, all -> all.of("bob").label("8"));
 
         assertThat(refusal(release(Parsed.class))).contains("Cart.parse:rest");
@@ -346,7 +426,7 @@ class GoingBackTest {
     @Test
     void aSecondRunThatFailsNamesTheWayAroundIt() {
         parseAnn();
-        open(release(Labelled.class).discardFields(Set.of("Cart.total")), _ -> {});
+        goBack(Labelled.class, "parse", "total");
 
         assertThat(refusal(release(Parsed.class))).contains("NumberFormatException", "add Cart.parse:none to");
         assertComputed(Parsed.class, 0, 0, "Cart.parse:none");
@@ -374,6 +454,8 @@ class GoingBackTest {
     void anOnlineMigrationRunsOnTheRestIfThatIsChosen() {
         fill("ann");
         assertCounted(1);
+        assertThat(refusal(release(Old.class))).contains("add Cart.enrol to kay.snapshot.discard-fields");
+        goBack(Old.class, "enrol");
         fill("bob");
 
         assertThat(refusal(release(Counted.class))).contains("effects outside its instance", "Cart.enrol:rest");
@@ -384,7 +466,8 @@ class GoingBackTest {
     void theStartAsksIfAnotherTypeHasLostWhatAnOnlineMigrationMayHaveDone() {
         fill("ann");
         assertCounted(1);
-        open(withoutCensus(Old.class).snapshots(SnapshotSettings.in(directory).discardTypes(Set.of("Census"))),
+        open(withoutCensus(Old.class).discardFields(Set.of("Cart.enrol"))
+                .snapshots(SnapshotSettings.in(directory).discardTypes(Set.of("Census"))),
                 _ -> {});
 
         assertThat(refusal(release(Counted.class))).contains("Cart.enrol:all");
@@ -450,9 +533,10 @@ class GoingBackTest {
         });
         String remind = Wider.class.getCanonicalName() + ".Remind";
 
-        assertThat(refusal(withoutCensus(Narrow.class))).startsWith("The start is refused for 4 reasons")
+        assertThat(refusal(withoutCensus(Narrow.class))).startsWith("The start is refused for 5 reasons")
                 .contains("@Migration(3) void migrateLevel3(long level)", "delete the older migrations of the class")
-                .endsWith("start with kay.snapshot.discard-fields=Cart.total kay.snapshot.discard-types=Census"
+                .endsWith("start with kay.snapshot.discard-fields=Cart.migrateLevel,Cart.total"
+                        + " kay.snapshot.discard-types=Census"
                         + " kay.snapshot.discard-messages=" + remind);
 
         open(withoutCensus(Advised.class).discardFields(Set.of("Cart.total"))
@@ -496,6 +580,14 @@ class GoingBackTest {
 
         assertThat(refusal(release(InCents.class))).contains("Cart.toCents:none").doesNotContain("Cart.toCents:rest");
         assertComputed(InCents.class, 300, 3, "Cart.toCents:none");
+    }
+
+    @Test
+    void aNoteOfGinkgoOpensWithItsClassesAndRefusesALaterMigration() throws IOException {
+        unpack("note-1-in-cents");
+        visit(Old.class);
+
+        assertThat(refusal(release(Pruned.class))).contains("Start a version that has toCents first");
     }
 
     @Test

@@ -135,16 +135,19 @@ final class ReleaseRun {
     /** Takes the settings from a refusal, and returns whether it has any. */
     private boolean adopt(String refusal, Map<String, Set<String>> settings) {
         Map<String, Set<String>> found = new TreeMap<>();
+        find("kay.snapshot.discard-(\\w+)=(\\S+)", refusal.lines().toList().getLast())
+                .forEach(it -> found.put(it.group(1), new HashSet<>(List.of(it.group(2).split(",")))));
         if (refusal.startsWith("The start is refused for")) {
             way.add("reads several obstacles");
-            find("kay.snapshot.discard-(\\w+)=(\\S+)", refusal.lines().toList().getLast())
-                    .forEach(it -> found.put(it.group(1), Set.of(it.group(2).split(","))));
         } else {
             find("add (\\S+) to kay.snapshot.discard-(\\w+)", refusal)
-                    .forEach(it -> found.put(it.group(2), Set.of(it.group(1))));
+                    .forEach(it -> found.put(it.group(2), new HashSet<>(List.of(it.group(1)))));
             find("instances of (\\w+), which is no longer an actor type", refusal)
                     .forEach(it -> found.put("types", Set.of(it.group(1))));
         }
+        // The operator knows that only the sixth release has deleted a migration, and that one has later ones.
+        find("older than the migration, add (\\S+) to", refusal)
+                .forEach(it -> found.computeIfAbsent("fields", _ -> new HashSet<>()).add(it.group(1)));
         // An older version has left the migrated values alone, as no handler of it undoes a bonus or a registration.
         find("Account\\.(\\w+):none does not run it", refusal).map(it -> it.group(1)).forEach(method -> {
             assertThat(method).as("kay asks only where it cannot tell: " + refusal).isIn("enrol", "giveBonus");

@@ -78,6 +78,10 @@ class StartMigrationsTest {
         }
     }
 
+    private void goBack(Class<?> type, String migration) {
+        builder(type).discardFields(Set.of("Customer." + migration)).start().close();
+    }
+
     private void storeCustomers(String... names) {
         run(First.class, all -> Stream.of(names)
                 .forEach(name -> all.of(name.substring(0, 3).toLowerCase(Locale.ROOT)).set(name, 350)));
@@ -216,7 +220,8 @@ class StartMigrationsTest {
     void goingBackAndForwardRunsNothingTwice() {
         storeCustomers("Ann Lee");
         assertAnn(Doubled.class, "Ann Lee 700");
-        assertThat(builder(First.class).dryRun()).anyMatch(line -> line.contains("(twice), which this version lacks"));
+        assertRefused(First.class, "(twice), which this version lacks");
+        goBack(First.class, "twice");
         assertAnn(First.class, "Ann Lee 700");
         assertAnn(Doubled.class, "Ann Lee 700");
     }
@@ -321,6 +326,7 @@ class StartMigrationsTest {
     @Test
     void aFinishedOnlineMigrationThatReturnsMarksNobody() {
         run(Mended.class, all -> all.of("ann").set("Ann Lee", 350));
+        goBack(First.class, "bonus");
         assertAnn(First.class, "Ann Lee 350");
         assertAnn(Failing.class, "Ann Lee 350");
         assertAnn(Overtaking.class, "Ann Lee 700");
@@ -391,6 +397,7 @@ class StartMigrationsTest {
             assertThatThrownBy(() -> all.of("eve").rename("Lee")).isInstanceOf(RefusedException.class);
             all.of("eve").rename("Ann Lee");
         });
+        goBack(Guarded.class, "shorten");
         run(Guarded.class, all -> { // without the migration, the rule has its first name again
             assertThatThrownBy(() -> all.of("dan").rename("Lee")).isInstanceOf(RefusedException.class);
             assertThatThrownBy(() -> all.of("ann").rename("Ann Lee")).isInstanceOf(RefusedException.class);

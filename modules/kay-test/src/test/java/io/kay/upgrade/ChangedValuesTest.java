@@ -339,11 +339,14 @@ class ChangedValuesTest {
     void aDroppedValueCountsOnceIfItIsPresent() {
         store(MuchBox.class, new Much(1, 0, 0, null, Instant.EPOCH.atOffset(ZoneOffset.UTC)));
 
-        assertThat(builder(LittleBox.class).dryRun()).filteredOn(line -> line.matches(".* values? dropped.*"))
+        ActorSystemBuilder little = builder(LittleBox.class).discardFields(Set.of("Box.field", "Box.elements", "Box.packed"));
+
+        assertThat(little.dryRun()).filteredOn(line -> line.matches(".* values? dropped.*"))
                 .containsExactlyInAnyOrderElementsOf(Stream.of("field", "elements", "packed")
                         .flatMap(place -> Stream.of(place + ".present", place + ".time"))
                         .map(path -> "Box." + path + ": 1 value dropped")
                         .toList());
+        little.start().close();
         assertBecomes(LittleBox.class, new Little(1));
     }
 

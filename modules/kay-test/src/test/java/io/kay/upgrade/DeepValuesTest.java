@@ -13,6 +13,7 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -117,6 +118,7 @@ class DeepValuesTest {
                 .partitions(1)
                 .failurePolicy(FailurePolicy.UNDO)
                 .askTimeout(Duration.ofMinutes(2))
+                .discardFields(Set.of("Forum.posts.note", "Forum.posts.replies.note"))
                 .snapshots(SnapshotSettings.in(directory));
     }
 
@@ -241,12 +243,17 @@ class DeepValuesTest {
     }
 
     @Test
-    void anUnreadableValueOfFirRefusesOnlyAClassThatIsKnownToHaveChanged() throws IOException {
+    void anUnreadableValueOfFirRefusesTheStartUnlessItsClassMayHaveStoredIt() throws IOException {
         openStateOfFir();
+        Set<String> fee = Set.of("Forum.fee");
 
-        assertThatThrownBy(builder(TaxedForum.class)::dryRun).isInstanceOf(SnapshotException.class)
+        assertThatThrownBy(builder(TaxedForum.class).discardFields(fee)::dryRun).isInstanceOf(SnapshotException.class)
                 .hasMessageContaining("Forum.fee has a value that its class rejects");
-        assertThat(run(StrictForum.class, forum -> assertThat(forum.likes()).isEqualTo(2999)))
-                .anyMatch(line -> line.contains("may fail: Forum.fee has a value that its class rejects"));
+        assertThatThrownBy(builder(StrictForum.class)::start).isInstanceOf(SnapshotException.class)
+                .hasMessageContainingAll("Forum.fee has a value that its class rejects",
+                        "add Forum.fee to kay.snapshot.discard-fields");
+
+        builder(StrictForum.class).discardFields(fee).start().close();
+        run(StrictForum.class, forum -> assertThat(forum.likes()).isEqualTo(2999));
     }
 }

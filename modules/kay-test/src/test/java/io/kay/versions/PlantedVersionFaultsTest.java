@@ -46,7 +46,7 @@ class PlantedVersionFaultsTest {
         A_NEW_CONSTANT_FAILS_ALL_CALLS("what both know|is converted|is a conflict", RULES, "constant", "noneIfGrown"),
         A_FAILED_CALL_TAKES_EFFECT("each effect is there once", "storage.migration.Versions$Way", "requirePossible",
                 ""),
-        A_REFUSAL_IS_NOT_CONVERTED("a refusal is converted", "storage.migration.KeptRefusals#convertSent", "convert",
+        A_REFUSAL_IS_NOT_CONVERTED("a refusal is converted", "storage.migration.KeptRefusals#convert", "convert",
                 "unchanged"),
         A_REPETITION_IS_A_CONFLICT("RequestConflictException", "turn.request.Requests", "differs", ""),
         ANOTHER_CALL_IS_A_REPETITION("another call is a conflict", "turn.request.FormerContent", "mayHave", ""),

@@ -14,7 +14,7 @@ import io.kay.engine.ActorSystemBuilder;
 /**
  * How a start treats stored values that a new version of the application has no place for.
  *
- * @param discardFields Removed fields whose values may be dropped although others are added, such as Wallet.balance.
+ * @param discardFields Removed fields, migrations and request ids that a start may give up, such as Wallet.balance.
  * @param rerunMigrations Where a migration that returns after going back runs again, if kay cannot tell. An entry is
  *     a name such as Order.sumUp, a colon, and all, rest or none.
  * @param keepBeforeUpgrade How long the state from before a start that drops values is kept, 1s to 3650d. With 0, none

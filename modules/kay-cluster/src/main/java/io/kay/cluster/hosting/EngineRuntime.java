@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,6 @@ import io.kay.persistence.Snapshots;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.Fence;
 import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.Upgrade;
 
 /** Real directories, systems and links. */
 final class EngineRuntime implements DomainRuntime {
@@ -117,9 +115,8 @@ final class EngineRuntime implements DomainRuntime {
         numbers.putAll(table.numbers().traits());
         directories.label(number, table);
         directories.rollBackIfAgreed(number, member);
-        Supplier<Engine> building = () -> factory.build(new DomainIdentity(number, incarnation,
+        Engine engine = factory.build(new DomainIdentity(number, incarnation,
                 ThreadLocalRandom.current().nextLong(), numbers, directories.read(number)), directories.of(number));
-        Engine engine = domain.owner().equals(settings.machine()) ? building.get() : Upgrade.takingOver(building);
         try {
             requireRecoverable(engine, domain);
             directories.fenced(number, fence(engine, domain));

@@ -32,6 +32,7 @@ import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.guard.Invariants;
 import io.kay.state.ExpiryClock;
+import io.kay.upgrade.Backfill;
 
 /**
  * One schedule of the cluster. It stores up to which time it is done, so no time runs twice. That goes back only after
@@ -122,10 +123,12 @@ public abstract class Schedule implements Actor<Schedule> {
     abstract void through(Instant value);
 
     /** The times between this one and {@link #gapEnd} were the last that were left out. */
+    @Backfill("1970-01-01T00:00:00Z")
     abstract Instant gapStart();
 
     abstract void gapStart(Instant value);
 
+    @Backfill("1970-01-01T00:00:00Z")
     abstract Instant gapEnd();
 
     abstract void gapEnd(Instant value);

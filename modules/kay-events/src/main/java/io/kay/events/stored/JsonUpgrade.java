@@ -2,22 +2,17 @@ package io.kay.events.stored;
 
 import java.lang.annotation.Annotation;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.convert.DurationStyle;
-import org.springframework.util.ClassUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -40,9 +35,6 @@ import io.kay.upgrade.Backfill;
 final class JsonUpgrade {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final Map<Class<?>, String> FRESH_TEXTS = Map.of(String.class, "", Character.class, "\0",
-            Instant.class, Instant.EPOCH.toString(), Duration.class, Duration.ZERO.toString(), LocalDate.class,
-            LocalDate.EPOCH.toString(), UUID.class, new UUID(0, 0).toString());
     private static final ValueType BYTE = ValueTypes.of(byte.class);
 
     private final JsonMapper mapper;
@@ -51,7 +43,7 @@ final class JsonUpgrade {
         this.mapper = mapper;
     }
 
-    /** Throws an {@link IllegalArgumentException} rather than change a value, or lose one that may only have been renamed. */
+    /** Throws an {@link IllegalArgumentException} rather than change or invent a value, or lose one that may only have been renamed. */
     JsonNode upgraded(String json, StoredType was, ValueType record) {
         try (JsonParser parser = mapper.createParser(json)) {
             parser.nextToken();
@@ -260,20 +252,20 @@ final class JsonUpgrade {
         } else if (component.type() instanceof ValueType.Option) {
             return NODES.nullNode();
         }
-        Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(component.type().type());
-        if (type == Id.class || type == KeyAddress.class) {
-            throw new IllegalArgumentException(component.field().getDeclaringClass().getSimpleName() + " adds "
-                    + component.name() + ", which names no instance in what was stored before; make it an Optional");
-        } else if (FRESH_TEXTS.containsKey(type)) {
-            return NODES.stringNode(FRESH_TEXTS.get(type));
-        } else if (type.isEnum()) {
-            return NODES.stringNode(((Enum<?>) type.getEnumConstants()[0]).name());
-        }
+        Class<?> type = component.type().type();
         return switch (component.type()) {
-            case ValueType.Composite record -> record(NODES.objectNode(), StoredType.UNKNOWN, record);
+            case ValueType.Composite record when record.components().stream().anyMatch(JsonUpgrade::isBackfilled) ->
+                record(NODES.objectNode(), StoredType.UNKNOWN, record);
             case ValueType.Mapping _ -> NODES.objectNode();
             case ValueType each when each instanceof ValueType.Sequence || type.isArray() -> NODES.arrayNode();
-            default -> type == Boolean.class ? NODES.booleanNode(false) : NODES.numberNode(0);
+            case ValueType _ when type.isPrimitive() -> type == boolean.class ? NODES.booleanNode(false)
+                    : type == char.class ? NODES.stringNode("\0") : NODES.numberNode(0);
+            default -> throw new IllegalArgumentException(owner.type().getSimpleName() + " adds " + component.name()
+                    + (type == Id.class || type == KeyAddress.class
+                            ? ", which names no instance in what was stored before; make it an Optional"
+                            : ", which has no value in what was stored before; declare it as @Nullable "
+                                    + type.getSimpleName() + " " + component.name() + ", or give it a @Backfill, or a"
+                                    + " @Formerly if it was renamed"));
         };
     }
 

@@ -224,7 +224,10 @@ class OnlineMigrationTest {
         try (ActorTestKit kay = open(Stocks.Second.class)) {
             kay.actors(Stocks.Second.class).of("1/new").add(1);
         }
-        open(Stocks.First.class).close();
+        Stocks.version(folder, Stocks.First.class)
+                .rerunMigrations(Set.of("Stock.register:none", "Stock.move:none"))
+                .start()
+                .close();
         try (ActorTestKit kay = open(Stocks.Second.class)) {
             Stocks.assertMigratedOnceAndInOrder(kay.system(), ITEMS, 0);
         }

@@ -64,7 +64,7 @@ final class Builds {
     @ActorTrait
     interface Latest extends Specimen {
 
-        record Spot(int y, int x) {}
+        record Spot(@Backfill("0") int y, @Backfill("0") int x) {}
 
         @Index
         @Formerly("grade")
@@ -89,16 +89,19 @@ final class Builds {
         void letter(char value);
 
         @Index
+        @Backfill("1970-01-01T00:00:00Z")
         Instant seen();
 
         void seen(Instant value);
 
         @Index
+        @Backfill("0s")
         Duration span();
 
         void span(Duration value);
 
         @Index
+        @Backfill("1970-01-01")
         LocalDate day();
 
         void day(LocalDate value);
@@ -127,10 +130,19 @@ final class Builds {
         }
     }
 
+    /** An address can have no {@code @Backfill}, so the earlier builds have the field too, and leave it alone. */
+    interface Owned {
+
+        @SuppressWarnings("kay") // as in Latest
+        KeyAddress<SecondKeyed> owner();
+
+        void owner(KeyAddress<SecondKeyed> value);
+    }
+
     /** In rows. */
     @ActorType(name = "Specimen")
     @ExpireWhenIdle(IDLE)
-    abstract static class FirstPlain implements Actor<FirstPlain>, Specimen {
+    abstract static class FirstPlain implements Actor<FirstPlain>, Specimen, Owned {
 
         record Come(long serial, Deed deed) implements Spawning<FirstPlain> {}
 
@@ -158,7 +170,7 @@ final class Builds {
     /** Drops an index and adds one. Its rows are the same, so a start maps them. */
     @ActorType(name = "Specimen")
     @ExpireWhenIdle(IDLE)
-    abstract static class SecondPlain implements Actor<SecondPlain>, Specimen {
+    abstract static class SecondPlain implements Actor<SecondPlain>, Specimen, Owned {
 
         @Formerly("io.kay.simulation.Builds.FirstPlain.Come")
         record Come(long serial, Deed deed) implements Spawning<SecondPlain> {}
@@ -273,7 +285,7 @@ final class Builds {
     /** In columns. */
     @ActorType(name = "Specimen", layout = ActorType.Layout.COLUMNS)
     @ExpireWhenIdle(IDLE)
-    abstract static class FirstKeyed implements Actor<FirstKeyed>, Specimen {
+    abstract static class FirstKeyed implements Actor<FirstKeyed>, Specimen, Owned {
 
         record Come(@Key long serial, Deed deed) implements KeyedSpawning<FirstKeyed> {}
 

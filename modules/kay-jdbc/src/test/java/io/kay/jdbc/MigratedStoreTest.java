@@ -137,7 +137,11 @@ class MigratedStoreTest extends StoreFixture {
     void oneProcessComputesADroppedValueAgain() {
         single(InEuros.class).add(3);
         single(Doubled.class).add(1);
-        single(InEuros.class).add(1);
+        assertThatThrownBy(() -> single(InEuros.class)).hasMessageContaining("discard-fields=Jar.compute,Jar.twice");
+        closing(Shelves.builder(InEuros.class).discardFields(Set.of("Jar.compute", "Jar.twice")).store(store()).start())
+                .actors(InEuros.class)
+                .of(1L)
+                .add(1);
 
         assertThat(((Doubled) single(Doubled.class)).twice()).isEqualTo(10);
     }

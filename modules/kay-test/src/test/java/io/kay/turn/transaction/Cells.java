@@ -8,6 +8,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Actor;
 import io.kay.Alarm;
 import io.kay.Answer;
@@ -290,9 +292,9 @@ public final class Cells {
 
         abstract LongList added();
 
-        abstract UUID another();
+        abstract @Nullable UUID another();
 
-        abstract void another(UUID value);
+        abstract void another(@Nullable UUID value);
 
         @Spawn
         void open(Open2 open, World world) {

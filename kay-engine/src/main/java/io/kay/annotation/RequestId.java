@@ -56,8 +56,8 @@ import java.lang.annotation.Target;
  *
  * <h2>Across an upgrade</h2>
  *
- * <p>A client may repeat a request across an upgrade. The start warns of each change that lets such a repetition go
- * unrecognised, and {@code kay.snapshot.dry-run} lists them beforehand.
+ * <p>A client may repeat a request across an upgrade. A start is refused if a remembered request would take effect
+ * again, and {@code kay.snapshot.dry-run} shows that beforehand.
  *
  * <table class="striped">
  * <caption>Changes of a message with a request id</caption>
@@ -65,11 +65,13 @@ import java.lang.annotation.Target;
  * <tr><td>components widened, renamed with {@code @Formerly}, or added as {@code @Nullable} or with
  *     {@code @Backfill}</td> <td>is recognised; other values, also in a new component, are a conflict</td></tr>
  * <tr><td>other changes of components, such as a removal</td> <td>is recognised, by id and class only</td></tr>
- * <tr><td>the class of the answer changed</td> <td>gets the converted answer</td></tr>
+ * <tr><td>the class of the answer changed</td> <td>gets the converted answer; the start is refused if a new
+ *     component is neither {@code @Nullable} nor has a {@code @Backfill}</td></tr>
  * <tr><td>{@code keep} changed</td> <td>is recognised until the former {@code keep} is over; raising it warns</td></tr>
  * <tr><td>a class renamed without {@code @Formerly}</td> <td>is refused as a conflict; the start warns</td></tr>
- * <tr><td>{@code @RequestId} added or removed</td> <td>takes effect again; the start warns</td></tr>
- * <tr><td>{@code @RequestId} moved or given another type</td> <td>would take effect again, so the start is refused,
+ * <tr><td>{@code @RequestId} added</td> <td>takes effect again, as it had no id; the start warns</td></tr>
+ * <tr><td>{@code @RequestId} removed, moved or given another type; another key, for a dead instance</td>
+ *     <td>would take effect again, so the start is refused,
  *     unless {@code kay.snapshot.discard-fields} has an entry such as {@code Wallet.requests}</td></tr>
  * </table>
  */

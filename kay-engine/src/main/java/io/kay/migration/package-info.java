@@ -18,7 +18,8 @@
  * result, the build fails.
  *
  * <p>A field that the class still has keeps each value that kay can convert, and that its constructors accept. In the
- * other instances it starts as a new field does. A rejected value that no migration replaces refuses the start.
+ * other instances it starts as a new field does, but a collection starts empty. A rejected value that no
+ * migration replaces refuses the start.
  *
  * <p>No collection loses an element unless the migration says so:
  *
@@ -74,10 +75,14 @@
  * <tr><td>rename it</td> <td>refused without {@code @Formerly} on the method</td></tr>
  * <tr><td>renumber it, or insert one below it</td> <td>refused</td></tr>
  * <tr><td>delete the oldest</td> <td>allowed; a state on which it has not run is refused</td></tr>
- * <tr><td>delete the newest</td> <td>as for going back</td></tr>
+ * <tr><td>delete the newest</td> <td>refused without
+ *     {@code kay.snapshot.rerun-migrations=Customer.splitName:none}</td></tr>
  * <tr><td>delete an unfinished online one</td> <td>refused without
  *     {@code kay.snapshot.discard-fields=Customer.splitName}</td></tr>
  * <tr><td>add one after an unfinished online one</td> <td>refused, unless it is online too</td></tr>
+ * <tr><td>go back past one</td> <td>refused without {@code kay.snapshot.discard-fields=Customer.splitName}</td></tr>
+ * <tr><td>go back past one, and then change the class without bringing it back</td> <td>refused if an instance has
+ *     changed meanwhile, unless one of those two settings names it again</td></tr>
  * <tr><td>bring back a dropped field without the migration that computed it</td> <td>refused; start a version with the
  *     method first</td></tr>
  * </table>

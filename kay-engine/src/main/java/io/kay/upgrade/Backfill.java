@@ -8,9 +8,10 @@ import java.lang.annotation.Target;
 
 /**
  * Gives a new field, parameter or component of a record its initial value in all that was stored without it:
- * instances, elements of their lists and maps, messages and answers. Without this annotation it starts as absent,
- * zero or empty. It also replaces the absent values of what is no longer {@code @Nullable}.
- * It has no effect on instances that are born later; their {@code @Spawn} handler sets their state.
+ * instances, elements of their lists and maps, messages and answers. Without this annotation or an initializer,
+ * a start is refused if it would have to invent the value. It also replaces the absent values of what is no longer
+ * {@code @Nullable}. It has no effect on instances that are born later; their {@code @Spawn} handler sets their
+ * state.
  *
  * <pre>{@code
  * @Backfill("EUR") private Currency currency;

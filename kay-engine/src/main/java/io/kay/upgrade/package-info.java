@@ -11,9 +11,12 @@
  * <p>Fields are matched by name. The same rules apply inside records, classes, arrays, lists and maps.
  *
  * <ul>
- * <li>A new field starts with its {@link io.kay.upgrade.Backfill} or its initializer. Otherwise it is absent if it can
- *     be, and else zero, false, empty or the first constant. For a record, annotate its components. In a class that is
- *     a value, an initializer counts if the constructor without parameters gives two objects the same value.
+ * <li>A new field starts with its {@link io.kay.upgrade.Backfill} or its initializer. For a record, annotate its
+ *     components. In a class that is a value, an initializer counts if the constructor without parameters gives two
+ *     objects the same value.
+ * <li>Otherwise it is absent if it can be. A primitive is zero, a collection or an array is empty, an {@code Id} or an
+ *     {@code Answer} is none, and a {@code SeededRandom} has no seed. Any other type refuses the start, unless nothing
+ *     is stored in that place, or a migration assigns the field in each instance during the start.
  * <li>A value may become {@code @Nullable} or an {@code Optional}. Each stored one is then present, also a zero that
  *     was never set. Only a record whose constructor rejects its zeros stays null.
  * <li>The way back is refused while a value is absent, unless a {@code @Backfill} replaces it. A record needs one on
@@ -57,7 +60,8 @@
  * <ul>
  * <li>kay compares the class files of that code, and of up to 32 classes that it calls. It does not see a rule that
  *     depends on the time or on a setting, nor classes in a package that is not open to it.
- * <li>The release Fir did not note its classes. So on its state, a field with an unchanged layout only gets a warning.
+ * <li>The release Fir did not note its classes. So on its state, {@code kay.snapshot.discard-fields} can accept
+ *     such values in a field with an unchanged layout. They stay, and the calls that use them fail.
  * <li>Stored messages whose components are unchanged are not checked. Neither is the second state that an open
  *     transaction or panic keeps of its instance.
  * <li>A {@code ZonedDateTime} keeps its instant when the rules of its zone change, also as the key of a map.
@@ -65,15 +69,12 @@
  *
  * <h2>Dropped values</h2>
  *
- * <p>The values of a removed field are dropped, and the start warns with their number: {@code Wallet.balance: 1200
- * values dropped}. A list or map that is dropped whole counts as one value. Zero, false and empty values are no loss
- * and do not count, unless a new field of that type or class has a {@code @Backfill}. The same goes for absent values,
- * but a zero that could have been absent counts.
- *
- * <p>If commits are on or have written the state, a start is refused when one actor type or message class both drops
- * values and adds a field, as that may be a rename. Pods, and machines that take over a domain, drop nothing unasked.
- * To allow the loss, name the field in {@code kay.snapshot.discard-fields}, or in {@code discardFields} of the builder.
- * That setting never drops a field that the classes still have.
+ * <p>A start that would drop the values of a removed field is refused, unless {@code kay.snapshot.discard-fields} or
+ * {@code discardFields} of the builder names the field. That setting never drops a field that the classes still have.
+ * The log counts the values: {@code Wallet.balance: 1200 values dropped}. A list or map that is dropped whole counts as
+ * one. Zero, false and empty values are no loss, unless the field had a {@code @Backfill} or an initializer with another
+ * value, or a new field of that type or class has one. Absent values are no loss either, but a zero that could have
+ * been absent is.
  *
  * <ul>
  * <li>{@code Wallet.balance} names a field or an alarm of an actor type.
@@ -105,6 +106,7 @@
  *
  * <ul>
  * <li>Components may be added, removed, reordered, widened, or renamed with {@code @Formerly}.
+ * <li>A new component of a kept answer must be {@code @Nullable} or have a {@code @Backfill}, whatever its type.
  * <li>A class that was renamed or moved, also with the class around it, is found by its {@code @Formerly}.
  * <li>A question that has become a message is handled without an answer.
  * <li>The start and the dry run construct each converted message, and are refused if its constructor rejects the

@@ -5,11 +5,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.SnapshotException;
+import io.kay.annotation.RequestId;
 import io.kay.form.ValueType;
 import io.kay.sim.SeededRandom;
 
@@ -30,7 +32,7 @@ final class Inventions {
         ValueType type = backfills.type(path);
         if (type instanceof ValueType.Option || type instanceof ValueType.Unsupported
                 || type instanceof ValueType.Sequence || type instanceof ValueType.Mapping || type.type().isPrimitive()
-                || HONEST.contains(type.type()) || backfills.isGiven(path)) {
+                || HONEST.contains(type.type()) || backfills.isGiven(path) || isRequestId(path, backfills)) {
             return List.of();
         } else if (type instanceof ValueType.Composite whole && backfills.initial(path) != null) {
             return whole.components()
@@ -39,6 +41,14 @@ final class Inventions {
                     .toList();
         }
         return List.of(path);
+    }
+
+    /** An empty text is no request id, and {@link StoredClass} refuses the other types. */
+    private static boolean isRequestId(String path, Backfills backfills) {
+        return backfills.type(Backfills.parent(path)) instanceof ValueType.Composite message && Stream
+                .ofNullable(message.type().getRecordComponents())
+                .flatMap(Stream::of)
+                .anyMatch(part -> part.getName().equals(path) && part.isAnnotationPresent(RequestId.class));
     }
 
     /**

@@ -30,7 +30,7 @@ import io.kay.message.schema.SchemaParser;
 /**
  * Maps the stored schema of a message or an answer to its current one, by the rules of {@link LayoutMigration}: components
  * and constants match by name, types change as {@link Conversions} allows, and new components are backfilled, absent,
- * zero or empty. Its user must ask whether it has {@linkplain #takeInvented invented} one. One thread.
+ * zero or empty, unless they would be {@link Inventions}. One thread.
  */
 public final class SchemaMigration extends Resolver {
 
@@ -112,10 +112,16 @@ public final class SchemaMigration extends Resolver {
      * @throws SnapshotException if this value cannot be converted; its text is a clause that says why
      */
     public Converted convert(MemorySegment stored, int limit) {
-        return convert(stored, limit, fields());
+        // The conversion runs to its end first, so that the start also hears of the values that it would drop.
+        Converted converted = convert(stored, limit, fields());
+        List<String> invented = findings.takeInvented();
+        if (!invented.isEmpty()) {
+            throw new SnapshotException(Inventions.inValue(invented, backfills));
+        }
+        return converted;
     }
 
-    /** The same for a value whose dropped parts are counted in a given place. */
+    /** The same for a part of an instance. It counts dropped parts in a given place, and only notes inventions. */
     Converted convert(MemorySegment stored, int limit, FieldChanges counted) {
         try {
             return convertOnce(stored, limit, counted);
@@ -140,11 +146,6 @@ public final class SchemaMigration extends Resolver {
         } catch (MalformedMessageException e) {
             throw new SnapshotException("its bytes do not match the stored schema", e);
         }
-    }
-
-    /** The paths of the components that the conversions have made up since this was last called. */
-    List<String> takeInvented() {
-        return findings.takeInvented();
     }
 
     /** Whether a component has no successor, or a set may lose duplicates. */

@@ -115,13 +115,7 @@ public final class StoredClass {
                 throw new SnapshotException("the new @RequestId " + id + " would have its @Backfill in all of them, so"
                         + " they would count as repetitions");
             }
-            SchemaMigration.Converted converted = components.convert(stored, MessageType.MAX_BYTES);
-            List<String> invented = new ArrayList<>(components.takeInvented());
-            invented.removeIf(path -> path.equals(id)); // an empty text is no id
-            if (!invented.isEmpty()) {
-                throw new SnapshotException(Inventions.inValue(invented, Backfills.of(codec.type())));
-            }
-            return converted;
+            return components.convert(stored, MessageType.MAX_BYTES);
         } catch (SnapshotException e) {
             throw inconvertible(e.getMessage());
         }
@@ -170,10 +164,6 @@ public final class StoredClass {
                 losses.followAnswers(name(type()), answers.fields());
             }
             MemorySegment converted = answers.convert(stored, MessageType.MAX_BYTES).bytes();
-            List<String> invented = answers.takeInvented();
-            if (!invented.isEmpty()) {
-                throw new SnapshotException(Inventions.inValue(invented, Backfills.ofAnswer(codec.type())));
-            }
             Throwable thrown = UserCode.attempt(() -> codec.readAnswer(new Block(converted), 0));
             if (thrown != null) {
                 throw new SnapshotException(rejection(thrown));

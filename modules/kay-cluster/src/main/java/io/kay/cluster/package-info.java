@@ -120,9 +120,8 @@
  *
  * <p>A pod, or a machine that takes over, drops nothing from a domain unless its settings name it. It declines a domain
  * with data for which its version has no place, and the domain waits for the other version; {@code kayCluster} and the
- * log say why. An old pod that starts again fails if it is given such a domain. So a version that removes a field needs
- * {@code kay.snapshot.discard-fields} on pods and with failover, and old pods may then find the field empty. A machine
- * that starts while its own domain runs nowhere converts it as a single system does, whoever ran it last.
+ * log say why. An old pod that starts again fails if it is given such a domain. After a version has removed a field,
+ * old pods may find it empty.
  *
  * <h2>The threads of a pod</h2>
  *

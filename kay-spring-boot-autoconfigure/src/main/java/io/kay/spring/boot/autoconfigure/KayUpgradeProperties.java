@@ -16,7 +16,7 @@ import io.kay.engine.ActorSystemBuilder;
  *
  * @param discardFields Removed fields, migrations and request ids that a start may give up, such as Wallet.balance.
  * @param rerunMigrations Where a migration that returns after going back runs again, if kay cannot tell. An entry is
- *     a name such as Order.sumUp, a colon, and all, rest or none.
+ *     a name such as Order.sumUp, a colon, and all, rest or none. A deleted migration takes none.
  * @param keepBeforeUpgrade How long the state from before a start that drops values is kept, 1s to 3650d. With 0, none
  *     is kept.
  * @param discardOnMismatch Whether to start empty if the stored state does not fit the classes or cannot be read. For development in a directory; the files are moved to its folder discarded.

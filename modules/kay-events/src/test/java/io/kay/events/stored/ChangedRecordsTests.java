@@ -132,7 +132,10 @@ class ChangedRecordsTests {
     record Renamed(@Formerly("value") long amount) {}
 
     @Refusal
-    record Grown(int value, String note, Size size, @Backfill("30m") Duration within) {}
+    record Grown(int value, @Backfill("") String note, long count, @Backfill("30m") Duration within) {}
+
+    @Refusal
+    record Invented(int value, Size size) {}
 
     @Refusal
     record ByteList(List<Byte> value) {}
@@ -192,7 +195,8 @@ class ChangedRecordsTests {
             new MaybeInt(Optional.empty()), new IntList(List.of(7, 7)), new IntSet(Set.of(7)),
             new Moment(Instant.EPOCH), new Local(LocalDateTime.MAX), new Dated(Date.from(Instant.EPOCH)),
             new Dated(null), new Digits("7"), new Coded(new Code("7")), new Nested(new Ints(7)),
-            new Counted(new Counter()), new Sized(Size.SMALL), new Relabelled(Label.S), new Big(BigInteger.TEN));
+            new Counted(new Counter()), new Sized(Size.SMALL), new Relabelled(Label.S), new Big(BigInteger.TEN),
+            new Invented(7, Size.LARGE));
     private static final List<Record> STORED = List.of(new ByteList(List.of((byte) -7)),
             new CharArray(new char[] {'7', 'x'}), new CharList(List.of('7')), new Bytes((byte) -7),
             new Shorts((short) 300),
@@ -203,7 +207,7 @@ class ChangedRecordsTests {
             new LongList(List.of(7L)), new IntArray(new int[] {7}), new ByteArray(new byte[] {7}),
             new MaybeInt(Optional.of(7)), new MaybeLong(Optional.of(7L)), new IntMap(Map.of(7, 7)),
             new LongMap(Map.of(7L, 7L)), new TextMap(Map.of("07", 7)), new Nested(new Ints(7)),
-            new NestedWide(new Longs(7)), new Renamed(7), new Grown(7, "", Size.SMALL, Duration.ZERO));
+            new NestedWide(new Longs(7)), new Renamed(7), new Grown(7, "", 0, Duration.ZERO));
 
     private final EventJson json = new EventJson();
 
@@ -258,7 +262,7 @@ class ChangedRecordsTests {
                 .contains("Ints to NullableLong", "MaybeInt to Filled", "IntSet to IntList", "Dated to Moment",
                         "Digits to Coded", "Nested to Counted", "IntList to IntSet", "Ints to IntSet",
                         "MaybeInt to IntList", "Sized to Relabelled", "Digits to Relabelled", "Ints to Big")
-                .doesNotContain("MaybeInt to Ints", "Local to Moment", "Moment to Local");
+                .doesNotContain("Ints to Invented", "MaybeInt to Ints", "Local to Moment", "Moment to Local");
     }
 
     @Test

@@ -123,11 +123,19 @@ class EventJsonTests {
                         Optional.of(7)));
     }
 
+    record Fresh(boolean yes, char letter, float ratio, List<Line> lines, Map<Long, Line> byNumber,
+            Optional<String> note) {}
+
     @Test
-    void otherNewComponentsAreFreshAndThoseThatAreGoneAreDropped() {
-        assertThat(read(Everything.class, "{}")).isEqualTo(new Everything(false, '\0', 0, 0, "", Size.SMALL,
-                Instant.EPOCH, Duration.ZERO, LocalDate.EPOCH, new UUID(0, 0), BigDecimal.ZERO, List.of(), Map.of(),
-                Optional.empty(), Optional.empty()));
+    void aNewComponentIsNeverInvented() {
+        assertThatIllegalArgumentException().isThrownBy(() -> read(Single.class, "{}"))
+                .withMessageContainingAll("Single adds text", "@Nullable String text", "@Backfill");
+    }
+
+    @Test
+    void newPrimitivesAndCollectionsAreFreshAndComponentsThatAreGoneAreDropped() {
+        assertThat(read(Fresh.class, "{}"))
+                .isEqualTo(new Fresh(false, '\0', 0, List.of(), Map.of(), Optional.empty()));
         assertThat(read(Stranger.class, "{\"total\":4,\"tip\":1}")).isEqualTo(new Stranger(4));
     }
 

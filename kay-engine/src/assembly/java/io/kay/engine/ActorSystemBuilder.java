@@ -437,8 +437,8 @@ public final class ActorSystemBuilder {
 
     /**
      * Says where a migration runs again that returns after a version without it has had the state; none by default.
-     * Where kay cannot tell that by itself, it refuses the start and lists the choices. The choice {@code none} also says
-     * that a migration which this version lacks was deleted, and that this is no version from before it.
+     * Where kay cannot tell that by itself, it refuses the start and lists the choices. The choice {@code none}
+     * also says that a migration which this version lacks was deleted.
      *
      * @param value entries such as {@code Order.sumUp:all}. After the colon, {@code all} means each instance,
      *     {@code rest} those that have not had the migration, and {@code none} no instance

@@ -72,9 +72,9 @@
  * <p>A start that would drop the values of a removed field is refused, unless {@code kay.snapshot.discard-fields} or
  * {@code discardFields} of the builder names the field. That setting never drops a field that the classes still have.
  * The log counts the values: {@code Wallet.balance: 1200 values dropped}. A list or map that is dropped whole counts as
- * one. Zero, false and empty values are no loss, unless the field had a {@code @Backfill} or an initializer with another
- * value, or a new field of that type or class has one. Absent values are no loss either, but a zero that could have
- * been absent is.
+ * one. Zero, false and empty values are no loss, unless the field had a {@code @Backfill} or an initializer with
+ * another value, or a new field of that type or class has one. Absent values are no loss either, but a zero that could
+ * have been absent is.
  *
  * <ul>
  * <li>{@code Wallet.balance} names a field or an alarm of an actor type.

@@ -262,7 +262,8 @@ class RequestUpgradesTest {
     @ValueSource(booleans = {false, true})
     void removingOneRequestIdIsRefusedOnlyIfItsRequestsAreRemembered(boolean dies) {
         store(false, List.of(new Before.Grown(1)));
-        assertThat(builder(After.class, false).discardFields(Set.of()).dryRun()).noneMatch(it -> it.contains("Removed"));
+        assertThat(builder(After.class, false).discardFields(Set.of()).dryRun())
+                .noneMatch(line -> line.contains("Removed"));
         store(false, List.of(new Before.Removed(2), dies ? new Before.Close() : new Before.Added(3)));
 
         assertThatThrownBy(builder(After.class, false).discardFields(Set.of())::start).hasMessageContainingAll(

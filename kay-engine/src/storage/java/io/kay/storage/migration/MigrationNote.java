@@ -12,7 +12,7 @@ import io.kay.store.InstanceStore;
  * What the {@link MigrationHistory} knows about the results of a migration, for the time when a version lacks it.
  *
  * <pre>
- * note/1;fields;lost;shrunk;digest;migrated;reason      names have commas between them: note/1;lines,total;total;true;;;
+ * note/1;fields;lost;shrunk;digest;migrated;reason      as in: note/1;lines,total;total;true;;;deleted
  * </pre>
  *
  * @param fields those that it may have changed; {@link #ANY} if it has last run with Fir, which keeps no notes

@@ -225,7 +225,8 @@ public final class Migrations {
     public void restored(RegisteredType<?> type, List<InstanceStore> instances) {
         Set<String> invented = of(type).invented();
         if (!invented.isEmpty()) {
-            losses.obstacles().add(Inventions.inInstances(type.name(), invented, Backfills.of(type.type()), past(type)));
+            losses.obstacles()
+                    .add(Inventions.inInstances(type.name(), invented, Backfills.of(type.type()), past(type)));
         }
         plan(type).reruns.verify(instances);
         plan(type).missing.record(instances, shrinks);

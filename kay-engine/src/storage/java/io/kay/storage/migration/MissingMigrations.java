@@ -100,7 +100,8 @@ final class MissingMigrations {
     }
 
     private String addNone(Applied applied) {
-        return "add " + RerunChoice.NONE.of(name(applied)) + " to " + RerunChoice.SETTING + " (builder: rerunMigrations)";
+        return "add " + RerunChoice.NONE.of(name(applied)) + " to " + RerunChoice.SETTING
+                + " (builder: rerunMigrations)";
     }
 
     private String lacks(int number, Applied applied) {
@@ -131,7 +132,7 @@ final class MissingMigrations {
         return report;
     }
 
-    /** Refuses the first start without a migration, unless a setting says why it is gone. Returns a line of the report. */
+    /** Refuses the first start without a migration, unless a setting says why. Returns a line of the report. */
     private String requireReason(int number, Applied applied) {
         if (isDeleted(applied)) {
             return name(applied) + " counts as deleted. Remove " + RerunChoice.NONE.of(name(applied)) + " from "
@@ -139,9 +140,9 @@ final class MissingMigrations {
         } else if (!isGivenUp(applied)) {
             losses.obstacles()
                     .add(lacks(number, applied) + "Nothing was changed. Run a version that has it. If you have only"
-                            + " deleted the method, " + addNone(applied) + ". To go back to an older version, which then"
-                            + " reads the migrated values, add " + name(applied) + " to kay.snapshot.discard-fields",
-                            Discard.FIELDS, name(applied));
+                            + " deleted the method, " + addNone(applied) + ". To go back to an older version,"
+                            + " which then reads the migrated values, add " + name(applied)
+                            + " to kay.snapshot.discard-fields", Discard.FIELDS, name(applied));
         }
         return losses.warnOf(lacks(number, applied)
                 + "It is not undone. If it returns, the start runs it again where that is safe, or asks");
@@ -164,8 +165,9 @@ final class MissingMigrations {
         // Fir has not noted which fields it has dropped, so any new one may be a field that comes back.
         boolean isUnrecorded = addsFields && note.equals(MigrationNote.UNKNOWN) && number > history.lastPresent(type);
         boolean mayBeOlder = number > newest;
-        if ((isUnrecorded || maySkip(type, history, number, note)) && !isDeleted(applied)
-                && !(mayBeOlder && (isGivenUp(applied) || goesBack())) && !note.stillHolds(stored)) {
+        boolean isExplained = isDeleted(applied) || (mayBeOlder && (isGivenUp(applied) || goesBack()));
+        if ((isUnrecorded || maySkip(type, history, number, note)) && !isExplained
+                && !(Collections.disjoint(fates.added(), note.lost()) && note.stillHolds(stored))) {
             losses.obstacles()
                     .add(new SnapshotException(lacks(number, applied) + "So did the last version, and what that has"
                             + " written may need it. Nothing was changed. Start a version that has " + applied.name()

@@ -339,7 +339,8 @@ class ChangedValuesTest {
     void aDroppedValueCountsOnceIfItIsPresent() {
         store(MuchBox.class, new Much(1, 0, 0, null, Instant.EPOCH.atOffset(ZoneOffset.UTC)));
 
-        ActorSystemBuilder little = builder(LittleBox.class).discardFields(Set.of("Box.field", "Box.elements", "Box.packed"));
+        ActorSystemBuilder little =
+                builder(LittleBox.class).discardFields(Set.of("Box.field", "Box.elements", "Box.packed"));
 
         assertThat(little.dryRun()).filteredOn(line -> line.matches(".* values? dropped.*"))
                 .containsExactlyInAnyOrderElementsOf(Stream.of("field", "elements", "packed")

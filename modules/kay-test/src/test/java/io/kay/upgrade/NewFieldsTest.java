@@ -232,7 +232,8 @@ class NewFieldsTest {
     static class BackfilledGrants extends Grants<BackfilledGrant> {}
 
     private void storeGrant(int place) {
-        releases.open(releases.of(OldGrants.class), kay -> kay.actors(OldGrants.class).of("ann").put(place, new Grant(7)));
+        releases.open(releases.of(OldGrants.class),
+                kay -> kay.actors(OldGrants.class).of("ann").put(place, new Grant(7)));
     }
 
     @ParameterizedTest
@@ -277,7 +278,8 @@ class NewFieldsTest {
         assertThat(releases.of(Promoting.class).dryRun()).contains("User: 1 instances unchanged");
         releases.open(releases.of(First.class), kay -> kay.system()
                 .timer("greeting")
-                .sendAfter(Duration.ofHours(1), kay.actors(First.class).all(), kay.actors(First.class).message(First::greet)));
+                .sendAfter(Duration.ofHours(1), kay.actors(First.class).all(),
+                        kay.actors(First.class).message(First::greet)));
 
         assertThat(releases.refusal(Promoting.class)).contains("@Backfill(\"...\") Role role",
                 "kay.snapshot.discard-messages");

@@ -110,7 +110,9 @@ class RememberedAnswersTest {
         private String code = "a";
 
         @Formerly(PAY)
-        public Receipt pay(@RequestId(keep = "1h") String request) { return new Receipt(new Line(9, 9), List.of(), 9L); }
+        public Receipt pay(@RequestId(keep = "1h") String request) {
+            return new Receipt(new Line(9, 9), List.of(), 9L);
+        }
     }
 
     @Test

@@ -43,7 +43,7 @@ final class JsonUpgrade {
         this.mapper = mapper;
     }
 
-    /** Throws an {@link IllegalArgumentException} rather than change or invent a value, or lose one that may only have been renamed. */
+    /** Throws an {@link IllegalArgumentException} rather than change or invent a value, or lose a renamed one. */
     JsonNode upgraded(String json, StoredType was, ValueType record) {
         try (JsonParser parser = mapper.createParser(json)) {
             parser.nextToken();

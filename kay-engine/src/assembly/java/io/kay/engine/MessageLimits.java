@@ -76,6 +76,7 @@ final class MessageLimits {
         if (type.size() != MessageCodec.VARIABLE) {
             return;
         }
+        type.requireRequestId(message);
         if (type.hasBounds()) {
             var _ = TextBounds.checked(message);
         }

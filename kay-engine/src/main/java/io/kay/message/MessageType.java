@@ -1,5 +1,6 @@
 package io.kay.message;
 
+import io.kay.InvalidIdException;
 import io.kay.MessageTooLargeException;
 
 /**
@@ -11,9 +12,10 @@ import io.kay.MessageTooLargeException;
  * @param size as in the codec
  * @param runsUserCode as in the codec
  * @param hasBounds as in the codec
+ * @param hasRequestId whether the codec names one
  */
 public record MessageType(short tag, MessageCodec<?> codec, boolean essential, int size, boolean runsUserCode,
-        boolean hasBounds) {
+        boolean hasBounds, boolean hasRequestId) {
 
     /**
      * Maximum payload size, in bytes. With its envelope and the marker of an answer, a message still fits in 64 MiB.
@@ -21,7 +23,17 @@ public record MessageType(short tag, MessageCodec<?> codec, boolean essential, i
     public static final int MAX_BYTES = (64 << 20) - 64;
 
     MessageType(short tag, MessageCodec<?> codec) {
-        this(tag, codec, codec.essential(), codec.size(), codec.runsUserCode(), codec.hasBounds());
+        this(tag, codec, codec.essential(), codec.size(), codec.runsUserCode(), codec.hasBounds(),
+                codec.requestIdName() != null);
+    }
+
+    /** Refuses a message that is about to be sent with an empty request id. One that is stored is still delivered. */
+    public void requireRequestId(Object message) {
+        if (hasRequestId && size == MessageCodec.VARIABLE && "".equals(untyped().requestId(message))) {
+            throw new InvalidIdException("The request id " + codec.type().getSimpleName() + "." + codec.requestIdName()
+                    + " is empty, so a retry would take effect again. Give each request an id of its own, or call a"
+                    + " method without @RequestId");
+        }
     }
 
     /** Whether the sender may be able to change a message after it was made, through an array, a list or a map. */

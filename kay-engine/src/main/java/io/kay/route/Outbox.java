@@ -153,6 +153,7 @@ public final class Outbox {
      */
     public MessageType find(Object message) {
         MessageType type = finder.find(message.getClass());
+        type.requireRequestId(message);
         if (type.hasBounds()) {
             var _ = TextBounds.checked(message);
         }

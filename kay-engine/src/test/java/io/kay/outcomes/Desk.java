@@ -32,10 +32,11 @@ abstract class Desk implements Actor<Desk> {
 
     record Open() implements Spawning<Desk> {}
 
-    /** Without an id if the request is empty. */
     record Order(@RequestId String request, Way way, Id<Depot> depot) implements Question<Desk, Long> {}
 
-    record Relay(Id<Desk> other, Order order) implements Message<Desk> {}
+    record OrderWithoutId(Way way, Id<Depot> depot) implements Question<Desk, Long> {}
+
+    record Relay(Id<Desk> other, String request, Way way) implements Message<Desk> {}
 
     record Heard(String what) implements Message<Desk> {}
 
@@ -59,8 +60,18 @@ abstract class Desk implements Actor<Desk> {
     /** Nobody listens to the reply, which is what is tested. */
     private static void ignore(Object reply) {}
 
+    /** Without an id if the request is empty. */
+    static Question<Desk, Long> orderOf(String request, Way way, Id<Depot> depot) {
+        return request.isEmpty() ? new OrderWithoutId(way, depot) : new Order(request, way, depot);
+    }
+
     @Receive
     void order(Order order, Answer<Long> answer, World world) {
+        orderWithoutId(new OrderWithoutId(order.way(), order.depot()), answer, world);
+    }
+
+    @Receive
+    void orderWithoutId(OrderWithoutId order, Answer<Long> answer, World world) {
         last(answer);
         KeyAddress<Depot> nobody = new KeyAddress<>(Depot.class, "nobody");
         Depot.Build refused = new Depot.Build(Depot.REFUSED, Answer.none());
@@ -91,7 +102,7 @@ abstract class Desk implements Actor<Desk> {
 
     @Receive
     void relay(Relay relay, World world) {
-        world.ask(relay.other(), relay.order())
+        world.ask(relay.other(), orderOf(relay.request(), relay.way(), Id.none()))
                 .orElseSend(id(), failure -> new Heard(failure.getClass().getSimpleName()));
     }
 

@@ -33,7 +33,7 @@ class FailedHandlesTest {
     }
 
     private CompletableFuture<Long> order(String request, Way way) {
-        CompletableFuture<Long> answer = kay.system().ask(desk, new Desk.Order(request, way, depot));
+        CompletableFuture<Long> answer = kay.system().ask(desk, Desk.orderOf(request, way, depot));
         kay.advance(Duration.ofMillis(100));
         return answer;
     }
@@ -112,10 +112,10 @@ class FailedHandlesTest {
             List<Id<Desk>> relays = new ArrayList<>();
             for (int number = 0; number < 3; number++) {
                 for (String request : List.of("", "a")) {
-                    Desk.Order order = new Desk.Order(request, Way.UNKNOWN_KEY, Id.none());
+                    var order = Desk.orderOf(request, Way.UNKNOWN_KEY, Id.none());
                     answers.add(cluster.machine(number).system().ask(asked, order));
                     relays.add(cluster.machine(number).spawn(new Desk.Open()));
-                    cluster.send(relays.getLast(), new Desk.Relay(asked, order));
+                    cluster.send(relays.getLast(), new Desk.Relay(asked, request, Way.UNKNOWN_KEY));
                 }
             }
             cluster.run();

@@ -36,6 +36,10 @@ abstract class Gate implements Actor<Gate> {
 
     record PassLater(@RequestId String request, Id<Gate> decider) implements Question<Gate, Long> {}
 
+    record Knock() implements Question<Gate, Long> {}
+
+    record KnockLater(Id<Gate> decider) implements Question<Gate, Long> {}
+
     record Decide(Answer<Long> answer) implements Message<Gate> {}
 
     record Botch(@RequestId String request, boolean unmarked) implements Question<Gate, Long> {}
@@ -72,6 +76,16 @@ abstract class Gate implements Actor<Gate> {
     }
 
     @Receive
+    long knock(Knock knock) {
+        throw new RefusedException(toll(attempts()));
+    }
+
+    @Receive
+    void knockLater(KnockLater knock, Answer<Long> answer, World world) {
+        world.send(knock.decider(), new Decide(answer));
+    }
+
+    @Receive
     void decide(Decide decide, World world) {
         attempts(attempts() + 1);
         world.refuse(decide.answer(), toll(attempts()));
@@ -93,7 +107,7 @@ abstract class Gate implements Actor<Gate> {
 
     @Receive
     void tryOther(Try other, World world) {
-        world.ask(other.other(), new Pass(""))
+        world.ask(other.other(), new Knock())
                 .orElseSend(id(),
                         failure -> new Heard(failure instanceof RefusedException refused
                                 && refused.reason() instanceof Toll toll ? toll.attempt() : -1));

@@ -57,7 +57,7 @@ class TypedRefusalsTest {
                 assertThat(reason(() -> machine.ask(gate, new Gate.Pass("a")))).isEqualTo(Gate.toll(0));
                 assertThat(reason(() -> machine.ask(gate, new Gate.PassLater("b", decider)))).isEqualTo(Gate.toll(1));
                 assertThat(reason(
-                        () -> machine.collect(machine.system().all(Gate.class), new Gate.Pass(""),
+                        () -> machine.collect(machine.system().all(Gate.class), new Gate.Knock(),
                                 Collectors.toList())))
                         .isInstanceOf(Gate.Toll.class);
                 Id<Gate> asker = machine.spawn(new Gate.Build(false));
@@ -65,7 +65,7 @@ class TypedRefusalsTest {
                 cluster.run();
                 assertThat(machine.state(asker)).containsEntry("attempts", 1);
             }
-            assertThat(reason(() -> cluster.machine(2).ask(gate, new Gate.PassLater("", decider))))
+            assertThat(reason(() -> cluster.machine(2).ask(gate, new Gate.KnockLater(decider))))
                     .isEqualTo(Gate.toll(2));
         });
     }

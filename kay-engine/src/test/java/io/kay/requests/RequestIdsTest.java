@@ -114,9 +114,8 @@ class RequestIdsTest {
     }
 
     @Test
-    void anEmptyTextIsNoId() {
-        assertThat(Stream.of("", "", "Aa", "BB", "Aa").map(id -> kay.ask(purse, note(id))))
-                .containsExactly(1L, 2L, 3L, 4L, 3L);
+    void textsWithOneHashCodeAreDifferentIds() {
+        assertThat(Stream.of("Aa", "BB", "Aa").map(id -> kay.ask(purse, note(id)))).containsExactly(1L, 2L, 1L);
     }
 
     @Test

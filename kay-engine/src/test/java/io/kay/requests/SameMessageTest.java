@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.InvalidIdException;
 import io.kay.RequestConflictException;
 import io.kay.requests.Sales.Voucher;
 import io.kay.requests.Sales.Voucher.Line;
@@ -69,14 +70,12 @@ class SameMessageTest {
     }
 
     @Test
-    void anEmptyIdIsHandledEachTimeAndWarnedOfOnce() {
-        try (CapturedLog log = new CapturedLog()) {
-            kay.send(voucher, new Quote("", Map.of(), new double[0]));
-            kay.send(voucher, new Quote("", Map.of(), new double[0]));
-            kay.run();
+    void anEmptyIdIsRefusedAtItsSender() {
+        Quote quote = new Quote("", Map.of(), new double[0]);
 
-            assertThat(log.text()).containsOnlyOnce("request id Quote.request is empty");
-        }
-        assertThat(kay.state(voucher)).containsEntry("quotes", 2);
+        assertThatThrownBy(() -> kay.send(voucher, quote)).isInstanceOf(InvalidIdException.class)
+                .hasMessageContaining("request id Quote.request is empty");
+        kay.run();
+        assertThat(kay.state(voucher)).containsEntry("quotes", 0);
     }
 }

@@ -8,7 +8,6 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.LimitExceededException;
 import io.kay.annotation.RequestId;
-import io.kay.guard.UserCode;
 import io.kay.lifecycle.LogLimit;
 import io.kay.message.MessageType;
 import io.kay.state.RequestTable;
@@ -16,7 +15,7 @@ import io.kay.turn.FullRequestTableException;
 import io.kay.turn.TurnState;
 
 /**
- * What becomes of a request that cannot be remembered, as its id is empty or its table is full. A full table refuses
+ * What becomes of a request that cannot be remembered, as its table is full. A full table refuses
  * one that was asked. One that was sent is never dropped: its sender cannot be told. Owner only.
  */
 public final class RequestLimits {
@@ -30,7 +29,6 @@ public final class RequestLimits {
 
     private final TurnState turn;
     private final LogLimit logLimit;
-    private boolean warnedOfEmptyId;
     private int warnedBytes;
 
     RequestLimits(TurnState turn, LogLimit logLimit) {
@@ -40,16 +38,6 @@ public final class RequestLimits {
 
     static String idPath(MessageType type) {
         return type.codec().type().getSimpleName() + "." + type.codec().requestIdName();
-    }
-
-    /** An empty text is no id. That may be meant, but more often a client has left it out. */
-    void warnOfEmptyId(MessageType type) {
-        if (!warnedOfEmptyId && type.codec().requestIdName() != null) {
-            warnedOfEmptyId = true;
-            UserCode.log(() -> LOG.warn("{} got a message whose request id {} is empty, so a retry takes effect again."
-                    + " Give each request an id of its own. Not logged again for this partition", turn.type().name(),
-                    idPath(type)));
-        }
     }
 
     /**

@@ -170,9 +170,6 @@ public final class Requests {
     private Fate handle(int row, MessageType type, Object message, Answer<?> asker, boolean asked) {
         tables.beginChange(row);
         Request request = RequestHash.of(type.untyped(), message);
-        if (request == null) {
-            limits.warnOfEmptyId(type);
-        }
         Found found = request == null ? null : find(row, type, message, request, asked);
         if (found != null) {
             repeat(found, asker);

@@ -154,6 +154,9 @@ public final class Frame implements KeySource.Creator {
     }
 
     private Invocation encode(Object to, @Nullable Object question) {
+        if (question != null) {
+            site.routing.registry().messages().of(question).requireRequestId(question);
+        }
         return Invocation.of(site.routing.registry(), site.blocks(), Id.domain(site.address), to, question);
     }
 

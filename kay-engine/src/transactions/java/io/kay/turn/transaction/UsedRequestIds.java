@@ -24,7 +24,7 @@ public final class UsedRequestIds {
     public void note(long to, byte[] suffix, EncodedMessage encoded, Object message) {
         MessageCodec<Object> codec = encoded.type().untyped();
         Object id = codec.requestId(message);
-        if (!id.equals("") && !used.add(List.of(to, ByteBuffer.wrap(suffix), id))) {
+        if (!used.add(List.of(to, ByteBuffer.wrap(suffix), id))) {
             throw usedTwice(codec.type().getSimpleName() + " on one instance");
         }
     }

@@ -27,7 +27,7 @@ import io.kay.fixtures.Tier;
 @FromTier(Tier.CI)
 class CrashesTest {
 
-    private static final Till.Sell SELL = new Till.Sell("");
+    private static final Till.Sell SELL = new Till.Sell();
 
     private final ActorTestKitBuilder tills = ActorTestKit.of(Till.class).commits();
 
@@ -37,7 +37,7 @@ class CrashesTest {
         int sale = 1;
         while (sale <= 3) {
             try {
-                assertThat(kay.ask(till, withIds ? new Till.Sell("sale " + sale) : SELL)).isEqualTo(sale);
+                assertThat(kay.ask(till, withIds ? new Till.SellOnce("sale " + sale) : SELL)).isEqualTo(sale);
                 sale++;
             } catch (ActorSystemStoppedException e) {
                 assertThat(e.mayTakeEffect()).isTrue();

@@ -14,8 +14,9 @@ abstract class Till implements Actor<Till> {
 
     record Open() implements Spawning<Till> {}
 
-    /** An empty text is no request id. */
-    record Sell(@RequestId String request) implements Question<Till, Integer> {}
+    record Sell() implements Question<Till, Integer> {}
+
+    record SellOnce(@RequestId String request) implements Question<Till, Integer> {}
 
     protected abstract int sales();
 
@@ -24,6 +25,11 @@ abstract class Till implements Actor<Till> {
     @Spawn
     void open(Open open) {
         sales(0);
+    }
+
+    @Receive
+    int sellOnce(SellOnce sell) {
+        return sell(new Sell());
     }
 
     @Receive

@@ -43,6 +43,14 @@ class UsedRequestIdsTest {
             items.forEach(each -> world.of(Shelf.class, each).take("secret", 1));
         }
 
+        public void takeWithoutId(boolean sends) {
+            if (sends) {
+                world.send(Shelf.class, "fig", other -> other.take("", 1));
+            } else {
+                world.of(Shelf.class, "fig").take("", 1);
+            }
+        }
+
         public int taken() {
             return taken;
         }
@@ -100,6 +108,20 @@ class UsedRequestIdsTest {
     @Test
     void inTheCallsOfAHandler() {
         assertRefusesTwoEqualItems(shelves.of("basket")::order);
+    }
+
+    @Test
+    void anEmptyIdIsRefusedWhereverItIsGiven() {
+        kay.allowFailures();
+
+        for (Runnable use : List.<Runnable>of(() -> shelves.of("fig").take("", 1),
+                () -> shelves.send("fig", shelf -> shelf.take("", 1)),
+                () -> kay.transactions().run(() -> shelves.of("fig").take("", 1)),
+                () -> shelves.of("basket").takeWithoutId(true), () -> shelves.of("basket").takeWithoutId(false))) {
+            assertThat(catchThrowable(use::run)).hasStackTraceContaining("request is empty");
+        }
+
+        assertThat(shelves.of("fig").taken()).isZero();
     }
 
     @Test

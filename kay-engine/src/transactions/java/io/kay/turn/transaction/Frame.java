@@ -154,10 +154,12 @@ public final class Frame implements KeySource.Creator {
     }
 
     private Invocation encode(Object to, @Nullable Object question) {
-        if (question != null) {
-            site.routing.registry().messages().of(question).requireRequestId(question);
+        Invocation call = Invocation.of(site.routing.registry(), site.blocks(), Id.domain(site.address), to, question);
+        EncodedMessage asked = call.question();
+        if (question != null && asked != null) {
+            asked.type().requireRequestId(question);
         }
-        return Invocation.of(site.routing.registry(), site.blocks(), Id.domain(site.address), to, question);
+        return call;
     }
 
     private boolean isSame(Step step, Object to, @Nullable Object question) {

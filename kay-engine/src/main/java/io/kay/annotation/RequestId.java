@@ -24,10 +24,10 @@ import java.lang.annotation.Target;
  *
  * <p>Each instance has one set of ids for all its messages. A known id with other content or in another class fails a
  * question with a {@code RequestConflictException}, and makes a message a dead letter. Content is compared by value, so 10.50 is 10.5.
- * An empty {@code String} is no id: such a message is handled each time. In JSON and over HTTP it is refused.
+ * An empty {@code String} is no id: its sender gets an {@code InvalidIdException}, and over HTTP the status 400.
  *
  * <p>The sign of a zero, the order of a map and an {@code Answer} handle do not count as content either, at any depth.
- * The handle in a repeated message is not answered. The first message with an empty id is logged. A handler that is
+ * The handle in a repeated message is not answered. A handler that is
  * undone leaves no record, like one that panics.
  *
  * <p>When {@link #keep} is over, the id is new again. An answer that has not come by then is dropped, and those who

@@ -230,8 +230,9 @@ record CallLambdaCheck(Mirrors mirrors, SourceIndex source, Findings findings) {
         }
 
         /**
-         * Whether one call is sure to come after another: they stand in two statements of one block, one of them always
-         * runs, and nothing leaves the block between them. Two conditions may exclude each other, so the call decides there.
+         * Whether one call is sure to come after another: they stand in two statements of one block, one of them
+         * always runs, and nothing leaves the block between them. Two conditions may exclude each other, so there the
+         * call decides.
          */
         private boolean follows(TreePath later, TreePath call) {
             for (TreePath first : outwards(call)) {

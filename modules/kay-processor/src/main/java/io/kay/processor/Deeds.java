@@ -169,7 +169,8 @@ final class Deeds {
                         .filter(mirrors::isRecord)
                         .forEach(message -> recipient(message).ifPresent(
                                 recipient -> deeds.callees.add(new Callee(recipient, message))));
-            } else if (sent.contains(path.getLeaf()) || receiver.filter(of -> sent.contains(of.getLeaf())).isPresent()) {
+            } else if (sent.contains(path.getLeaf())
+                    || receiver.filter(of -> sent.contains(of.getLeaf())).isPresent()) {
                 if (actor.isEmpty() && path.getLeaf() instanceof MemberReferenceTree) {
                     deeds.invoked.add(new Invoked(method, on.equals("this")));
                 }

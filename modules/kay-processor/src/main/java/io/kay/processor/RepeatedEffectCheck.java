@@ -148,7 +148,8 @@ final class RepeatedEffectCheck {
         for (Callee callee : all.stream().flatMap(deeds -> deeds.callees.stream()).distinct().toList()) {
             handlers(callee.actor()).filter(handler -> isNamed(handler, callee.name()))
                     .forEach(handler -> refuse(reach(invoking(handler), callee.actor(), root), root.name + " calls "
-                            + name(callee.actor(), handler) + " in a transaction, so that runs again after a conflict"));
+                            + name(callee.actor(), handler) + " in a transaction, so that runs again after a"
+                            + " conflict"));
         }
     }
 

@@ -17,8 +17,8 @@ import com.sun.source.util.TreePath;
  * Finds what goes wrong with the calls of a handler that runs several times: one that differs from run to run, and a
  * retry that takes the end of a run for a failure. {@link RepeatedEffectCheck} looks at the handler's other effects.
  *
- * <p>A transaction whose calls differ begins anew, and fails the third time. With a clock that is all, and a date hardly
- * ever differs, so it gets advice. But of random numbers only those count that came twice, which skews the odds.
+ * <p>A transaction whose calls differ begins anew, and fails the third time. So a clock gives no wrong result, and gets
+ * only advice. But a random choice takes effect only if it comes up twice in a row, which skews the odds in silence.
  *
  * @param warnsOfValues false if the build has switched off the advice on clocks
  */

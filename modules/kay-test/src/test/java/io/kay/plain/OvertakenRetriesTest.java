@@ -90,7 +90,6 @@ class OvertakenRetriesTest {
     @OnFailure(value = FailurePolicy.UNDO, retryOvertaken = true)
     static class Tourist {
 
-        @SuppressWarnings("kay") // it only checks
         private final Atlas atlas;
         @Key private String name;
         private int letters;

@@ -43,7 +43,7 @@ final class ActorParts {
         mirrors.hierarchy(actor).forEach(type -> inherited.add(type.getQualifiedName().toString()));
         for (VariableElement field : mirrors.variableFields(actor)) {
             for (TypeElement value : new StateValues(mirrors, actor).in(field.asType())) {
-                if (!Findings.isWaived(field)) {
+                if (!Waivers.isWaived(field)) {
                     holders.putIfAbsent(value.getQualifiedName().toString(), actor.getQualifiedName().toString());
                 }
             }
@@ -67,7 +67,11 @@ final class ActorParts {
     }
 
     boolean isPlainOrKeyed(TypeElement type) {
-        return mirrors.isPlain(type) || ElementFilter.fieldsIn(type.getEnclosedElements())
+        return mirrors.isPlain(type) || hasKeyField(type);
+    }
+
+    boolean hasKeyField(TypeElement type) {
+        return ElementFilter.fieldsIn(type.getEnclosedElements())
                 .stream()
                 .anyMatch(field -> !field.getModifiers().contains(Modifier.FINAL) && mirrors.has(field, Names.KEY));
     }

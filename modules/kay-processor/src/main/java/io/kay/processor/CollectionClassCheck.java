@@ -63,7 +63,7 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
         Stream.concat(source.assigned().stream(), source.used().stream())
                 .distinct()
                 .filter(field -> parts.isState(field)
-                        || (parts.holder(field).isPresent() && !Findings.isWaived(field)))
+                        || (parts.holder(field).isPresent() && !Waivers.isWaived(field)))
                 .forEach(field -> {
                     boolean view = parts.isState(field) && parts.isView(field);
                     source.values(field).forEach(value -> check(field, value, view, new HashSet<>()));

@@ -60,7 +60,7 @@ final class DroppedResultScanner extends TreePathScanner<@Nullable Void, @Nullab
     private boolean isOnMock(TreePath call) {
         return SourceIndex.receiver(call)
                 .map(trees::getElement)
-                .filter(maker -> Findings.classOf(maker).getQualifiedName().toString().startsWith("org.mockito."))
+                .filter(maker -> Waivers.classOf(maker).getQualifiedName().toString().startsWith("org.mockito."))
                 .isPresent();
     }
 }

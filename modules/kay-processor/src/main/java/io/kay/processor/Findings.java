@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -9,7 +8,6 @@ import java.util.stream.Stream;
 import javax.annotation.processing.Messager;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.tools.Diagnostic.Kind;
 
@@ -18,7 +16,6 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reports code from which kay could generate an actor, but which would not do there what it does in an object or a bean.
@@ -73,7 +70,7 @@ final class Findings {
 
     void refuse(TreePath code, Element member, String text) {
         List<Element> around = declarationsAround(code);
-        if (!waives(member) && around.stream().noneMatch(Findings::isWaived)) {
+        if (!waives(member) && around.stream().noneMatch(Waivers::isWaived)) {
             print(Kind.ERROR, code, around.stream()
                     .filter(each -> each.getEnclosingElement() instanceof TypeElement && !(each instanceof TypeElement))
                     .findFirst()
@@ -83,52 +80,25 @@ final class Findings {
     }
 
     void advise(Element declaration, Element user, String text) {
-        if (!isSilenced(declaration) && !isSilenced(user) && !waives(declaration)) {
+        if (!Waivers.isSilenced(declaration) && !Waivers.isSilenced(user) && !waives(declaration)) {
             print(Kind.WARNING, hasSource(declaration) ? declaration : user, withSilence(text));
         }
     }
 
     void advise(TreePath code, Element member, String text) {
-        if (!isSilenced(member) && declarationsAround(code).stream().noneMatch(Findings::isSilenced)) {
+        if (!Waivers.isSilenced(member) && declarationsAround(code).stream().noneMatch(Waivers::isSilenced)) {
             print(Kind.WARNING, code, withSilence(text));
         }
     }
 
     /** Whether a member has a waiver, be it in this compilation or in a library. */
     boolean waives(Element member) {
-        return hasSource(member) ? isWaived(member) : files.waives(member);
-    }
-
-    /** Whether the source of a member has a waiver. That of a method covers its parameters and its body. */
-    static boolean isWaived(@Nullable Element element) {
-        return withEnclosing(element).anyMatch(each -> !(each instanceof TypeElement) && isMarked(each));
-    }
-
-    /** Whether a declaration, or one around it, wants no advice. */
-    static boolean isSilenced(@Nullable Element element) {
-        return withEnclosing(element).anyMatch(Findings::isMarked);
-    }
-
-    private static Stream<Element> withEnclosing(@Nullable Element element) {
-        return element == null ? Stream.of()
-                : Stream.concat(Stream.of(element), withEnclosing(element.getEnclosingElement()));
-    }
-
-    private static boolean isMarked(Element element) {
-        if (element instanceof RecordComponentElement component) { // Java passes the annotation on to the field
-            return component.getEnclosingElement()
-                    .getEnclosedElements()
-                    .stream()
-                    .anyMatch(field -> field.getKind().isField()
-                            && field.getSimpleName().equals(component.getSimpleName()) && isMarked(field));
-        }
-        SuppressWarnings mark = element.getAnnotation(SuppressWarnings.class);
-        return mark != null && Arrays.asList(mark.value()).contains("kay");
+        return hasSource(member) ? Waivers.isWaived(member) : files.waives(member);
     }
 
     private static String withWaiver(String text, Element place) {
         return text.contains("@SuppressWarnings") ? text
-                : text + ". If you mean it, write " + WAIVER + " on " + Places.path(place);
+                : text + ". If you mean it, write " + WAIVER + " on " + ActorParts.path(place);
     }
 
     private static String withSilence(String text) {
@@ -146,7 +116,7 @@ final class Findings {
     }
 
     private void print(Kind kind, Element where, String text) {
-        if (reported.add(List.of(classOf(where).getQualifiedName().toString(), text))) {
+        if (reported.add(List.of(Waivers.classOf(where).getQualifiedName().toString(), text))) {
             messager.printMessage(kind, text, where);
         }
     }
@@ -162,11 +132,6 @@ final class Findings {
     }
 
     private boolean hasSource(Element declaration) {
-        return withEnclosing(declaration).anyMatch(each -> each instanceof TypeElement type && sources.contains(type));
-    }
-
-    static TypeElement classOf(Element element) {
-        return element instanceof TypeElement type ? type
-                : classOf(Objects.requireNonNull(element.getEnclosingElement()));
+        return Waivers.withEnclosing(declaration).anyMatch(each -> each instanceof TypeElement type && sources.contains(type));
     }
 }

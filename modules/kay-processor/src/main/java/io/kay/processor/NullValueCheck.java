@@ -92,7 +92,7 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
         }
         Element named = source.element(value);
         String callee = source.callee(value);
-        if (named == null || Findings.isWaived(named)) {
+        if (named == null || Waivers.isWaived(named)) {
             return Optional.empty();
         } else if (DEFAULTS.matcher(callee).matches() && !SourceIndex.arguments(value).isEmpty()) {
             return cause(SourceIndex.arguments(value).getLast(), seen);

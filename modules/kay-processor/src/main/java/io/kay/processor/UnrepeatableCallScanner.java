@@ -125,7 +125,7 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
             Tree tree = path.getLeaf();
             boolean declares = tree instanceof VariableTree || tree instanceof MethodTree || tree instanceof ClassTree;
             Element declared = declares ? trees.getElement(path) : null;
-            if (declared != null && Findings.isSilenced(declared)) {
+            if (declared != null && Waivers.isSilenced(declared)) {
                 return true;
             }
             if ((tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree)

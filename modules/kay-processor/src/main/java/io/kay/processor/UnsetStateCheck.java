@@ -43,7 +43,9 @@ record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findi
             }
             // Without a @Spawn method, only a plain class gets instances.
             if (mirrors.isPlain(actor) || (mirrors.has(actor, Names.ACTOR_TYPE) && !births.isEmpty())) {
-                whyUnset(name(field), births, flow).ifPresent(why -> judge(field, members, why));
+                whyUnset(name(field), births, flow)
+                        .filter(_ -> !births.isEmpty() || !eachFirstCallAssigns(name(field), members, flow))
+                        .ifPresent(why -> judge(field, members, why));
             } else if (parts.isView(field) && field.getModifiers().contains(Modifier.PRIVATE)) {
                 whyUnset(name(field), births, flow).ifPresent(_ -> parts.noteUnset(field));
             }
@@ -76,6 +78,17 @@ record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findi
             }
         }
         return births.isEmpty() ? Optional.of("no @Spawn method assigns it") : Optional.empty();
+    }
+
+    /** A class with a key and without a {@code @Spawn} method gets an instance by whichever call comes first. */
+    private boolean eachFirstCallAssigns(String field, Members members, FieldFlow flow) {
+        List<ExecutableElement> entrances = members.all()
+                .stream()
+                .filter(method -> parts.isHandler(method) || mirrors.has(method, Names.RECEIVE)
+                        || mirrors.has(method, Names.ON_ALARM) || mirrors.has(method, MigrationCode.MIGRATION))
+                .toList();
+        return mirrors.hierarchy(members.type()).stream().anyMatch(parts::hasKeyField)
+                && whyUnset(field, entrances, flow).isEmpty();
     }
 
     private void judge(Element field, Members members, String why) {

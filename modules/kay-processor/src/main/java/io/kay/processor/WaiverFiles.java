@@ -51,10 +51,10 @@ final class WaiverFiles {
         }
         Set<String> lines = lines(type);
         for (Element member : type.getEnclosedElements()) {
-            if (Findings.isWaived(member)) {
+            if (Waivers.isWaived(member)) {
                 lines.add(line(member));
             } else if (member instanceof ExecutableElement method) {
-                method.getParameters().stream().filter(Findings::isWaived).map(this::line).forEach(lines::add);
+                method.getParameters().stream().filter(Waivers::isWaived).map(this::line).forEach(lines::add);
             }
         }
     }
@@ -70,7 +70,7 @@ final class WaiverFiles {
 
     /** Whether a member without source had a waiver. */
     boolean waives(Element member) {
-        List<String> lines = read(file(Findings.classOf(member)));
+        List<String> lines = read(file(Waivers.classOf(member)));
         return !(member instanceof TypeElement) && (lines.contains(line(member))
                 || (member.getEnclosingElement() instanceof ExecutableElement method && lines.contains(line(method))));
     }

@@ -66,6 +66,20 @@ class UnsetStateTest {
     }
 
     @Test
+    void withoutASpawnMethodEachHandlerMustAssign() throws IOException {
+        MarkedLines.assertFindings(directory, """
+                @ActorType public class User {
+                    @Key private String login;
+                    private Instant seen;
+                    private String page;        // User.page can be read before it has a value
+                    private String former;      // User.former can be read before it has a value
+                    public void visit(Instant now, String at) { seen = now; page = at; former += at; }
+                    public void leave(Instant now) { seen = now; former = ""; }
+                }
+                """);
+    }
+
+    @Test
     void eachBirthMustAssignOnEachPathBeforeItReads() throws IOException {
         MarkedLines.assertFindings(directory, """
                 @SuppressWarnings({"kay", "fallthrough"}) @ActorType public class User extends Base {

@@ -285,7 +285,7 @@ public final class Backfills {
 
     /** The type of a field of a plain class. That of its accessor is a view if the field is a collection. */
     ValueType ofField(String name) {
-        return ValueTypes.ofField(TakenFields.successor(declared, name).orElseThrow(), declared);
+        return ValueTypes.ofField(FormerFields.successor(declared, name).orElseThrow(), declared);
     }
 
     /** Null if the class has no constructor without parameters. */

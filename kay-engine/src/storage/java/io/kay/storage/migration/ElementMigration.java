@@ -2,8 +2,6 @@ package io.kay.storage.migration;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +55,7 @@ final class ElementMigration {
         int known = findings.changes().size();
         List<StateField> parts = FieldSchemas.parts(now);
         components = new FieldMigration(now.name(), FieldSchemas.parts(before), parts, findings);
-        size = size(now);
+        size = StoredElements.size(now);
         boolean plain = FieldSchemas.holdsPlainValues(now);
         if (plain != FieldSchemas.holdsPlainValues(before) && components.steps().isEmpty()) {
             findings.problems()
@@ -75,11 +73,6 @@ final class ElementMigration {
         unchanged = !rezones && oldKey.equals(newKey) && before.kind() == now.kind()
                 && before.elementBytes() == now.elementBytes() && before.element().equals(now.element());
         report();
-    }
-
-    /** The bytes of an element of a list or map, without its key and its texts. */
-    static int size(StateField collection) {
-        return FieldSchemas.parts(collection).stream().mapToInt(part -> part.offset() + part.size()).max().orElse(0);
     }
 
     private void report() {
@@ -107,7 +100,7 @@ final class ElementMigration {
     /** Counts what a stored value of any size loses. */
     void countDropped(MemorySegment stored) {
         for (ValuePieces pieces = new ValuePieces(before, stored); components.drops() && pieces.hasNext();) {
-            for (SlottedPage.Entry entry : entries(before, pieces.next())) {
+            for (SlottedPage.Entry entry : StoredElements.entries(before, pieces.next())) {
                 Map<String, MemorySegment> texts = new HashMap<>();
                 FieldBytes.ofElement(before, entry.value())
                         .contents()
@@ -176,7 +169,7 @@ final class ElementMigration {
     static BitSet duplicates(StateField list, ValueType element, ValuePieces elements) {
         List<StateField> parts = FieldSchemas.parts(list);
         return Duplicates.among(elements.count(), element, index -> StoredTrees.of(parts,
-                FieldBytes.ofElement(list, entries(list, elements.element(index)).getFirst().value())));
+                FieldBytes.ofElement(list, StoredElements.entries(list, elements.element(index)).getFirst().value())));
     }
 
     /** Only constants, bytes, shorts and zoned times change their order. Their keys are sorted on the heap. */
@@ -194,7 +187,7 @@ final class ElementMigration {
     }
 
     private SlottedPage.Entry entry(ValuePieces converted, int index) {
-        return entries(now, converted.element(index)).getFirst();
+        return StoredElements.entries(now, converted.element(index)).getFirst();
     }
 
     private static Object key(StateField map, SlottedPage.Entry entry) {
@@ -205,23 +198,7 @@ final class ElementMigration {
         if (content.length == 0 || unchanged) {
             return content;
         }
-        return content(now, entries(before, content).stream().map(this::convertEntry).toList());
-    }
-
-    /** The way back from {@link #entries}. */
-    static byte[] content(StateField now, List<SlottedPage.Entry> entries) {
-        if (now.kind().isSlotted()) {
-            return SlottedPage.write(entries);
-        }
-        byte[] converted = new byte[entries.size() * now.elementBytes()];
-        int size = size(now);
-        int at = 0;
-        for (SlottedPage.Entry entry : entries) {
-            System.arraycopy(entry.key(), 0, converted, at, entry.key().length);
-            System.arraycopy(entry.value(), 0, converted, at + entry.key().length, size);
-            at += now.elementBytes();
-        }
-        return converted;
+        return StoredElements.content(now, StoredElements.entries(before, content).stream().map(this::convertEntry).toList());
     }
 
     private SlottedPage.Entry convertEntry(SlottedPage.Entry stored) {
@@ -236,18 +213,5 @@ final class ElementMigration {
         }
         return new SlottedPage.Entry(key,
                 components.convert(FieldBytes.ofElement(before, stored.value()), size).toElement(now));
-    }
-
-    static List<SlottedPage.Entry> entries(StateField field, byte[] content) {
-        if (field.kind().isSlotted()) {
-            return SlottedPage.read(content);
-        }
-        int key = FieldSchemas.container(field) == FieldKind.RECORD_LIST ? 0 : Long.BYTES;
-        List<SlottedPage.Entry> entries = new ArrayList<>();
-        for (int at = 0; at < content.length; at += field.elementBytes()) {
-            entries.add(new SlottedPage.Entry(Arrays.copyOfRange(content, at, at + key),
-                    Arrays.copyOfRange(content, at + key, at + field.elementBytes())));
-        }
-        return entries;
     }
 }

@@ -1,7 +1,6 @@
 package io.kay.storage.migration;
 
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -13,12 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.KeyAddress;
-import io.kay.annotation.Formerly;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.form.Form;
 import io.kay.form.FormerConstants;
@@ -152,7 +149,7 @@ final class FormerValues {
         Set<Object> unused = new HashSet<>(parts.keySet());
         List<@Nullable Object> values = new ArrayList<>();
         for (ValueType.Component part : whole.components()) {
-            String name = names(part.field()).filter(parts::containsKey).findFirst().orElse(part.name());
+            String name = FormerFields.names(part.field()).filter(parts::containsKey).findFirst().orElse(part.name());
             Backfill backfill = part.field().getAnnotation(Backfill.class);
             Object initial = backfill != null || parts.containsKey(name) || whole.type().isRecord() ? null
                     : Backfills.ofValue(whole).initial(part.name());
@@ -167,12 +164,6 @@ final class FormerValues {
                     + whole.type().getSimpleName() + " lacks; take a record with the components " + parts.keySet());
         }
         return whole.create(values);
-    }
-
-    /** The present name of a field, and then its former ones. */
-    static Stream<String> names(Field field) {
-        Formerly formerly = field.getAnnotation(Formerly.class);
-        return Stream.concat(Stream.of(field.getName()), formerly == null ? Stream.of() : Stream.of(formerly.value()));
     }
 
     private static Object simple(String path, ValueType.Simple type, Object shown) {

@@ -29,7 +29,7 @@ final class InitialElements {
     static FieldConstant of(StateField field, ValueType type, Object tree) {
         List<?> all = ValueTrees.elements(tree);
         return new FieldConstant(field,
-                ElementMigration.content(field, type.present() instanceof ValueType.Mapping map
+                StoredElements.content(field, type.present() instanceof ValueType.Mapping map
                         ? entries(field, map.key(), all)
                         : all.stream().map(each -> new SlottedPage.Entry(new byte[0], element(field, each))).toList()));
     }
@@ -52,7 +52,7 @@ final class InitialElements {
     }
 
     private static byte[] element(StateField collection, @Nullable Object tree) {
-        FieldBytes element = FieldBytes.blank(ElementMigration.size(collection));
+        FieldBytes element = FieldBytes.blank(StoredElements.size(collection));
         for (StateField part : FieldSchemas.parts(collection)) {
             if (part.isFlag() || !part.isHidden()) { // a rest goes with its value
                 FieldConstant.of(part, at(tree, part.isFlag() ? part.subject() : part.name()))

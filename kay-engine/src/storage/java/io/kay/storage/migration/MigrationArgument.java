@@ -52,7 +52,7 @@ final class MigrationArgument {
         this.method = method;
         this.parameter = parameter;
         StateLayout now = type.definition().layout();
-        Field successor = TakenFields.successor(type.type(), parameter.name())
+        Field successor = FormerFields.successor(type.type(), parameter.name())
                 .filter(found -> TakenFields.names(now).contains(found.getName()))
                 .orElse(null);
         field = successor;
@@ -60,7 +60,7 @@ final class MigrationArgument {
         hasPresentType = successor != null && successor.getGenericType().equals(parameter.field().getGenericType());
         replaces = successor != null && method.replaces(successor);
         List<String> aliases = Stream.concat(Stream.of(parameter.field()), Stream.ofNullable(successor))
-                .flatMap(FormerValues::names)
+                .flatMap(FormerFields::names)
                 .toList();
         Set<String> names = TakenFields.names(old);
         names.removeIf(name -> name.startsWith("#"));

@@ -44,7 +44,7 @@ final class MigrationReport {
         Set<String> taken = steps.stream().flatMap(MigrationStep::taken).collect(Collectors.toSet());
         hiddenBefore = TakenFields.names(old);
         hiddenBefore.removeIf(name -> present.contains(name) ? hidden.at(name).isEmpty()
-                : hidden.isEmpty() && (taken.contains(name) || TakenFields.successor(type.type(), name).isPresent()));
+                : hidden.isEmpty() && (taken.contains(name) || FormerFields.successor(type.type(), name).isPresent()));
         steps.stream().flatMap(MigrationStep::hidden).forEach(hiddenBefore::add);
     }
 

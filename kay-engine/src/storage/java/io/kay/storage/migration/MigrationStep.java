@@ -72,7 +72,7 @@ final class MigrationStep {
         for (int i = 0; i < steps.size(); i++) {
             MigrationStep step = steps.get(i);
             List<MigrationStep> later = steps.subList(i + 1, steps.size());
-            step.returned().flatMap(name -> TakenFields.successor(type.type(), name).stream()).forEach(field -> {
+            step.returned().flatMap(name -> FormerFields.successor(type.type(), name).stream()).forEach(field -> {
                 List<MigrationStep> unaware = later.stream().takeWhile(each -> !each.sets(field)).toList();
                 if (!step.mayChange(field) && (unaware.size() == later.size()
                         || unaware.stream().anyMatch(each -> each.readsOnlyField(field)))) {
@@ -91,7 +91,7 @@ final class MigrationStep {
                 : TakenFields.names(old)
                         .stream()
                         .filter(name -> steps.stream().flatMap(MigrationStep::taken).noneMatch(name::equals))
-                        .filter(name -> TakenFields.successor(actor, name)
+                        .filter(name -> FormerFields.successor(actor, name)
                                 .flatMap(field -> steps.stream()
                                         .filter(step -> step.uses(field))
                                         .findFirst()

@@ -224,14 +224,14 @@ final class Reruns {
     private boolean isGiven(ValueType.Component parameter, Set<String> available) {
         Field field = parameter.field();
         return parameter.type() instanceof ValueType.Option || field.isAnnotationPresent(Backfill.class)
-                || FormerValues.names(field).anyMatch(available::contains)
-                || TakenFields.successor(type.type(), parameter.name()).isPresent();
+                || FormerFields.names(field).anyMatch(available::contains)
+                || FormerFields.successor(type.type(), parameter.name()).isPresent();
     }
 
     /** A field that a migration takes in another type would be empty in the instances on which that does not run. */
     private boolean canSkipInstances(MigrationMethod method) {
         return parameters(method).stream()
-                .allMatch(parameter -> TakenFields.successor(type.type(), parameter.name())
+                .allMatch(parameter -> FormerFields.successor(type.type(), parameter.name())
                         .map(field -> field.getGenericType().equals(parameter.field().getGenericType()))
                         .orElse(true));
     }

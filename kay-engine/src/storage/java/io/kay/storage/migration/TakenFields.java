@@ -5,14 +5,12 @@ import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.SnapshotException;
 import io.kay.form.ValueType;
 import io.kay.form.ValueTypes;
-import io.kay.guard.ActorClasses;
 import io.kay.route.RegisteredType;
 import io.kay.state.InstanceBytes;
 import io.kay.state.RowAccess;
@@ -136,7 +133,7 @@ final class TakenFields {
         this.now = type.definition().layout();
         this.comparison = comparison;
         for (String name : taken) {
-            successor(type.type(), name).ifPresent(field -> {
+            FormerFields.successor(type.type(), name).ifPresent(field -> {
                 Part to = Part.of(now, Set.of(field.getName()));
                 Conversion alone = conversion(Set.of(name), to.layout);
                 if (alone.layout.refusal().isEmpty() && !to.layout.fields().isEmpty()) {
@@ -151,21 +148,13 @@ final class TakenFields {
         untaken = without(taken);
         // Loading such a field for its migration would construct a value that nobody needs, and that may throw.
         replaced.stream()
-                .filter(name -> checked(successor(type.type(), name).orElseThrow(), type.type()) != null)
+                .filter(name -> checked(FormerFields.successor(type.type(), name).orElseThrow(), type.type()) != null)
                 .forEach(unconverted::add);
     }
 
     private static @Nullable ValueType checked(Field field, Class<?> actor) {
         ValueType type = ValueTypes.ofField(field, actor);
         return FormerValues.mayReject(type, new HashSet<>()) ? type : null;
-    }
-
-    /** The field of the class that has or had a name. */
-    static Optional<Field> successor(Class<?> actor, String name) {
-        return ActorClasses.fields(actor)
-                .stream()
-                .filter(field -> FormerValues.names(field).anyMatch(name::equals))
-                .min(Comparator.comparing(field -> !field.getName().equals(name)));
     }
 
     /** The name of the class's field that holds a stored value. */

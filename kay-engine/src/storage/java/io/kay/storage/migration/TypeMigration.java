@@ -178,7 +178,7 @@ public final class TypeMigration {
             }
         }
         for (String name : instance.unrepaired()) {
-            Field field = TakenFields.successor(type.type(), name).orElseThrow();
+            Field field = FormerFields.successor(type.type(), name).orElseThrow();
             if (steps.stream().noneMatch(step -> step.replaces(field))) {
                 throw refusal(instance, "the present type of " + field.getName() + " rejects the stored value, and no"
                         + " migration has set another. Let the one that takes it assign this." + field.getName()
@@ -194,7 +194,7 @@ public final class TypeMigration {
     }
 
     private boolean isAlwaysAssigned(String name, long id) {
-        Field field = assignable.computeIfAbsent(name, _ -> TakenFields.successor(type.type(), name).orElseThrow());
+        Field field = assignable.computeIfAbsent(name, _ -> FormerFields.successor(type.type(), name).orElseThrow());
         return steps.stream().anyMatch(step -> reruns.runs(step.method.number(), id) && step.replaces(field));
     }
 

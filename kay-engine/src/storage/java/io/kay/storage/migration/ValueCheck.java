@@ -105,9 +105,9 @@ public final class ValueCheck {
     }
 
     private String sketch(RegisteredType<?> type, StateLayout old, String name) {
-        List<String> stored = TakenFields.successor(type.type(), name)
+        List<String> stored = FormerFields.successor(type.type(), name)
                 .stream()
-                .flatMap(FormerValues::names)
+                .flatMap(FormerFields::names)
                 .filter(TakenFields.names(old)::contains)
                 .limit(1)
                 .toList();
@@ -142,7 +142,7 @@ public final class ValueCheck {
                                 MemorySegment.ofArray(store.layout().copy(chunk, store.offset(row))), stored)));
         List<StateField> parts = FieldSchemas.parts(stored);
         while (pieces.hasNext()) {
-            for (SlottedPage.Entry entry : ElementMigration.entries(stored, pieces.next())) {
+            for (SlottedPage.Entry entry : StoredElements.entries(stored, pieces.next())) {
                 Finding found = field.hasIntegerKeys && !isInteger(ValueCodec.LONG.decode(entry.key())) ? LARGE_KEY
                         : field.runsCode() ? ofValue(field, parts, FieldBytes.ofElement(stored, entry.value())) : null;
                 if (found != null) {

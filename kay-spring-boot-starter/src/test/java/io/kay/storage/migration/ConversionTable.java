@@ -131,6 +131,9 @@ final class ConversionTable {
                     .collect(Collectors.joining(", "));
             records.append("@Refusal public record " + record + "(" + String.join(", ", declarations) + ") {"
                     + " public static List<" + record + "> all() { return List.of(" + values + "); } }\n");
+            if (declarations.toString().contains("@MaxLength")) { // it is an error in a record that no handler takes
+                fields.append("public void take" + record + "(" + record + " bounded) {}\n");
+            }
             for (String declaration : declarations) {
                 fields.append("@SuppressWarnings(\"kay\") private " + declaration + ";\n");
                 fill.append("%1$s = %2$s.all().getFirst().%1$s();\n"

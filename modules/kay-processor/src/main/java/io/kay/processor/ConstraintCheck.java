@@ -64,7 +64,7 @@ final class ConstraintCheck {
             refuseJavax(method, actor);
         } else if (places.hasFormOfCall(method) && mayBePlain) {
             withParameters(method).forEach(declaration -> refuseJavax(declaration, actor));
-            if (mirrors.has(method, EntranceCode.ANSWERS_LATER)) {
+            if (mirrors.has(method, Names.ANSWERS_LATER)) {
                 refuse(method, constraints.onResult(method), actor,
                         "an answer that comes later is not validated; check it before you call world.answer");
             }

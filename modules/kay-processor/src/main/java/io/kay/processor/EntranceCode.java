@@ -2,16 +2,13 @@ package io.kay.processor;
 
 import javax.lang.model.element.ExecutableElement;
 
-import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 
 /** The further handlers of a plain class's public method. Each only leads to the one that {@link PlainWriter} writes. */
 record EntranceCode(Mirrors mirrors, PlainModel actor, ExecutableElement call) {
 
-    static final ClassName ANSWERS_LATER = ClassName.get("io.kay.plain", "AnswersLater");
-
     private boolean answersLater() {
-        return mirrors.has(call, ANSWERS_LATER);
+        return mirrors.has(call, Names.ANSWERS_LATER);
     }
 
     String members() {

@@ -80,6 +80,7 @@ final class Names {
     static final AnnotationSpec VERSION = AnnotationSpec.builder(ClassName.get("io.kay.dispatch", "GeneratedVersion"))
             .addMember("value", "$L", GENERATED_VERSION)
             .build();
+    static final ClassName ANSWERS_LATER = ClassName.get("io.kay.plain", "AnswersLater");
     static final ClassName KEYED_BY = ClassName.get("io.kay.form", "KeyedBy");
     static final ClassName DISPATCHER = ClassName.get("io.kay.dispatch", "Dispatcher");
     static final ClassName KEY_DEFINITION = ClassName.get("io.kay.dispatch", "KeyDefinition");

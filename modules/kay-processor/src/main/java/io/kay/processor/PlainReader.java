@@ -236,7 +236,7 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
             return "a parameter cannot have the name of a method of Object; rename it";
         } else if (call.getParameters().stream().anyMatch(parameter -> mirrors.is(parameter.asType(), Names.WORLD))) {
             return "its callers have no World; declare a field: private World world";
-        } else if (mirrors.has(call, EntranceCode.ANSWERS_LATER) && (call.getReturnType().getKind() == TypeKind.VOID
+        } else if (mirrors.has(call, Names.ANSWERS_LATER) && (call.getReturnType().getKind() == TypeKind.VOID
                 || mirrors.is(call.getReturnType(), Names.FATE))) {
             return "a method with @AnswersLater has the type of its answer; let it return a value, such as a boolean";
         } else if (birth && (call.getReturnType().getKind() != TypeKind.VOID

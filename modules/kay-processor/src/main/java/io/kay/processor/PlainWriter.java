@@ -296,7 +296,7 @@ final class PlainWriter {
         if (calls.isBirth(method)) {
             return new Signature("@io.kay.annotation.Spawn void", record + " message, ", call, "");
         }
-        String start = (mirrors.has(method, EntranceCode.ANSWERS_LATER) ? "private " : "@io.kay.annotation.Receive ")
+        String start = (mirrors.has(method, Names.ANSWERS_LATER) ? "private " : "@io.kay.annotation.Receive ")
                 + calls.answer(method);
         if (actor.result(method).equals(Names.FATE)) { // only a handler with a handle can both answer and die
             return new Signature(start, record + " message, io.kay.Answer<io.kay.Fate> answer, ", call,

@@ -61,7 +61,7 @@ final class ValidationCode {
     /** The constraints of a getter are those of the state, so they do not keep anybody from reading. */
     private boolean checksResult(ExecutableElement method) {
         return actor.calls().contains(method) && !Constraints.isProperty(method)
-                && !actor.result(method).equals(TypeName.VOID) && !mirrors.has(method, EntranceCode.ANSWERS_LATER)
+                && !actor.result(method).equals(TypeName.VOID) && !mirrors.has(method, Names.ANSWERS_LATER)
                 && declarations(method).flatMap(constraints::onResult).anyMatch(each -> !constraints.isOfJavax(each));
     }
 

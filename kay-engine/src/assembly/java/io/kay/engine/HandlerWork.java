@@ -70,8 +70,9 @@ record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits, PlaceW
 
     @Override
     public void staysOutside(String method) {
-        warnings.warn(method, () -> method + " is no part of the transaction of the running handler, and happens in each"
-                + " run of that. Do it in world.offload or in a task");
+        warnings.warn(method,
+                () -> method + " is no part of the transaction of the running handler, and happens in each"
+                        + " run of that. Do it in world.offload or in a task");
     }
 
     @Override

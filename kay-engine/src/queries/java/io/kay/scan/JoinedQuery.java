@@ -68,7 +68,8 @@ final class JoinedQuery {
             return;
         }
         if (guard.changes() && StaleReads.allowed(scope.staleness()).isZero()) {
-            throw new IllegalStateException(QueryWarning.nameOf(queries.rows(), scope) + " reads only what is committed,"
+            throw new IllegalStateException(QueryWarning.nameOf(queries.rows(), scope)
+                    + " reads only what is committed,"
                     + " and would miss what its own transaction has changed, spawned or sent to " + type.name() + ". "
                     + (whyNotLocked == null ? "Query before that change, or by key, id or unique value"
                             : "It cannot lock, because " + whyNotLocked)

@@ -41,7 +41,8 @@ record RowMapper(List<String> fields, Collection<String> shown, Reader reader) {
             return new RowMapper(List.of(), List.of(),
                     (_, rows) -> CompletableFuture.completedFuture(rows.stream().map(Row::id).toList()));
         } else if (type == Row.class) {
-            return new RowMapper(schema.stored(), schema.stored(), (_, rows) -> CompletableFuture.completedFuture(rows));
+            return new RowMapper(schema.stored(), schema.stored(),
+                    (_, rows) -> CompletableFuture.completedFuture(rows));
         } else if (type.isRecord() || (!type.isInterface() && Projection.canMake(type))) {
             Projection<?> projection = Projection.of(schema, type);
             return new RowMapper(projection.fields(), projection.shown(), projection::readAll);

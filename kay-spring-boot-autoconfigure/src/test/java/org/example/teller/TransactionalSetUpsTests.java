@@ -117,7 +117,8 @@ class TransactionalSetUpsTests {
 
     @Test
     void besideAnotherManagerAPlainAnnotationKeepsNoRequests() {
-        runner.withBean(PlatformTransactionManager.class, () -> new JdbcTransactionManager(new SimpleDriverDataSource()))
+        runner.withBean(PlatformTransactionManager.class,
+                () -> new JdbcTransactionManager(new SimpleDriverDataSource()))
                 .withUserConfiguration(Managed.class)
                 .run(context -> assertThat(context).getFailure()
                         .hasMessageContainingAll("Managed.pay would have no effect", "@Transactional(\"kay\")"));

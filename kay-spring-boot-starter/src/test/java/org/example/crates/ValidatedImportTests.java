@@ -35,7 +35,9 @@ class ValidatedImportTests {
     }
 
     private static ImportResult load(ActorSystem system, String rows) {
-        return Imports.of(system).into(Crate.class).from(new ByteArrayInputStream(rows.getBytes(StandardCharsets.UTF_8)));
+        return Imports.of(system)
+                .into(Crate.class)
+                .from(new ByteArrayInputStream(rows.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

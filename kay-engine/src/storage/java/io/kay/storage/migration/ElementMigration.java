@@ -198,7 +198,8 @@ final class ElementMigration {
         if (content.length == 0 || unchanged) {
             return content;
         }
-        return StoredElements.content(now, StoredElements.entries(before, content).stream().map(this::convertEntry).toList());
+        return StoredElements.content(now,
+                StoredElements.entries(before, content).stream().map(this::convertEntry).toList());
     }
 
     private SlottedPage.Entry convertEntry(SlottedPage.Entry stored) {

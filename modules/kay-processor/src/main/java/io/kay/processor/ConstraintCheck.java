@@ -71,7 +71,8 @@ final class ConstraintCheck {
         } else if (places.takesRecord(method) || mirrors.has(method, MigrationCode.MIGRATION)) {
             // BeanAnnotationCheck refuses @Valid on the parameter of a record's handler.
             withParameters(method).forEach(declaration -> refuse(declaration,
-                    constraints.on(declaration).filter(each -> declaration.equals(method) || !Constraints.isValid(each)),
+                    constraints.on(declaration)
+                            .filter(each -> declaration.equals(method) || !Constraints.isValid(each)),
                     actor, OF_RECORD));
         } else if (Constraints.isProperty(method)
                 || (method.getModifiers().contains(Modifier.ABSTRACT) && (isTraits || !mayBePlain))) {
@@ -132,11 +133,13 @@ final class ConstraintCheck {
     /** The error stands at the handler, so that one waiver covers a record that another module validates. */
     private void refuseMessage(TypeElement record, ExecutableElement handler, TypeElement actor) {
         Stream.<Element>concat(withFields(record), ElementFilter.methodsIn(record.getEnclosedElements()).stream())
-                .filter(declaration -> !findings.waives(declaration) && !(declaration instanceof ExecutableElement method
-                        && (!Constraints.isProperty(method) || HiddenMarks.isAccessor(method))))
-                .flatMap(declaration -> constraints.on(declaration).map(each -> text(declaration, each,
-                        "nothing validates this message; write @Valid on the controller's parameter that takes it, or"
-                                + " throw a RefusedException in the handler")))
+                .filter(declaration -> !findings.waives(declaration)
+                        && !(declaration instanceof ExecutableElement method
+                                && (!Constraints.isProperty(method) || HiddenMarks.isAccessor(method))))
+                .flatMap(declaration -> constraints.on(declaration)
+                        .map(each -> text(declaration, each,
+                                "nothing validates this message; write @Valid on the controller's parameter that takes it, or"
+                                        + " throw a RefusedException in the handler")))
                 .findFirst()
                 .ifPresent(text -> findings.refuse(handler, actor, text));
     }

@@ -118,8 +118,9 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
                     .stream()
                     .filter(this::isInInstance)
                     .findFirst()
-                    .ifPresent(use -> findings.refuse(use, field, Members.path(field) + ": all workers share this random"
-                            + " generator and nothing stores it, so its numbers repeat; " + OWN_GENERATOR));
+                    .ifPresent(
+                            use -> findings.refuse(use, field, Members.path(field) + ": all workers share this random"
+                                    + " generator and nothing stores it, so its numbers repeat; " + OWN_GENERATOR));
         }
     }
 
@@ -212,7 +213,8 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
                             && SourceIndex.around(value, Tree.Kind.METHOD).map(TreePath::getLeaf).equals(method));
         }
         return source.values(variable).size() <= 1 && (loops(passed).anyMatch(loop -> SourceIndex.inside(loop)
-                .noneMatch(part -> !(part.getLeaf() instanceof ExpressionTree) && variable.equals(source.element(part))))
+                .noneMatch(
+                        part -> !(part.getLeaf() instanceof ExpressionTree) && variable.equals(source.element(part))))
                 || source.uses(variable)
                         .stream()
                         .anyMatch(use -> use.getParentPath().getLeaf() instanceof AssignmentTree

@@ -167,8 +167,11 @@ record EntityRules(MappedMember at, AnnotationMirror annotation) {
     }
 
     private int number(String attribute, int otherwise) {
-        return texts(attribute).stream().filter(text -> text.matches("\\d{1,9}")).mapToInt(Integer::parseInt)
-                .findFirst().orElse(otherwise);
+        return texts(attribute).stream()
+                .filter(text -> text.matches("\\d{1,9}"))
+                .mapToInt(Integer::parseInt)
+                .findFirst()
+                .orElse(otherwise);
     }
 
     private List<String> texts(String attribute) {

@@ -132,6 +132,7 @@ final class Findings {
     }
 
     private boolean hasSource(Element declaration) {
-        return Waivers.withEnclosing(declaration).anyMatch(each -> each instanceof TypeElement type && sources.contains(type));
+        return Waivers.withEnclosing(declaration)
+                .anyMatch(each -> each instanceof TypeElement type && sources.contains(type));
     }
 }

@@ -183,13 +183,16 @@ final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable 
             case IdentifierTree name when element(name) instanceof VariableElement variable
                     && variable.getKind() == ElementKind.LOCAL_VARIABLE
                     && trees.getTree(variable) instanceof VariableTree declared
-                    && !isInside(name, declared) -> declared.getInitializer();
+                    && !isInside(name, declared) ->
+                declared.getInitializer();
             case NewClassTree copy when calls(copy, WRAPPER) && copy.getArguments().size() == 1
-                    && !isNumber(copy.getArguments().getFirst()) -> copy.getArguments().getFirst();
+                    && !isNumber(copy.getArguments().getFirst()) ->
+                copy.getArguments().getFirst();
             case MethodInvocationTree call when calls(call, WRAPPER) && !call.getArguments().isEmpty() ->
                 call.getArguments().getFirst();
             case MethodInvocationTree call when calls(call, TIDIER)
-                    && call.getMethodSelect() instanceof MemberSelectTree member -> member.getExpression();
+                    && call.getMethodSelect() instanceof MemberSelectTree member ->
+                member.getExpression();
             default -> null;
         };
     }

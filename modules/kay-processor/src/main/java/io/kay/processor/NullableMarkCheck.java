@@ -38,7 +38,8 @@ record NullableMarkCheck(Mirrors mirrors, ActorParts parts, Findings findings) {
 
     private void warn(VariableElement variable, TypeElement actor, String reason) {
         if (Nullness.isOn(variable) || Nullness.isOn(variable.asType())) {
-            findings.advise(variable, actor, ActorParts.path(variable) + ": @Nullable has no effect, because " + reason);
+            findings.advise(variable, actor,
+                    ActorParts.path(variable) + ": @Nullable has no effect, because " + reason);
         }
     }
 }

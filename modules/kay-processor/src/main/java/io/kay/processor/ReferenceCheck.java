@@ -100,9 +100,12 @@ record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Fin
 
     /** A test may make a reference only to stub or verify that call, or to see that it throws. */
     private boolean isForTest(TreePath reference) {
-        return SourceIndex.receiver(reference).filter(mock -> source.callee(mock).startsWith("org.mockito.")).isPresent()
+        return SourceIndex.receiver(reference)
+                .filter(mock -> source.callee(mock).startsWith("org.mockito."))
+                .isPresent()
                 || SourceIndex.around(reference, Tree.Kind.LAMBDA_EXPRESSION)
-                        .filter(lambda -> source.callee(lambda.getParentPath()).matches("org\\.(assertj|junit|testng)\\..*"))
+                        .filter(lambda -> source.callee(lambda.getParentPath())
+                                .matches("org\\.(assertj|junit|testng)\\..*"))
                         .isPresent();
     }
 

@@ -103,8 +103,10 @@ final class SharedObjectCheck {
         Set<Element> classes = new HashSet<>();
         shared.forEach(type -> classes.addAll(values.in(type)));
         if (Stream.of(store.field, other).anyMatch(field -> !field.getModifiers().contains(Modifier.PRIVATE))
-                || shared.stream().anyMatch(type -> values.in(type).isEmpty()
-                        || type.getKind() == TypeKind.ARRAY || (types.isCollection(type) && types.isMutable(type)))) {
+                || shared.stream()
+                        .anyMatch(type -> values.in(type).isEmpty()
+                                || type.getKind() == TypeKind.ARRAY
+                                || (types.isCollection(type) && types.isMutable(type)))) {
             return true;
         }
         return methods.values()

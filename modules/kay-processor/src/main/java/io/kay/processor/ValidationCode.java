@@ -72,17 +72,19 @@ final class ValidationCode {
                 .flatMap(this::declarations)
                 .flatMap(method -> Stream.<Element>concat(Stream.of(method), method.getParameters().stream()))
                 .filter(constraints::areOn)).distinct().toList();
-        return constrained.isEmpty() ? "" : """
-                @java.lang.Override default java.util.List<java.lang.String> constraints() {
-                    return java.util.List.of(%s);
-                }
-                @java.lang.Override default boolean validatesAfterCalls() { return %s; }
-                """.formatted(join(constrained, ", ", each -> '"' + describe(each) + '"'),
-                checksState() || actor.calls().stream().anyMatch(this::checksResult));
+        return constrained.isEmpty() ? ""
+                : """
+                        @java.lang.Override default java.util.List<java.lang.String> constraints() {
+                            return java.util.List.of(%s);
+                        }
+                        @java.lang.Override default boolean validatesAfterCalls() { return %s; }
+                        """.formatted(join(constrained, ", ", each -> '"' + describe(each) + '"'),
+                        checksState() || actor.calls().stream().anyMatch(this::checksResult));
     }
 
     private String describe(Element constrained) {
-        return "@" + constraints.on(constrained).findFirst().orElseThrow().getAnnotationType().asElement().getSimpleName()
+        return "@"
+                + constraints.on(constrained).findFirst().orElseThrow().getAnnotationType().asElement().getSimpleName()
                 + " of " + Places.path(constrained);
     }
 
@@ -99,42 +101,43 @@ final class ValidationCode {
 
     /** The validator gets an object of its own, with all fields as they are stored. */
     String members(List<FieldCode> fields, String ownId) {
-        return !checksState() ? "" : """
+        return !checksState() ? ""
+                : """
 
-                private long changed$;
-                /** The instance whose first use has just made it, and which nobody has validated yet. */
-                private long newborn$;
+                        private long changed$;
+                        /** The instance whose first use has just made it, and which nobody has validated yet. */
+                        private long newborn$;
 
-                private long self$() { return #id().bits(); }
+                        private long self$() { return #id().bits(); }
 
-                final #class changing$() {
-                    changed$ = -1;
-                    return this;
-                }
-
-                private void noteChanges$(Instance$ it, io.kay.plain.FieldUse use) {
-                #notes}
-
-                private void validate$(io.kay.World world, boolean keepsNewborn) {
-                    if (newborn$ == self$() && (keepsNewborn || changed$ != 0)) changed$ = -1;
-                    if (changed$ != 0) {
-                        java.util.Set<java.lang.String> unchanged = new java.util.HashSet<>();
-                #unchanged        Instance$ it = template$.copy$();
-                        try {
-                            loadAll$(it, world, io.kay.plain.FieldUse.ONLY_READS);
-                            io.kay.plain.CallChecks.requireValidState(world, #actor.class, it, unchanged);
-                        } finally {
-                            scope$.end();
-                            it.row$ = null;
+                        final #class changing$() {
+                            changed$ = -1;
+                            return this;
                         }
-                    }
-                    newborn$ = 0;
-                }
-                """.replace("#id", ownId)
-                .replace("#class", Names.plain(actor.name()).simpleName())
-                .replace("#actor", actor.name().toString())
-                .replace("#notes", join(fields, "", FieldCode::noteIfChanged).indent(4))
-                .replace("#unchanged", join(actor.fields(), "", ValidationCode::noteIfUnchanged).indent(8));
+
+                        private void noteChanges$(Instance$ it, io.kay.plain.FieldUse use) {
+                        #notes}
+
+                        private void validate$(io.kay.World world, boolean keepsNewborn) {
+                            if (newborn$ == self$() && (keepsNewborn || changed$ != 0)) changed$ = -1;
+                            if (changed$ != 0) {
+                                java.util.Set<java.lang.String> unchanged = new java.util.HashSet<>();
+                        #unchanged        Instance$ it = template$.copy$();
+                                try {
+                                    loadAll$(it, world, io.kay.plain.FieldUse.ONLY_READS);
+                                    io.kay.plain.CallChecks.requireValidState(world, #actor.class, it, unchanged);
+                                } finally {
+                                    scope$.end();
+                                    it.row$ = null;
+                                }
+                            }
+                            newborn$ = 0;
+                        }
+                        """.replace("#id", ownId)
+                        .replace("#class", Names.plain(actor.name()).simpleName())
+                        .replace("#actor", actor.name().toString())
+                        .replace("#notes", join(fields, "", FieldCode::noteIfChanged).indent(4))
+                        .replace("#unchanged", join(actor.fields(), "", ValidationCode::noteIfUnchanged).indent(8));
     }
 
     /** JPA does not load a collection only to validate it either. An empty one costs nothing. */

@@ -42,7 +42,8 @@ record ValueChanges(SourceIndex source) {
         Tree last = uses.getLast().getLeaf();
         return uses.stream()
                 .flatMap(use -> change(use).stream())
-                .filter(change -> contains(change, last) && isResultUnused(change) && !isReadInNextRound(variable, change))
+                .filter(change -> contains(change, last) && isResultUnused(change)
+                        && !isReadInNextRound(variable, change))
                 .findFirst();
     }
 
@@ -62,7 +63,8 @@ record ValueChanges(SourceIndex source) {
         return Stream.iterate(change, Objects::nonNull, TreePath::getParentPath)
                 .filter(loop -> loop.getLeaf().getKind().name().matches(".*_LOOP|LAMBDA_EXPRESSION"))
                 .filter(loop -> SourceIndex.inside(loop)
-                        .noneMatch(part -> part.getLeaf() instanceof VariableTree && variable.equals(source.element(part))))
+                        .noneMatch(part -> part.getLeaf() instanceof VariableTree
+                                && variable.equals(source.element(part))))
                 .anyMatch(loop -> source.uses(variable)
                         .stream()
                         .anyMatch(use -> contains(loop, use.getLeaf()) && !contains(change, use.getLeaf())

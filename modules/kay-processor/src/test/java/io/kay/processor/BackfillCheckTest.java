@@ -42,14 +42,15 @@ class BackfillCheckTest extends RefusalTest {
         Compiler.Outcome spring = new Compiler(temp)
                 .compile(CommentedFindings.annotations("", "org.springframework.transaction.annotation.Transactional"));
 
-        CommentedFindings.assertAsCommented(new Compiler(temp).seeing(spring), """
-                import io.kay.upgrade.Backfill;
-                class Line { @SuppressWarnings("kay") @Backfill("one") int count; } // ERROR Line.count … does not fit
-                @org.springframework.transaction.annotation.Transactional class Payments {
-                    public void pay(@Backfill("no") boolean tips) {}                // ERROR Payments.pay(tips) … true or
-                    public void refund(@Backfill("false") boolean tips) {}
-                }
-                """);
+        CommentedFindings.assertAsCommented(new Compiler(temp).seeing(spring),
+                """
+                        import io.kay.upgrade.Backfill;
+                        class Line { @SuppressWarnings("kay") @Backfill("one") int count; } // ERROR Line.count … does not fit
+                        @org.springframework.transaction.annotation.Transactional class Payments {
+                            public void pay(@Backfill("no") boolean tips) {}                // ERROR Payments.pay(tips) … true or
+                            public void refund(@Backfill("false") boolean tips) {}
+                        }
+                        """);
     }
 
     @Test

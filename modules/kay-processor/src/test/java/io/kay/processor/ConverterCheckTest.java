@@ -23,7 +23,8 @@ class ConverterCheckTest {
         assertAsCommented(new Compiler(temp), converter("OfText", "String") + converter("OfLong", "long")
                 + converter("OfChars", "char[]") + converter("OfPin", "Pin") + converter("Again", "Pin")
                 + converter("OfNames", "List<String>") + converter("OfCode", "Code")
-                + converter("OfAll", "java.io.Serializable") + """
+                + converter("OfAll", "java.io.Serializable")
+                + """
                         class Pin { String digits; }
                         class LongPin extends Pin {}
                         class OfJpa {}

@@ -31,7 +31,8 @@ class EntityAnnotationCheckTest {
                 #OneToMany #ManyToOne #Enumerated #UniqueConstraint #Index #MappedSuperclass javax.persistence.Version
                 org.hibernate.annotations.NaturalId org.hibernate.annotations.SoftDelete
                 org.hibernate.annotations.TenantId org.springframework.data.annotation.CreatedDate
-                other.Nullable other.NotNull other.Digits other.Valid""".replace("#", "jakarta.persistence.").split("\\s", -1));
+                other.Nullable other.NotNull other.Digits other.Valid""".replace("#", "jakarta.persistence.")
+                .split("\\s", -1));
         files.putAll(annotations("String name() default \"\"; UniqueConstraint[] uniqueConstraints() default {};"
                 + " Index[] indexes() default {};", "jakarta.persistence.Table"));
         Compiler.Outcome outcome = new Compiler(temp).withoutProcessor().compile(files);
@@ -89,36 +90,37 @@ class EntityAnnotationCheckTest {
 
     @Test
     void aRuleThatHoldsOrHasTheWaiverBuildsInSilence() {
-        Compiler.Outcome outcome = compile("""
-                @Table(name = "carts", uniqueConstraints = @UniqueConstraint(columnNames = {"shop_id", "till"}))
-                @UniqueTogether(fields = {"shop", "till"}) @ConvertedBy(Cart.OfCard.class)
-                @Entity @ActorType class Cart {
-                    record Card(String number) {}
-                    interface OfCard {
-                        static String toStored(Card card) { return card.number(); }
-                        static Card fromStored(String text) { return new Card(text); }
-                    }
-                    static class Line { @Column(nullable = false) int count; @Transient transient int cached; }
-                    static class Note { @Column(nullable = false) @other.NotNull String text; }
-                    @other.Valid @other.Nullable private Note note;
-                    @Entity @SoftDelete static class Product { @Id @GeneratedValue long number; }
-                    @Id @GeneratedValue @Key @GeneratedKey @Column(unique = true, updatable = false) private long number;
-                    @Column(unique = true, nullable = false, length = 40) @Unique @MaxLength(40) private String mail = "";
-                    @Column(nullable = false) @other.Nullable @other.NotNull private String city;
-                    @Column(name = "born", updatable = false) private int year;
-                    @Column(scale = 2) @other.Digits private BigDecimal sum = BigDecimal.ONE;
-                    @Column(length = 9) @Enumerated private DayOfWeek day = DayOfWeek.MONDAY;
-                    @Convert private Card card = new Card("");
-                    @OneToMany(cascade = "ALL") @OrderColumn private List<Line> lines;
-                    @ManyToOne private long shop;
-                    private int till;
-                    @Transient private World world;
-                    @SuppressWarnings("kay") @javax.persistence.Version private long version;
-                    @SuppressWarnings("kay") @other.Nullable private Product bought;
-                    @PrePersist @Spawn public void open() { year = 2030; }
-                    @Transient int twice() { return 2 * year; }
-                }
-                """);
+        Compiler.Outcome outcome =
+                compile("""
+                        @Table(name = "carts", uniqueConstraints = @UniqueConstraint(columnNames = {"shop_id", "till"}))
+                        @UniqueTogether(fields = {"shop", "till"}) @ConvertedBy(Cart.OfCard.class)
+                        @Entity @ActorType class Cart {
+                            record Card(String number) {}
+                            interface OfCard {
+                                static String toStored(Card card) { return card.number(); }
+                                static Card fromStored(String text) { return new Card(text); }
+                            }
+                            static class Line { @Column(nullable = false) int count; @Transient transient int cached; }
+                            static class Note { @Column(nullable = false) @other.NotNull String text; }
+                            @other.Valid @other.Nullable private Note note;
+                            @Entity @SoftDelete static class Product { @Id @GeneratedValue long number; }
+                            @Id @GeneratedValue @Key @GeneratedKey @Column(unique = true, updatable = false) private long number;
+                            @Column(unique = true, nullable = false, length = 40) @Unique @MaxLength(40) private String mail = "";
+                            @Column(nullable = false) @other.Nullable @other.NotNull private String city;
+                            @Column(name = "born", updatable = false) private int year;
+                            @Column(scale = 2) @other.Digits private BigDecimal sum = BigDecimal.ONE;
+                            @Column(length = 9) @Enumerated private DayOfWeek day = DayOfWeek.MONDAY;
+                            @Convert private Card card = new Card("");
+                            @OneToMany(cascade = "ALL") @OrderColumn private List<Line> lines;
+                            @ManyToOne private long shop;
+                            private int till;
+                            @Transient private World world;
+                            @SuppressWarnings("kay") @javax.persistence.Version private long version;
+                            @SuppressWarnings("kay") @other.Nullable private Product bought;
+                            @PrePersist @Spawn public void open() { year = 2030; }
+                            @Transient int twice() { return 2 * year; }
+                        }
+                        """);
 
         assertThat(outcome.hasGenerated("p.Cart__ActorType")).isTrue();
     }

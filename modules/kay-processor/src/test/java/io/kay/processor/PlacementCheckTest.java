@@ -16,16 +16,17 @@ class PlacementCheckTest {
 
     @Test
     void anAnnotationThatNothingReadsHasNoWaiver() {
-        assertAsCommented(new Compiler(temp), """
-                @ActorType class Cart {
-                    static class Login { @SuppressWarnings("kay") @Unique String name; } // ERROR Cart.Login.name: @Unique
-                    record Receipt(@MaxLength(3) String text) {}                         // ERROR Cart.Receipt.text
-                    private List<Login> logins;
-                    public Receipt pay() { return new Receipt(""); }
-                }
-                class Base { @Unique private int number; }                               // ERROR declare it abstract
-                abstract class Other { @Unique private int number; }
-                """);
+        assertAsCommented(new Compiler(temp),
+                """
+                        @ActorType class Cart {
+                            static class Login { @SuppressWarnings("kay") @Unique String name; } // ERROR Cart.Login.name: @Unique
+                            record Receipt(@MaxLength(3) String text) {}                         // ERROR Cart.Receipt.text
+                            private List<Login> logins;
+                            public Receipt pay() { return new Receipt(""); }
+                        }
+                        class Base { @Unique private int number; }                               // ERROR declare it abstract
+                        abstract class Other { @Unique private int number; }
+                        """);
     }
 
     @Test

@@ -71,32 +71,33 @@ class RepeatedEffectCheckTest {
 
     @Test
     void settingsLoggersClocksValuesAndWaivedBeansAreFreeButAWaivedClassIsNot() {
-        assertFindings(List.of(PARTS, """
-                record Fees(long fixed, List<String> exempt, java.time.Duration grace) { long twice() { return 2; } }
-                record Payments(Gateway gateway) {}
-                record Mailer(String host) { void send() {} }
-                @interface ConfigurationProperties {}
-                @ConfigurationProperties class Limits { long most() { return 1; } }
-                @SuppressWarnings("kay") @ActorType class Order {
-                    private final Fees fees; private final Limits limits; private final System.Logger log;
-                    private final java.time.Clock clock; private final String name; private final Set<String> regions;
-                    private final Actors<Product> products; private final Payments payments; private final Mailer mailer;
-                    @SuppressWarnings("kay") private final Gateway prices;
-                    private World world; @Key private long key; private long paid;
-                    Order(Fees f, Limits l, System.Logger g, java.time.Clock c, String n, Set<String> r,
-                            Actors<Product> a, Payments p, Gateway q, Mailer m) {
-                        fees = f; limits = l; log = g; clock = c; name = n; regions = r; products = a; payments = p;
-                        prices = q; mailer = m;
-                    }
-                    public void free() {
-                        world.of(Product.class, 1L).sell();
-                        paid = fees.twice() + limits.most() + clock.millis() + regions.size() + prices.charge(1);
-                        log.log(System.Logger.Level.INFO, name);
-                        products.send(2L, Product::sell);
-                        payments.gateway().charge(1); // uses the Payments payments
-                        mailer.send(); // uses the Mailer mailer
-                    }
-                }"""));
+        assertFindings(List.of(PARTS,
+                """
+                        record Fees(long fixed, List<String> exempt, java.time.Duration grace) { long twice() { return 2; } }
+                        record Payments(Gateway gateway) {}
+                        record Mailer(String host) { void send() {} }
+                        @interface ConfigurationProperties {}
+                        @ConfigurationProperties class Limits { long most() { return 1; } }
+                        @SuppressWarnings("kay") @ActorType class Order {
+                            private final Fees fees; private final Limits limits; private final System.Logger log;
+                            private final java.time.Clock clock; private final String name; private final Set<String> regions;
+                            private final Actors<Product> products; private final Payments payments; private final Mailer mailer;
+                            @SuppressWarnings("kay") private final Gateway prices;
+                            private World world; @Key private long key; private long paid;
+                            Order(Fees f, Limits l, System.Logger g, java.time.Clock c, String n, Set<String> r,
+                                    Actors<Product> a, Payments p, Gateway q, Mailer m) {
+                                fees = f; limits = l; log = g; clock = c; name = n; regions = r; products = a; payments = p;
+                                prices = q; mailer = m;
+                            }
+                            public void free() {
+                                world.of(Product.class, 1L).sell();
+                                paid = fees.twice() + limits.most() + clock.millis() + regions.size() + prices.charge(1);
+                                log.log(System.Logger.Level.INFO, name);
+                                products.send(2L, Product::sell);
+                                payments.gateway().charge(1); // uses the Payments payments
+                                mailer.send(); // uses the Mailer mailer
+                            }
+                        }"""));
     }
 
     @ParameterizedTest
@@ -126,7 +127,8 @@ class RepeatedEffectCheckTest {
                             public void byLambda() { gateway.charge(3); } // Till.run calls Card.byLambda
                             public void byDefault() { gateway.charge(5); } // Till.plain calls Card.byDefault
                             public void outside() { gateway.charge(4); }
-                        }""", """
+                        }""",
+                """
                         class Till {
                             Actors<Card> cards; Gateway gateway;
                             @Transactional("kay") void pay() { cards.of(1L).byMethod(); cards.send(1L, Card::outside); }

@@ -171,7 +171,8 @@ class ValidationTests {
         assertThatThrownBy(new ActorSystemBuilder().actorType(Till.class)
                 .snapshots(SnapshotSettings.in(folder))
                 .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 20))
-                .failurePolicy(FailurePolicy.PANIC)::start).hasMessageContainingAll("add(amount)", "kay.commits.enabled");
+                .failurePolicy(FailurePolicy.PANIC)::start)
+                .hasMessageContainingAll("add(amount)", "kay.commits.enabled");
     }
 
     @Test

@@ -178,7 +178,8 @@ class BoundsInCallsTest {
             assertThatThrownBy(() -> forum.vote(List.of("a", "b", "c"), Set.of(), Map.of()))
                     .isInstanceOf(LimitExceededException.class)
                     .hasMessage("list has 3 elements; at most 2 are allowed");
-            assertThatThrownBy(() -> forum.vote(List.of(), Set.of(1, 2, 3), Map.of())).hasMessageStartingWith("set has");
+            assertThatThrownBy(() -> forum.vote(List.of(), Set.of(1, 2, 3), Map.of()))
+                    .hasMessageStartingWith("set has");
             assertThatThrownBy(() -> forum.vote(List.of(), Set.of(), Map.of(1, 1, 2, 2, 3, 3)))
                     .hasMessageStartingWith("map has");
             assertThatThrownBy(() -> forum.vote(List.of(), Set.of(), Map.of(), 1, 2, 3))

@@ -17,81 +17,83 @@ class CopiedRandomTest {
 
     @Test
     void aSeedOrAGeneratorThatAllInstancesHave() throws IOException {
-        MarkedLines.assertFindings(directory, """
-                import io.kay.sim.SeededRandom;
-                @ActorType public class Walker {
-                    public record Settings(long seed) {}
-                    public record Genes(SeededRandom random) {}
-                    private static final long SEED = 42;
-                    private static final SeededRandom ROOT = new SeededRandom(1), FOR_SETUP = new SeededRandom(1);
-                    private static final Random SAFE = new Random(1);
-                    private final SeededRandom own = new SeededRandom(1);     // Walker.own: instances share this
-                    private final SeededRandom bean;
-                    private final Settings settings;
-                    Walker(SeededRandom bean, Settings settings) { this.bean = bean; this.settings = settings; }
-                    private World world;
-                    @Key private long number;
-                    private SeededRandom a = new SeededRandom(42);    // Walker.a … the same random numbers … `random.split()`
-                    private SeededRandom b, c, d, e, lazy, given, keyed, seeded, helped, drawn;
-                    private @Nullable Genes genes;
-                    @SuppressWarnings("kay") private SeededRandom single = new SeededRandom(42);
-                    @Spawn public void born(SeededRandom random, long seed) {
-                        b = new SeededRandom(SEED + 1);                       // Walker.b: each instance gets this seed
-                        c = new SeededRandom(settings.seed());                // Walker.c
-                        d = new SeededRandom(42).split();                     // Walker.d
-                        genes = new Genes(new SeededRandom(42));              // Walker.genes
-                        seedE(42);
-                        given = random;
-                        keyed = new SeededRandom(SEED + number);
-                        seeded = new SeededRandom(seed);
-                        seedHelped(seed);
-                        drawn = new SeededRandom(world.newUuid().getLeastSignificantBits());
-                    }
-                    private void seedE(long seed) { e = new SeededRandom(seed); } // Walker.e
-                    private void seedHelped(long seed) { helped = new SeededRandom(seed); }
-                    public void lazy() { if (lazy == null) lazy = given.split(); } // Walker.lazy is tested for null
-                    public int fromStatic() { return ROOT.nextInt(); }        // Walker.ROOT: all workers share
-                    public int fromBean() { return bean.nextInt(); }          // Walker.bean: all workers share
-                    public int fine() { return SAFE.nextInt(); }
-                    public static SeededRandom next() { return FOR_SETUP.split(); }
-                }
-                """);
+        MarkedLines.assertFindings(directory,
+                """
+                        import io.kay.sim.SeededRandom;
+                        @ActorType public class Walker {
+                            public record Settings(long seed) {}
+                            public record Genes(SeededRandom random) {}
+                            private static final long SEED = 42;
+                            private static final SeededRandom ROOT = new SeededRandom(1), FOR_SETUP = new SeededRandom(1);
+                            private static final Random SAFE = new Random(1);
+                            private final SeededRandom own = new SeededRandom(1);     // Walker.own: instances share this
+                            private final SeededRandom bean;
+                            private final Settings settings;
+                            Walker(SeededRandom bean, Settings settings) { this.bean = bean; this.settings = settings; }
+                            private World world;
+                            @Key private long number;
+                            private SeededRandom a = new SeededRandom(42);    // Walker.a … the same random numbers … `random.split()`
+                            private SeededRandom b, c, d, e, lazy, given, keyed, seeded, helped, drawn;
+                            private @Nullable Genes genes;
+                            @SuppressWarnings("kay") private SeededRandom single = new SeededRandom(42);
+                            @Spawn public void born(SeededRandom random, long seed) {
+                                b = new SeededRandom(SEED + 1);                       // Walker.b: each instance gets this seed
+                                c = new SeededRandom(settings.seed());                // Walker.c
+                                d = new SeededRandom(42).split();                     // Walker.d
+                                genes = new Genes(new SeededRandom(42));              // Walker.genes
+                                seedE(42);
+                                given = random;
+                                keyed = new SeededRandom(SEED + number);
+                                seeded = new SeededRandom(seed);
+                                seedHelped(seed);
+                                drawn = new SeededRandom(world.newUuid().getLeastSignificantBits());
+                            }
+                            private void seedE(long seed) { e = new SeededRandom(seed); } // Walker.e
+                            private void seedHelped(long seed) { helped = new SeededRandom(seed); }
+                            public void lazy() { if (lazy == null) lazy = given.split(); } // Walker.lazy is tested for null
+                            public int fromStatic() { return ROOT.nextInt(); }        // Walker.ROOT: all workers share
+                            public int fromBean() { return bean.nextInt(); }          // Walker.bean: all workers share
+                            public int fine() { return SAFE.nextInt(); }
+                            public static SeededRandom next() { return FOR_SETUP.split(); }
+                        }
+                        """);
     }
 
     @Test
     void aGeneratorThatACallCopies() throws IOException {
-        MarkedLines.assertFindings(directory, """
-                import io.kay.sim.SeededRandom;
-                @ActorType public class Walker {
-                    public record Genes(SeededRandom random) {}
-                    private World world;
-                    private SeededRandom random;
-                    @Spawn public void born(SeededRandom random) { this.random = random; }
-                    public void walk(SeededRandom dice) { random = dice; }
-                    public void jump(SeededRandom dice) { random = dice; }
-                    public void mutate(Genes genes) { random = genes.random(); }
-                    public void clones() { world.create(Walker.class, it -> it.born(random)); } // `random.split()`
-                    public void breeds() { world.create(Walker.class, it -> it.born(random.split())); }
-                    public void handsOver() { world.create(Walker.class, it -> it.born(random)); random = random.split(); }
-                }
-                class Model {
-                    Actors<Walker> all;
-                    void a(SeededRandom a) { all.step(it -> it.walk(a.split())).join(); } // Walker.walk: each instance gets a copy
-                    void b(SeededRandom b) { all.send(all.all(), it -> it.jump(b)); }    // Walker.jump: each instance
-                    void c(SeededRandom c) { all.step(it -> it.mutate(new Walker.Genes(c))).join(); } // Walker.mutate: each instance
-                    void d(SeededRandom d) { for (int i = 0; i < 9; i++) all.create(it -> it.born(d)); } // `d.split()`
-                    void e(SeededRandom e) { IntStream.range(0, 9).forEach(i -> all.spawn(all.birth(it -> it.born(e)))); } // `e.split()`
-                    void f(SeededRandom f, Id<Walker> id) { all.of(id).walk(f); all.of(id).walk(f); }    // `f.split()`
-                    int g(SeededRandom g, Id<Walker> id) { all.of(id).walk(g); return g.nextInt(); }     // `g.split()`
-                    void h() { for (int i = 0; i < 9; i++) all.create(it -> it.born(new SeededRandom(42))); } // before the loop
+        MarkedLines.assertFindings(directory,
+                """
+                        import io.kay.sim.SeededRandom;
+                        @ActorType public class Walker {
+                            public record Genes(SeededRandom random) {}
+                            private World world;
+                            private SeededRandom random;
+                            @Spawn public void born(SeededRandom random) { this.random = random; }
+                            public void walk(SeededRandom dice) { random = dice; }
+                            public void jump(SeededRandom dice) { random = dice; }
+                            public void mutate(Genes genes) { random = genes.random(); }
+                            public void clones() { world.create(Walker.class, it -> it.born(random)); } // `random.split()`
+                            public void breeds() { world.create(Walker.class, it -> it.born(random.split())); }
+                            public void handsOver() { world.create(Walker.class, it -> it.born(random)); random = random.split(); }
+                        }
+                        class Model {
+                            Actors<Walker> all;
+                            void a(SeededRandom a) { all.step(it -> it.walk(a.split())).join(); } // Walker.walk: each instance gets a copy
+                            void b(SeededRandom b) { all.send(all.all(), it -> it.jump(b)); }    // Walker.jump: each instance
+                            void c(SeededRandom c) { all.step(it -> it.mutate(new Walker.Genes(c))).join(); } // Walker.mutate: each instance
+                            void d(SeededRandom d) { for (int i = 0; i < 9; i++) all.create(it -> it.born(d)); } // `d.split()`
+                            void e(SeededRandom e) { IntStream.range(0, 9).forEach(i -> all.spawn(all.birth(it -> it.born(e)))); } // `e.split()`
+                            void f(SeededRandom f, Id<Walker> id) { all.of(id).walk(f); all.of(id).walk(f); }    // `f.split()`
+                            int g(SeededRandom g, Id<Walker> id) { all.of(id).walk(g); return g.nextInt(); }     // `g.split()`
+                            void h() { for (int i = 0; i < 9; i++) all.create(it -> it.born(new SeededRandom(42))); } // before the loop
 
-                    void split(SeededRandom random) { for (int i = 0; i < 9; i++) all.create(it -> it.born(random.split())); }
-                    void own(SeededRandom random) { while (true) { var own = random.split(); all.create(it -> it.born(own)); } }
-                    void counted() { for (int i = 0; i < 9; i++) { long seed = i; all.create(it -> it.born(new SeededRandom(seed))); } }
-                    void once() { var random = new SeededRandom(42); all.create(it -> it.born(random)); }
-                    void ordinary(SeededRandom random) { for (int i = 0; i < 9; i++) new Walker().walk(random); }
-                    @SuppressWarnings("kay") void alike(SeededRandom random) { all.step(it -> it.walk(random)).join(); }
-                }
-                """);
+                            void split(SeededRandom random) { for (int i = 0; i < 9; i++) all.create(it -> it.born(random.split())); }
+                            void own(SeededRandom random) { while (true) { var own = random.split(); all.create(it -> it.born(own)); } }
+                            void counted() { for (int i = 0; i < 9; i++) { long seed = i; all.create(it -> it.born(new SeededRandom(seed))); } }
+                            void once() { var random = new SeededRandom(42); all.create(it -> it.born(random)); }
+                            void ordinary(SeededRandom random) { for (int i = 0; i < 9; i++) new Walker().walk(random); }
+                            @SuppressWarnings("kay") void alike(SeededRandom random) { all.step(it -> it.walk(random)).join(); }
+                        }
+                        """);
     }
 }

@@ -98,7 +98,8 @@ class ExactValuesTest {
             URI relative = URI.create("/files/").relativize(URI.create("/files/a:b"));
             Timestamp stamp = Timestamp.from(NOON.plusNanos(1));
 
-            assertThatThrownBy(() -> meter.day(new java.sql.Date(day.getTime() + 1))).hasMessageContaining("time of day");
+            assertThatThrownBy(() -> meter.day(new java.sql.Date(day.getTime() + 1)))
+                    .hasMessageContaining("time of day");
             assertThatThrownBy(() -> meter.zone(new SimpleTimeZone(0, "UTC"))).hasMessageContaining("getTimeZone");
             assertThatThrownBy(() -> meter.uri(relative)).hasMessageContaining("another URI");
 

@@ -333,7 +333,8 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
             requestIds().note(call.to(), call.suffix(), asked, question);
         }
         if (outcome.kind() == Outcome.Kind.ILLEGAL && outcome.text().endsWith(Outcome.ONLY_READS)) {
-            throw new IllegalStateException(outcome.text().replace(Outcome.ONLY_READS, whyReadOnly(Outcome.ONLY_READS)));
+            throw new IllegalStateException(
+                    outcome.text().replace(Outcome.ONLY_READS, whyReadOnly(Outcome.ONLY_READS)));
         }
         if (outcome.kind() == Outcome.Kind.UNAVAILABLE) {
             throw new Throttled.Unavailable(outcome.text()).forAsker();

@@ -165,8 +165,10 @@ final class LambdaSends implements OpenWork {
 
     private void requireNoneHeld(String method, Recipient asked, boolean onlyBirths) {
         if (held.stream().anyMatch(each -> (each.withBirth || !onlyBirths) && each.recipient.mayBe(asked))) {
-            throw new IllegalStateException(method + " would miss a message that its transaction has sent, as that leaves"
-                    + " with the commit. Make a call in place of the send, or use " + method + " after the transaction");
+            throw new IllegalStateException(
+                    method + " would miss a message that its transaction has sent, as that leaves"
+                            + " with the commit. Make a call in place of the send, or use " + method
+                            + " after the transaction");
         }
     }
 

@@ -75,7 +75,8 @@ final class Entities implements TransactionSynchronization {
             ReadingSession standIn = standIns.get(factory);
             if (standIn == null) {
                 standIn = new ReadingSession(factory,
-                        open != null && bound instanceof EntityManagerHolder held ? held.getEntityManager() : null, origin);
+                        open != null && bound instanceof EntityManagerHolder held ? held.getEntityManager() : null,
+                        origin);
                 standIns.put(factory, standIn);
                 if (open != null) {
                     rememberAll(open, true);

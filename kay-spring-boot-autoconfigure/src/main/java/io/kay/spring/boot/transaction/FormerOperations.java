@@ -40,8 +40,9 @@ final class FormerOperations {
         names.remove(present);
         for (String used : names.isEmpty() ? List.<String>of() : inUse(beans)) {
             if (names.contains(used)) {
-                throw withoutEffect(present, used + " still exists, and keeps its own request ids. Remove that method, or"
-                        + " let @Formerly name only the methods that are gone");
+                throw withoutEffect(present,
+                        used + " still exists, and keeps its own request ids. Remove that method, or"
+                                + " let @Formerly name only the methods that are gone");
             }
         }
         return List.copyOf(names);

@@ -90,7 +90,8 @@ final class MethodTransactions extends TransactionInterceptor {
                         _ -> TransactionalMethod.of(called, type, attributes, beans))
                 .orElse(null);
         if (method == null) {
-            return isByItself(called, type) ? InnerTransactions.byItself(others, invocation) : others.invoke(invocation);
+            return isByItself(called, type) ? InnerTransactions.byItself(others, invocation)
+                    : others.invoke(invocation);
         }
         return manager.get()
                 .run(method.attribute(), method.name(),
@@ -103,8 +104,9 @@ final class MethodTransactions extends TransactionInterceptor {
     private boolean isByItself(Method called, Class<?> type) {
         TransactionAttribute attribute = Synchronizations.current() == null ? null
                 : Objects.requireNonNull(getTransactionAttributeSource()).getTransactionAttribute(called, type);
-        return attribute != null && (attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
-                || attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
+        return attribute != null
+                && (attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                        || attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
     }
 
     private @Nullable Object proceed(ProxyMethodInvocation invocation, Scope scope) {

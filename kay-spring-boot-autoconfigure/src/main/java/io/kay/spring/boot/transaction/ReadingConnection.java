@@ -46,12 +46,14 @@ final class ReadingConnection implements ConnectionHandle {
         Set<DataSource> sources = Collections.newSetFromMap(new IdentityHashMap<>(2));
         Databases.all(DataSource.class)
                 .forEach(source -> sources.add(
-                        source instanceof TransactionAwareDataSourceProxy aware ? aware.getTargetDataSource() : source));
+                        source instanceof TransactionAwareDataSourceProxy aware ? aware.getTargetDataSource()
+                                : source));
         Databases.all(DataSourceTransactionManager.class).forEach(manager -> sources.add(manager.getDataSource()));
         sources.remove(null);
         for (DataSource source : sources) {
             var connection = new ReadingConnection(source,
-                    TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder outer ? outer : null,
+                    TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder outer ? outer
+                            : null,
                     origin);
             standIns.bind(source, new Holder(connection), connection::release);
         }

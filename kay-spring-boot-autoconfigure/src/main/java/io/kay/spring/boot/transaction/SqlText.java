@@ -10,7 +10,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
  */
 final class SqlText {
 
-    private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"|`[^`]*`|--[^\n]*|/\\*.*?\\*/", Pattern.DOTALL);
+    private static final Pattern QUOTED =
+            Pattern.compile("'[^']*'|\"[^\"]*\"|`[^`]*`|--[^\n]*|/\\*.*?\\*/", Pattern.DOTALL);
     private static final Pattern QUERY = Pattern.compile("(?i)[\\s(]*(select|with|values|table|show|explain)\\b");
     /** A write within a query or behind it. A lock {@code for update} and a function {@code insert(…)} are none. */
     private static final Pattern WRITE = Pattern.compile(
@@ -20,7 +21,8 @@ final class SqlText {
 
     /** Returns a query, and throws for anything else. The message leaves out the text, which may have values. */
     static String requireQuery(String sql, String origin) {
-        String bare = QUOTED.matcher(sql).replaceAll(quoted -> "-/".indexOf(sql.charAt(quoted.start())) < 0 ? "x" : " ");
+        String bare =
+                QUOTED.matcher(sql).replaceAll(quoted -> "-/".indexOf(sql.charAt(quoted.start())) < 0 ? "x" : " ");
         if (!QUERY.matcher(bare).lookingAt() || WRITE.matcher(bare).find()) {
             throw new IllegalTransactionStateException("A SQL statement may write, but " + origin + " has only kay's"
                     + " transaction, which could not take that back. " + Databases.WAYS_OUT);

@@ -190,8 +190,9 @@ final class Synchronizations implements OpenTransaction.Listener {
             requireWatchedJpa();
         });
         if (standIns.isRollbackOnly()) {
-            throw new UnexpectedRollbackException(origin + " is rolled back, as a transactional method within it has thrown"
-                    + " or asked for that. Let the exception pass, or name it in noRollbackFor there");
+            throw new UnexpectedRollbackException(
+                    origin + " is rolled back, as a transactional method within it has thrown"
+                            + " or asked for that. Let the exception pass, or name it in noRollbackFor there");
         } else if (entities != null && !readOnly) {
             entities.requireUnchanged();
         }
@@ -202,9 +203,10 @@ final class Synchronizations implements OpenTransaction.Listener {
         if (!readOnly
                 && getSynchronizations().stream().anyMatch(callback -> callback.getClass().getName().startsWith(OF_JPA))
                 && (entities == null || !entities.hasSession())) {
-            throw new IllegalTransactionStateException("JPA is used in " + origin + ", but kay's transaction would write no"
-                    + " entity, and sees changes only with Hibernate. Use the EntityManager in a method with"
-                    + " @Transactional(propagation = REQUIRES_NEW)");
+            throw new IllegalTransactionStateException(
+                    "JPA is used in " + origin + ", but kay's transaction would write no"
+                            + " entity, and sees changes only with Hibernate. Use the EntityManager in a method with"
+                            + " @Transactional(propagation = REQUIRES_NEW)");
         }
     }
 

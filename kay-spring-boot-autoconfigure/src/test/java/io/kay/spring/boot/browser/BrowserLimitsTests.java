@@ -70,7 +70,8 @@ class BrowserLimitsTests {
 
             page.raw(Wire.record(comment, 2, ballot, Wire.empty().large(1).text("four").number(0).bytes()));
             page.raw(Wire.record(comment, 2, ballot, Wire.empty().large(2).text("").number(1).text("four").bytes()));
-            page.raw(Wire.record(comment, 2, ballot, Wire.empty().large(3).text("").number(2).text("").text("").bytes()));
+            page.raw(Wire.record(comment, 2, ballot,
+                    Wire.empty().large(3).text("").number(2).text("").text("").bytes()));
             page.raw(Wire.record(comment, 2, ballot, Wire.empty().large(4).text("one").number(1).text("two").bytes()));
 
             await().untilAsserted(() -> assertThat(page.received)

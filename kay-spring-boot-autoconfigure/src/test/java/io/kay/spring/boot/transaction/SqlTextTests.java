@@ -19,7 +19,8 @@ class SqlTextTests {
     @ParameterizedTest
     @ValueSource(strings = {"insert into a values ('secret') returning id", "{call clean()}", "truncate a",
             "with gone as (delete from a returning *) select * from gone", "select * into b from a",
-            "with b as (select 1) update \"a b\" as c set d = 1", "select 1; drop table a", "/* select */ drop table a"})
+            "with b as (select 1) update \"a b\" as c set d = 1", "select 1; drop table a",
+            "/* select */ drop table a"})
     void anythingElseIsRefusedWithoutItsText(String sql) {
         assertThatThrownBy(() -> SqlText.requireQuery(sql, "Shop.buy")).hasMessageContaining("Shop.buy")
                 .hasMessageNotContaining(sql);

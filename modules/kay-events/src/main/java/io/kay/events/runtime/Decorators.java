@@ -44,8 +44,9 @@ final class Decorators {
             warn(e);
         }
         if (task.cancel(false)) {
-            throw new IllegalStateException("A TaskDecorator has returned before the listener, task or schedule had run."
-                    + " Let it run its Runnable on the same thread");
+            throw new IllegalStateException(
+                    "A TaskDecorator has returned before the listener, task or schedule had run."
+                            + " Let it run its Runnable on the same thread");
         }
         try {
             return task.get();

@@ -56,64 +56,65 @@ class EntryPointsTest {
     }
 
     /** Each paragraph names a class, the verdicts for a root, a callee and a lambda, and the methods that get them. */
-    private static final String DECISIONS = """
-            Actors JOINS JOINS JOINS send(Object,Consumer) spawn(Spawning)
+    private static final String DECISIONS =
+            """
+                    Actors JOINS JOINS JOINS send(Object,Consumer) spawn(Spawning)
 
-            Actors JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
+                    Actors JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
 
-            Actors JOINS REFUSES REFUSES ask(Object,Function) run(Object,Consumer)
+                    Actors JOINS REFUSES REFUSES ask(Object,Function) run(Object,Consumer)
 
-            Actors REFUSES REFUSES JOINS of(Object) existing(Object) create() create(Consumer) create(Class,Consumer)
-            create(Class,Object,Consumer)
+                    Actors REFUSES REFUSES JOINS of(Object) existing(Object) create() create(Consumer) create(Class,Consumer)
+                    create(Class,Object,Consumer)
 
-            Actors INERT INERT INERT type() name() all() here() parse(String) key(Object) find(Object) count()
-            inspect(Id) inspect(KeyAddress) message(Consumer) question(Function) birth(Consumer)
+                    Actors INERT INERT INERT type() name() all() here() parse(String) key(Object) find(Object) count()
+                    inspect(Id) inspect(KeyAddress) message(Consumer) question(Function) birth(Consumer)
 
-            ActorSystem JOINS JOINS JOINS send(Id,Message) send(KeyAddress,Message) send(KeyedSpawning,Message)
-            sendAll(Iterable,Function,Function) together(Runnable) spawn(Spawning) timer(String)
-            sendAfter(Duration,Id,Message) sendAfter(Duration,KeyAddress,Message)
-            sendEvery(Duration,Id,Message) sendEvery(Duration,KeyAddress,Message)
-            sendAtFixedRate(Duration,Id,Message) sendAtFixedRate(Duration,KeyAddress,Message)
+                    ActorSystem JOINS JOINS JOINS send(Id,Message) send(KeyAddress,Message) send(KeyedSpawning,Message)
+                    sendAll(Iterable,Function,Function) together(Runnable) spawn(Spawning) timer(String)
+                    sendAfter(Duration,Id,Message) sendAfter(Duration,KeyAddress,Message)
+                    sendEvery(Duration,Id,Message) sendEvery(Duration,KeyAddress,Message)
+                    sendAtFixedRate(Duration,Id,Message) sendAtFixedRate(Duration,KeyAddress,Message)
 
-            ActorSystem JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
+                    ActorSystem JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
 
-            ActorSystem JOINS REFUSES JOINS ask(Id,Question) ask(Id,Question,Duration) ask(KeyAddress,Question)
-            ask(KeyAddress,Question,Duration) ask(KeyedSpawning,Question) ask(KeyedSpawning,Question,Duration)
-            collect(KeyAddress,Question,Collector)
+                    ActorSystem JOINS REFUSES JOINS ask(Id,Question) ask(Id,Question,Duration) ask(KeyAddress,Question)
+                    ask(KeyAddress,Question,Duration) ask(KeyedSpawning,Question) ask(KeyedSpawning,Question,Duration)
+                    collect(KeyAddress,Question,Collector)
 
-            ActorSystem REFUSES REFUSES REFUSES collect(Id,Question,Collector) askNext(Id,Question,long,int) resume()
-            resume(Predicate,ResumeAction) resume(long,ResumeAction) rollBackAndDrop(long) rollBackAndDrop(Predicate)
+                    ActorSystem REFUSES REFUSES REFUSES collect(Id,Question,Collector) askNext(Id,Question,long,int) resume()
+                    resume(Predicate,ResumeAction) resume(long,ResumeAction) rollBackAndDrop(long) rollBackAndDrop(Predicate)
 
-            Actors REFUSES REFUSES REFUSES step(Consumer)
+                    Actors REFUSES REFUSES REFUSES step(Consumer)
 
-            ActorSystem REFUSES REFUSES REFUSES step(Id,Message) step(Id,Message,Duration)
+                    ActorSystem REFUSES REFUSES REFUSES step(Id,Message) step(Id,Message,Duration)
 
-            ReactiveActorSystem REFUSES REFUSES REFUSES step(Id,Message) step(Id,Message,Duration)
+                    ReactiveActorSystem REFUSES REFUSES REFUSES step(Id,Message) step(Id,Message,Duration)
 
-            ActorSystem REFUSES REFUSES WARNS stop(Duration) close()
+                    ActorSystem REFUSES REFUSES WARNS stop(Duration) close()
 
-            ActorSystem INERT INERT INERT find(KeyAddress) all(Class) here(Class) domain() parse(Class,String) timers()
-            actors(Class) type(Class) types() panics() isPanicked() snapshot() restored()
+                    ActorSystem INERT INERT INERT find(KeyAddress) all(Class) here(Class) domain() parse(Class,String) timers()
+                    actors(Class) type(Class) types() panics() isPanicked() snapshot() restored()
 
-            ReactiveActorSystem JOINS JOINS JOINS send(Id,Message) send(KeyAddress,Message)
-            send(KeyedSpawning,Message) spawn(Spawning)
+                    ReactiveActorSystem JOINS JOINS JOINS send(Id,Message) send(KeyAddress,Message)
+                    send(KeyedSpawning,Message) spawn(Spawning)
 
-            ReactiveActorSystem JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
+                    ReactiveActorSystem JOINS REFUSES JOINS trySpawn(Spawning) trySpawn(KeyedSpawning) findOrSpawn(KeyedSpawning)
 
-            ReactiveActorSystem JOINS REFUSES JOINS ask(Id,Question) ask(Id,Question,Duration) ask(KeyAddress,Question)
-            ask(KeyAddress,Question,Duration) ask(KeyedSpawning,Question) ask(KeyedSpawning,Question,Duration)
-            collect(KeyAddress,Question,Collector) askEach(KeyAddress,Question) askEvery(Id,Question,Duration)
-            askEvery(KeyAddress,Question,Duration)
+                    ReactiveActorSystem JOINS REFUSES JOINS ask(Id,Question) ask(Id,Question,Duration) ask(KeyAddress,Question)
+                    ask(KeyAddress,Question,Duration) ask(KeyedSpawning,Question) ask(KeyedSpawning,Question,Duration)
+                    collect(KeyAddress,Question,Collector) askEach(KeyAddress,Question) askEvery(Id,Question,Duration)
+                    askEvery(KeyAddress,Question,Duration)
 
-            ReactiveActorSystem REFUSES REFUSES REFUSES collect(Id,Question,Collector) askEach(Id,Question)
+                    ReactiveActorSystem REFUSES REFUSES REFUSES collect(Id,Question,Collector) askEach(Id,Question)
 
-            ReactiveActorSystem WARNS WARNS WARNS watchAnswers(Id,Question,Duration)
-            watchAnswers(KeyAddress,Question,Duration)
-                subscribe(Id,Class) subscribe(Id,Class,Function) subscribe(Id,Class,Question)
-                subscribe(KeyAddress,Class) subscribe(KeyAddress,Class,Function) subscribe(KeyAddress,Class,Question)
+                    ReactiveActorSystem WARNS WARNS WARNS watchAnswers(Id,Question,Duration)
+                    watchAnswers(KeyAddress,Question,Duration)
+                        subscribe(Id,Class) subscribe(Id,Class,Function) subscribe(Id,Class,Question)
+                        subscribe(KeyAddress,Class) subscribe(KeyAddress,Class,Function) subscribe(KeyAddress,Class,Question)
 
-            ReactiveActorSystem INERT INERT INERT find(KeyAddress) nonBlockingThread(Runnable)
-            """;
+                    ReactiveActorSystem INERT INERT INERT find(KeyAddress) nonBlockingThread(Runnable)
+                    """;
 
     private static Map<String, List<Verdict>> decisions() {
         Map<String, List<Verdict>> decisions = new HashMap<>();

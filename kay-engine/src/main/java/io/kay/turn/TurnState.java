@@ -14,6 +14,8 @@ import io.kay.World;
 import io.kay.dispatch.Dispatcher;
 import io.kay.door.OutputGate;
 import io.kay.emit.Feeds;
+import io.kay.extension.HandlerMethods;
+import io.kay.guard.ActorClasses;
 import io.kay.inbox.InboxReader;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
@@ -323,8 +325,16 @@ public final class TurnState {
      */
     public boolean mayHaveWritten(int row, int handler) {
         boolean getter = type.definition().handled().get(handler) instanceof QuestionCodec<?, ?> question
-                && question.size() == 0 && !question.answersNothing();
+                && question.size() == 0 && !isVoid(question);
         return !(getter || type.definition().readsOnly(handler)) || hasChanged(row);
+    }
+
+    /** Whether a question has no result. The {@code void} method of a plain class answers true, so only it can tell. */
+    public boolean isVoid(QuestionCodec<?, ?> question) {
+        return question.answersNothing() || (question.answerSchema().equals("boolean")
+                && ActorClasses.methods(type.type())
+                        .anyMatch(method -> method.getReturnType() == void.class
+                                && HandlerMethods.handles(method, question.type())));
     }
 
     /** The same for a birth or an alarm. */

@@ -47,6 +47,9 @@ public interface TransactionHooks {
     /** Whether the running job has begun a transaction. */
     boolean hasCalled();
 
+    /** Whether a callee of the running handler has changed or sent something. Before the handler counts as returned. */
+    boolean haveCalleesWritten();
+
     /** The birth that the running job has taken back, if any. */
     @Nullable
     UndoneBirth undoneBirth();

@@ -68,6 +68,9 @@ public final class UndoableCall implements RunningCalls.Call {
         }
     }
 
+    /** An action that only tells an observer of a failure, and so is no sign of an effect. */
+    public interface Report extends Runnable {}
+
     /** Takes a block to its inbox. */
     interface Publisher {
 
@@ -159,6 +162,13 @@ public final class UndoableCall implements RunningCalls.Call {
         follow();
         hasActions = true;
         pauses.add(new Pause(hide, show));
+    }
+
+    /** Whether the open call has sent or arranged anything. */
+    public boolean hasEffects() {
+        follow();
+        return outbox.hasWritten() || !onSuccess.isEmpty()
+                || onFailure.stream().anyMatch(action -> !(action instanceof Report));
     }
 
     /** Takes all effects out of the open call. {@link #putBack} or {@link #drop} must follow. */

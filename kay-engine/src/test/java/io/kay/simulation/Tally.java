@@ -25,6 +25,9 @@ public class Tally {
     private long last;
     private List<Long> marks = new ArrayList<>();
 
+    /** Leaves an instance, although it only reads. */
+    public void open() {}
+
     public Reading read() {
         return new Reading(number, count, last);
     }

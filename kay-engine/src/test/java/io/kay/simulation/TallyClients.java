@@ -49,7 +49,7 @@ final class TallyClients {
 
     void createTallies(Owner asker) {
         for (int tally = 0; tally < TALLIES; tally++) {
-            var _ = asker.tallies.of(tally).read();
+            asker.tallies.of(tally).open();
             ids.put(tally, asker.tallies.find(tally).join().orElseThrow());
         }
     }
@@ -135,7 +135,7 @@ final class TallyClients {
         newest += random.nextInt(2);
         int tally = newest;
         Operation read = history.invoke("a first call at " + asker, List.of());
-        track(() -> asker.tallies.ask(tally, Tally::read), reading -> read.answer(List.of(reading)));
+        track(() -> asker.tallies.run(tally, Tally::open), _ -> read.answer(List.of(new Reading(tally, 0, 0))));
     }
 
     private void query(Owner asker, String what, Query<Tally> query) {

@@ -3,15 +3,20 @@ package io.kay.turn.run;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.emit.SubscriptionNumbers;
 import io.kay.guard.Invariants;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
+import io.kay.message.QuestionCodec;
+import io.kay.plain.LargeAnswers;
 import io.kay.plain.PlainDefinition;
 import io.kay.route.BirthPair;
 import io.kay.state.InstanceBytes;
@@ -27,7 +32,7 @@ import io.kay.turn.UndoneBirth;
 
 /**
  * Makes the birth at a first use depend on the call that it came with, for classes without a {@code @Spawn} method. If
- * that call is refused or fails, no instance stays. While it is suspended, the instance is unborn again, so that no
+ * that call is refused, fails or only reads, no instance stays. While it is suspended, the instance is unborn again, so that no
  * commit has it. Owner only.
  */
 public final class FirstUse {
@@ -65,13 +70,53 @@ public final class FirstUse {
     }
 
     private boolean isImplicit(Block block, int at) {
+        return applies != null ? applies
+                : isImplicit(() -> messages.of(Envelope.tag(block, at))
+                        .untyped()
+                        .read(block, at + Envelope.size(Envelope.SPAWN)));
+    }
+
+    /** Whether a birth by key is that of a first use. */
+    public boolean isImplicit(Supplier<Object> birth) {
         if (applies == null) {
             ActorTypeDefinition<?> type = turn.type().definition();
-            MessageType birth = messages.of(Envelope.tag(block, at));
-            applies = type instanceof PlainDefinition plain && plain.firstUse(Objects.requireNonNull(type.key())
-                    .of(birth.untyped().read(block, at + Envelope.size(Envelope.SPAWN)))) != null;
+            applies = type instanceof PlainDefinition plain
+                    && plain.firstUse(Objects.requireNonNull(type.key()).of(birth.get())) != null;
         }
         return applies;
+    }
+
+    /**
+     * Whether the handler that has just answered has only read a newborn. Effects are known only under the policy undo.
+     * A subscription needs its instance.
+     */
+    boolean hasOnlyRead(int row, Block block, int at, Object answer) {
+        if (!open || !turn.undoes()
+                || SubscriptionNumbers.isOfSubscription(Envelope.asker(block, at), Envelope.number(block, at))) {
+            return false;
+        }
+        return !turn.runner().call().hasEffects() && !(turn.isEnlisted() && turn.hooks().haveCalleesWritten())
+                && !turn.hasChanged(row) && needsNoInstance(messages.of(Envelope.tag(block, at)), answer, id);
+    }
+
+    /** A {@code void} method is called to have the instance, and an answer with its id would lead nowhere. */
+    public boolean needsNoInstance(MessageType asked, Object answer, long instance) {
+        QuestionCodec<Object, Object> codec = asked.question();
+        int bound = codec.answerBound(answer);
+        if (turn.isVoid(codec) || bound > LargeAnswers.SMALL_BYTES) {
+            return false;
+        }
+        Block bytes = new Block(MemorySegment.ofArray(new byte[bound]));
+        int end = codec.writeAnswer(answer, bytes, 0);
+        return IntStream.rangeClosed(0, end - Long.BYTES).noneMatch(from -> bytes.getLong(from) == instance);
+    }
+
+    /** The birth does not count. Its row is removed by the caller. */
+    void takeBack() {
+        UndoableCall.Held held = close();
+        if (held != null) {
+            turn.runner().call().drop(held);
+        }
     }
 
     private void begin(Block block, int at, UndoableCall.@Nullable Held held) {
@@ -129,10 +174,7 @@ public final class FirstUse {
             confirm();
             return;
         }
-        UndoableCall.Held held = close();
-        if (held != null) {
-            turn.runner().call().drop(held);
-        }
+        takeBack();
         int row = store.find(id);
         if (row != InstanceStore.NONE) {
             store.remove(row); // its tombstone remembers the refusal of a request

@@ -657,10 +657,14 @@ final class MessageLoop {
             return;
         }
         Object answer = Answers.present(turn.dispatcher().answer(handler, question, turn.world()), type, asked);
+        boolean unused = firstUse.hasOnlyRead(row, block, offset, answer);
         run.returned(row, false);
         answers.answer(asked, Envelope.asker(block, offset), Envelope.number(block, offset), answer, row);
         turn.overtakeRetries(row, handler);
-        run.keep(row, false);
+        if (unused) {
+            firstUse.takeBack();
+        }
+        run.keep(row, unused);
     }
 
     /** A question meets a paused instance. It waits for the resume, unless its type has the policy undo. */

@@ -150,6 +150,8 @@ public final class Callees {
         private boolean dirty;
         private boolean dies;
         private boolean changed;
+        /** Whether it is a first use that has only read, and so leaves no instance. */
+        private boolean unused;
 
         Run(Invocation call, Target target, Frame frame, boolean readOnly, boolean ofHandler) {
             this.call = call;
@@ -168,6 +170,9 @@ public final class Callees {
             requireNotSuspended();
             if (call.message() != null) {
                 turn.run().keepTentatively(row, dies);
+            }
+            if (unused) {
+                return new Result(outcome, null);
             }
             if (readOnly && (changed || world.emits || !world.writes.isEmpty())) {
                 return new Result(Outcome.text(Outcome.Kind.ILLEGAL,
@@ -237,11 +242,24 @@ public final class Callees {
                 return Outcome.id(Outcome.Kind.ID, target.id);
             }
             MessageType asked = question.type();
+            int ofBirth = world.writes.letters.size();
+            turn.runner().call().moveActionsTo(world.writes.actions);
+            int actionsOfBirth = world.writes.actions.size();
             moveToRow();
             Object decoded = question.decode(site.routing.blocks());
             Object answer = asked.codec().requestIdName() == null ? answer(asked, decoded)
                     : parts.requests().call(row, asked, decoded, () -> answer(asked, decoded));
             changed = dies || turn.hasChanged(row);
+            if (!changed && target.needsBirth()) {
+                turn.runner().call().moveActionsTo(world.writes.actions);
+                unused = !parts.requests().takes(turn.type().handler(asked.tag())) && !world.emits
+                        && world.writes.letters.size() == ofBirth
+                        && world.writes.actions.size() == actionsOfBirth
+                        && !(frame.hasCalled() && frame.progress.hasWritten())
+                        && parts.firstUse()
+                                .isImplicit(() -> Objects.requireNonNull(call.birth()).decode(site.routing.blocks()))
+                        && parts.firstUse().needsNoInstance(asked, answer, target.id);
+            }
             return Outcome.answer(site.blocks(), question, answer, ofHandler);
         }
 

@@ -363,6 +363,7 @@ public final class IncomingCalls {
             writes.forEachPromised(id -> site.domain.promised.put(id, attempt));
             branch.sendIn(context.inner(), writes, site);
             hasEffects = !writes.isEmpty();
+            frame.progress = frame.progress.withWrite();
             if (report != null) {
                 for (byte[] letter : writes.letters) {
                     report.sent().addLetter(letter, type.number(), site.routing.registry());

@@ -114,7 +114,8 @@ final class IncomingReads {
         final void finish(Outcome outcome) {
             close();
             site.send(note.from(),
-                    note.end(outcome, new Progress(number() - 1, note.progress().undone(), note.progress().sites())));
+                    note.end(outcome, new Progress(number() - 1, note.progress().undone(), note.progress().sites(),
+                            note.progress().hasWritten())));
         }
 
         private void close() {

@@ -16,42 +16,51 @@ import io.kay.turn.Bytes;
  * @param calls how many it has begun, which is also the number of the last one
  * @param undone the numbers of the calls whose changes do not count, as they or one of their callers have thrown
  * @param sites the partitions that have a branch of it
+ * @param hasWritten whether a callee has changed or sent something, even if that was undone since
  */
-public record Progress(int calls, BitSet undone, List<Long> sites) {
+public record Progress(int calls, BitSet undone, List<Long> sites, boolean hasWritten) {
 
     public static final int MAX_CALLS = 256;
     public static final String TOO_MANY = FailureSummary.CALL_LIMIT + MAX_CALLS
             + " calls, those for unique values included; split it, or send messages";
-    public static final Progress NONE = new Progress(0, new BitSet(), List.of());
+    public static final Progress NONE = new Progress(0, new BitSet(), List.of(), false);
+    /** Between domains, {@code hasWritten} travels as a bit of {@code undone} that no call has. */
+    private static final int WRITTEN = MAX_CALLS + 1;
 
     public boolean isFull() {
         return calls >= MAX_CALLS;
     }
 
     Progress withCall() {
-        return new Progress(calls + 1, undone, sites);
+        return new Progress(calls + 1, undone, sites, hasWritten);
+    }
+
+    Progress withWrite() {
+        return hasWritten ? this : new Progress(calls, undone, sites, true);
     }
 
     /** Undoes a call and all that have begun since. */
     Progress undoneFrom(int call) {
         BitSet more = (BitSet) undone.clone();
         more.set(call, calls + 1);
-        return new Progress(calls, more, sites);
+        return new Progress(calls, more, sites, hasWritten);
     }
 
     Progress joinedBy(long site) {
         if (sites.isEmpty()) {
-            return new Progress(calls, undone, List.of(site));
+            return new Progress(calls, undone, List.of(site), hasWritten);
         }
         List<Long> more = new ArrayList<>(sites.size() + 1);
         more.addAll(sites);
         more.add(site);
-        return new Progress(calls, undone, more);
+        return new Progress(calls, undone, more, hasWritten);
     }
 
     void write(DataOutputStream out) throws IOException {
         out.writeInt(calls);
-        Bytes.write(out, undone.toByteArray());
+        BitSet bits = (BitSet) undone.clone();
+        bits.set(WRITTEN, hasWritten);
+        Bytes.write(out, bits.toByteArray());
         out.writeInt(sites.size());
         for (long site : sites) {
             out.writeLong(site);
@@ -59,7 +68,10 @@ public record Progress(int calls, BitSet undone, List<Long> sites) {
     }
 
     static Progress read(DataInputStream in) throws IOException {
-        Progress progress = new Progress(in.readInt(), BitSet.valueOf(Bytes.read(in)), new ArrayList<>());
+        int calls = in.readInt();
+        BitSet undone = BitSet.valueOf(Bytes.read(in));
+        Progress progress = new Progress(calls, undone, new ArrayList<>(), undone.get(WRITTEN));
+        undone.clear(WRITTEN);
         for (int left = in.readInt(); left > 0; left--) {
             progress.sites.add(in.readLong());
         }

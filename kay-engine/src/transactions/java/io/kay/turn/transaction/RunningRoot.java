@@ -190,6 +190,11 @@ public final class RunningRoot implements TransactionHooks {
     }
 
     @Override
+    public boolean haveCalleesWritten() {
+        return frame != null && frame.progress.hasWritten();
+    }
+
+    @Override
     public @Nullable UndoneBirth undoneBirth() {
         return running == null ? null : running.birth;
     }

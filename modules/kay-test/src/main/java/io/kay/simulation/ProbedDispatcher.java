@@ -24,6 +24,7 @@ import io.kay.state.Rows;
 import io.kay.state.StateReader;
 import io.kay.turn.Suspended;
 import io.kay.turn.TurnState;
+import io.kay.turn.UndoableCall;
 
 /** Notifies a probe of each message before its handler is called. The probe throws instead if a fault is planned. */
 final class ProbedDispatcher extends Dispatcher {
@@ -89,7 +90,7 @@ final class ProbedDispatcher extends Dispatcher {
         probe.handling(recipient, message);
         if (turn.isEnlisted()) {
             Trace.Event event = probe.trace().events().get(traced);
-            turn.runner().call().ifUndone(() -> {
+            turn.runner().call().ifUndone((UndoableCall.Report) () -> {
                 if (suspended[0] || turn.isSuspended()) {
                     probe.trace().withdraw(event);
                 }

@@ -142,6 +142,8 @@ class BroadcastLoopTest {
         @Key private int number;
         private int height;
 
+        public void build() {}
+
         public void climb(int more) {
             noteWay(number);
             height = height * 10 + more;
@@ -280,7 +282,7 @@ class BroadcastLoopTest {
             Actors<Hen> hens = kay.actors(Hen.class);
             Actors<Perch> perches = kay.actors(Perch.class);
             List<Id<Hen>> ids = IntStream.range(0, COUNT).mapToObj(n -> hens.create(hen -> hen.born(n))).toList();
-            IntStream.range(0, COUNT).forEach(number -> perches.of(number).height());
+            IntStream.range(0, COUNT).forEach(number -> perches.of(number).build());
 
             kay.transactions().run(() -> {
                 for (int number : locked) {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
@@ -72,11 +74,95 @@ class FirstUseTest {
             total += cents;
             return total;
         }
+
+        public int total() {
+            return total;
+        }
+    }
+
+    @ActorType
+    @OnFailure(FailurePolicy.UNDO)
+    public static class Member {
+
+        private World world;
+        @Key private int number;
+        private Id<Member> id;
+        private int points = 7;
+        private List<String> badges = new ArrayList<>(List.of("new"));
+
+        public int points() {
+            return points;
+        }
+
+        public List<String> badges() {
+            return badges;
+        }
+
+        public int spend(int most) {
+            int spent = Math.min(most, points);
+            points -= spent;
+            return spent;
+        }
+
+        public int pointsOf(int other) {
+            return world.of(Member.class, other).points();
+        }
+
+        public int spendFor(int other) {
+            return world.of(Member.class, other).spend(1);
+        }
+
+        public int greet(int other) {
+            world.send(Member.class, other, member -> member.spend(1));
+            return points;
+        }
+
+        public Id<Member> id() {
+            return id;
+        }
+
+        public void join() {}
     }
 
     private static void everywhere(ActorTestKitBuilder.Scenario scenario) {
-        ActorTestKit.of(Guest.class, Tab.class).seeds(1, scenario);
-        ActorTestKit.of(Guest.class, Tab.class).machines(3).seeds(2, scenario);
+        ActorTestKit.of(Guest.class, Tab.class, Member.class).commits().seeds(1, scenario);
+        ActorTestKit.of(Guest.class, Tab.class, Member.class).machines(3).seeds(2, scenario);
+    }
+
+    @Test
+    void aFirstUseThatOnlyReadsAnswersAndLeavesNoInstance() {
+        everywhere(kay -> {
+            Actors<Member> members = kay.actors(Member.class);
+
+            for (Supplier<Object> way : List.<Supplier<Object>>of(() -> members.of(1).points(),
+                    () -> members.of(2).badges().size() + 6, () -> members.of(3).spend(0) + 7,
+                    () -> members.of(4).pointsOf(5))) {
+                assertThat(way.get()).isEqualTo(7);
+                assertThat(kay.transactions().get(way::get)).isEqualTo(7);
+                assertThat(kay.transactions().read(way::get)).isEqualTo(7);
+                assertThat(Query.from(members).count().join()).isZero();
+            }
+            assertThat(kay.transactions().get(() -> members.of(1).points() + members.of(1).spend(2))).isEqualTo(9);
+            assertThat(members.of(1).points()).isEqualTo(5);
+            assertThat(Query.from(members).count().join()).isOne();
+        });
+    }
+
+    @Test
+    void aFirstUseThatChangesSendsGivesItsIdOrIsVoidLeavesItsInstance() {
+        everywhere(kay -> {
+            Actors<Member> members = kay.actors(Member.class);
+            int number = 0;
+
+            for (Consumer<Member> way : List.<Consumer<Member>>of(Member::join, Member::id, member -> member.spend(1),
+                    member -> member.greet(0), member -> member.spendFor(0))) {
+                way.accept(members.of(++number));
+                assertThat(members.find(number).join()).as("member %d", number).isPresent();
+                Member inTransaction = members.of(++number);
+                kay.transactions().run(() -> way.accept(inTransaction));
+                assertThat(members.find(number).join()).as("member %d", number).isPresent();
+            }
+        });
     }
 
     @Test
@@ -85,7 +171,7 @@ class FirstUseTest {
             Actors<Guest> guests = kay.actors(Guest.class);
             Actors<Tab> tabs = kay.actors(Tab.class);
             assertThat(guests.of(0).register("a")).containsExactly("new", "registered");
-            tabs.of(0).charge(0);
+            tabs.of(0).charge(1);
 
             for (Runnable way : List.<Runnable>of(() -> tabs.of(1).charge(-1), () -> guests.of(1).register("a"),
                     () -> guests.of(2).order(-1), () -> guests.of(3).registerOnce("r", "a"),
@@ -117,7 +203,7 @@ class FirstUseTest {
     }
 
     @Test
-    void aHistoryHasTheBirthFirstAndNothingOfARefusedFirstUse() {
+    void aHistoryHasTheBirthFirstAndNothingOfAFirstUseThatLeavesNoInstance() {
         AtomicReference<Id<Diary>> diary = new AtomicReference<>();
         EventSink history = new EventSink() {
             @Override
@@ -131,8 +217,12 @@ class FirstUseTest {
             @Override
             public Optional<CallRecorder> recorderOf(Class<?> type) {
                 return type != Guest.class && type != Tab.class ? Optional.empty()
-                        : Optional.of((call, world) -> world.send(Diary.class, diary.get(),
-                                each -> each.note(call.message().getClass().getSimpleName())));
+                        : Optional.of((call, world) -> {
+                            String name = call.message().getClass().getSimpleName();
+                            if (!name.equals("Total")) { // a history has no calls that only read
+                                world.send(Diary.class, diary.get(), each -> each.note(name));
+                            }
+                        });
             }
         };
         try (ActorSystem system = new ActorSystemBuilder().actorType(Guest.class)
@@ -150,6 +240,7 @@ class FirstUseTest {
             guests.of(1).register("a");
             assertThatThrownBy(() -> guests.of(2).register("a")).isInstanceOf(RefusedException.class);
             assertThatThrownBy(() -> tabs.of(1).charge(-1)).isInstanceOf(RefusedException.class);
+            tabs.of(4).total();
             tabs.of(2).charge(1);
             tabs.send(3, tab -> tab.charge(-1)); // it is parked, and its retry needs the instance
             tabs.of(3).charge(1);

@@ -59,6 +59,8 @@ class OneRunTest {
             return renew();
         }
 
+        public void open() {}
+
         public void wind() {
             rotation.after(Duration.ofMinutes(1));
         }
@@ -208,7 +210,7 @@ class OneRunTest {
             Actors<Diary> diaries = kay.actors(Diary.class);
             Actors<Client> clients = kay.actors(Client.class);
             Id<Diary> diary = diaries.create(Diary::open);
-            IntStream.range(0, 6).forEach(number -> clients.of(number).tokens());
+            IntStream.range(0, 6).forEach(number -> clients.of(number).open());
 
             assertRuns(6, kay, () -> IntStream.range(0, 6)
                     .forEach(number -> clients.run(number, client -> client.choose("same", diary)).isDone()));

@@ -192,7 +192,7 @@ class TransactionsTest {
     void aRootMayAskAndItsQuestionSeesItsCalls() {
         everywhere(kay -> {
             purse(kay, "ann").book(10);
-            purse(kay, "echo").cents();
+            purse(kay, "echo").giveEach(List.of());
 
             purse(kay, "ann").giveAndAsk("bob");
             kay.run();

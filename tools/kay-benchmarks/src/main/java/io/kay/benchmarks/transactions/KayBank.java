@@ -29,7 +29,7 @@ final class KayBank implements Bank {
     @Override
     public void open(int count) {
         IntStream.range(0, count)
-                .mapToObj(account -> accounts.ask(code(account), Account::balance))
+                .mapToObj(account -> accounts.run(code(account), opened -> opened.book(0)))
                 .toList()
                 .forEach(CompletableFuture::join);
     }

@@ -17,9 +17,9 @@ import java.lang.annotation.Target;
  * <p>A handler that sets a value which another instance has is undone, and refuses with {@link Taken}. The field may
  * have any type without a collection in it. Blanks around a text and the composition of its accents do not count.
  *
- * <p>Null, a blank text, {@code Id.none()} and the UUID of zeros are no value. An instance is exempt from a rule while
- * one of the rule's fields has no value. It is also exempt while all of them are unset: a field that cannot be null is
- * unset while it is zero, false or the first constant. Mark it {@code @Nullable} to make that a value like any other.
+ * <p>As in a database, an instance is exempt from a rule only while one of the rule's fields is null. Zero, a blank text,
+ * an enum's first constant and {@code Id.none()} are values like any other. So a field that a birth may leave
+ * unassigned must be {@code @Nullable}, or the build fails.
  *
  * <p>The type has the failure policy undo, whatever the default is.
  *
@@ -29,12 +29,14 @@ import java.lang.annotation.Target;
  * counts as a new rule, unless the rule is one {@code String}. So when you remove {@code @Nullable} from such a
  * {@code String}, give it a blank {@code @Backfill}. kay would not register any other value as taken.
  *
+ * <p>Stored instances that share a value keep it. If more than 100 share a blank or a zero, it stays taken even after
+ * all have given it up, until a {@code @Migration} at a start changes the field.
+ *
  * <h2>How often a handler runs</h2>
  *
  * <p>A handler that only sets unique values runs once. It runs again after a crash, if another transaction changes its
  * instance first, or if it sets an {@code External}. A callee, and a birth with a generated key, run once for each
- * attempt. If the call that creates an instance is refused, the instance stays only if an initializer has given it a
- * unique value.
+ * attempt.
  *
  * <h2>How values are compared</h2>
  *

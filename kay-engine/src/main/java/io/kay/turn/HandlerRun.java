@@ -120,6 +120,11 @@ public final class HandlerRun {
         }
     }
 
+    /** Whether the current run is a birth, other than that of a callee. */
+    public boolean isBirth() {
+        return way == Way.BIRTH;
+    }
+
     private boolean isWatched(int row) {
         return turn.watches().contains(store.id(row));
     }

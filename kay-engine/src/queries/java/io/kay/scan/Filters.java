@@ -27,7 +27,7 @@ record Filters(QuerySchema schema, StateLayout layout, List<UniqueRule> rules) {
     private static final StateLayout IN_ONE_PIECE = new StateLayout(List.of(), StateLayout.FIRST_FIELD);
 
     Filters(QuerySchema schema, ActorTypeDefinition<?> type) {
-        this(schema, type.layout(), UniqueRule.of(type));
+        this(schema, type.layout(), UniqueRule.withoutZeros(type));
     }
 
     /** Null unless the field is a text that is unique by itself. */

@@ -30,11 +30,12 @@ record AnnotationCell(Place place, List<Mark> marks) {
             import shared.Code.Hex;
             """;
     private static final String PLAIN =
-            "private String text = \"\"; public void fail() { throw new IllegalStateException(); }";
+            "@SuppressWarnings(\"kay\") private String text = \"\"; " // no birth assigns it, which a unique rule wants
+                    + "public void fail() { throw new IllegalStateException(); }";
     private static final String ACCESSORS = """
             record Open() implements Spawning<Thing> {}
             record Fail() implements Question<Thing, Long> {}
-            abstract String text();
+            @SuppressWarnings("kay") abstract String text();
             abstract void text(String text);
             @Spawn void open(Open open) {}
             @Receive long fail(Fail fail) { throw new IllegalStateException(); }

@@ -54,7 +54,8 @@ record AnnotationProbe(ClassLoader loader, AnnotationCell cell) {
             case "OnFailure" -> failure();
             case "Publishes" -> invokeMethod(Routes.class, "declaredBy", definition());
             case "ShardKey" -> Sharding.hasShardKey(definition());
-            case "Unique", "UniqueTogether" -> UniqueRule.of(definition()).stream().map(UniqueRule::members).toList();
+            case "Unique", "UniqueTogether" ->
+                UniqueRule.withoutZeros(definition()).stream().map(UniqueRule::members).toList();
             default -> "only the compiler reads it";
         });
     }

@@ -291,7 +291,7 @@ public final class Callees {
             } finally {
                 site.routing.blocks().release(block);
             }
-            returned();
+            returned(true);
         }
 
         private Object answer(MessageType asked, Object question) {
@@ -304,16 +304,16 @@ public final class Callees {
                 answer = Answers.present(turn.dispatcher().answer(handler, question, world), turn.type(), asked);
             }
             turn.run().returned(row, dies);
-            returned();
+            returned(false);
             return answer;
         }
 
-        private void returned() {
+        private void returned(boolean born) {
             requireNotSuspended();
             if (store.tails().hasChangedCompanions()) {
                 throw world.cannot("a new External");
             }
-            uniqueChanges.addAll(unique.changes(row, dies));
+            uniqueChanges.addAll(unique.changes(row, born, dies));
         }
 
         private void requireNotSuspended() {

@@ -32,6 +32,9 @@ public abstract class Claim implements Actor<Claim> {
     public static final String NAME = "KayUniqueValue";
     public static final ActorTypeDefinition<Claim> TYPE = ActorTypeDefinitions.of(Claim.class);
 
+    /** Stands for the owners of a blank or zero that are too many to list. Nobody knows when they are gone, so it stays. */
+    public static final long UNLISTED = Id.none().bits();
+
     Claim() {}
 
     /** The digest of an e-mail address can be found by trying addresses. */

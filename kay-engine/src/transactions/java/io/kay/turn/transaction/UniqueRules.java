@@ -39,7 +39,6 @@ public final class UniqueRules {
 
         final AtomicInteger unclaimedPartitions;
         final AtomicBoolean asking = new AtomicBoolean();
-        final AtomicBoolean hasExempted = new AtomicBoolean();
         /** Volatile: set by whoever hears the last answer, and never cleared. */
         volatile boolean everywhere;
         /** Whether the other domains have answered, or failed to, at least once. Volatile like the flag above. */
@@ -79,11 +78,6 @@ public final class UniqueRules {
             state.everywhere = true;
         }
         state.unclaimedPartitions.decrementAndGet();
-    }
-
-    /** True for one caller, who tells the log that a blank or zero was not checked. It orders nothing else. */
-    boolean isFirstExemption(UniqueRule rule) {
-        return !state(rule).hasExempted.getAndSet(true);
     }
 
     public KeyedRecipient claimOf(UUID digest) {

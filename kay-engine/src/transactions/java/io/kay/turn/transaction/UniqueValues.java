@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +19,6 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
-import io.kay.guard.UserCode;
 import io.kay.lifecycle.LogLimit;
 import io.kay.state.StateField;
 import io.kay.state.StateReader;
@@ -47,6 +47,9 @@ public final class UniqueValues {
     private static final Logger LOG = LoggerFactory.getLogger(Unique.class);
     private static final LogLimit.Rule DUPLICATES = new LogLimit.Rule(20, Duration.ofMinutes(1), LOG::warn);
 
+    /** Most stored instances may have a blank or a zero. Each further owner would make the claim slower for all. */
+    private static final int LISTED_ZEROS = 100;
+
     private final Site site;
     private final List<UniqueRule> rules;
     private final boolean changesInRow;
@@ -65,14 +68,14 @@ public final class UniqueValues {
     }
 
     void update(int row, boolean dies, Supplier<Frame> frame) {
-        List<Change> changes = changes(row, dies);
+        List<Change> changes = changes(row, site.turn.run().isBirth(), dies);
         if (!changes.isEmpty()) {
             claim(changes, frame.get());
         }
     }
 
     /** The changes of the handler that has just returned. It refuses a text that cannot be unique. */
-    List<Change> changes(int row, boolean dies) {
+    List<Change> changes(int row, boolean born, boolean dies) {
         if (rules.isEmpty()) {
             return List.of();
         }
@@ -82,8 +85,8 @@ public final class UniqueValues {
         byte[] before = changesInRow ? site.turn.rowBefore(row) : Bytes.NONE;
         byte[] after = changesInRow ? site.store.layout().copy(chunk, offset) : Bytes.NONE;
         for (int i = 0; i < rules.size(); i++) {
-            if (dies || isWritten(rules.get(i), row, before, after)) {
-                compare(rules.get(i), row, dies, changes);
+            if (born || dies || isWritten(rules.get(i), row, before, after)) {
+                compare(rules.get(i), row, born, dies, changes);
             }
         }
         return changes;
@@ -101,27 +104,21 @@ public final class UniqueValues {
         return false;
     }
 
-    private void compare(UniqueRule rule, int row, boolean dies, List<Change> changes) {
+    private void compare(UniqueRule rule, int row, boolean born, boolean dies, List<Change> changes) {
         InstanceStore store = site.store;
         long owner = store.id(row);
         Function<StateField, ?> before =
                 StateReader.fieldsBefore(site.turn.rowBefore(row), store.chunk(row), store.offset(row), store.tails());
         Function<StateField, ?> after =
                 StateReader.fields(store.layout(), store.chunk(row), store.offset(row), store.tails());
-        if (!dies && rule.areIdentical(before, after)) {
+        if (!born && !dies && rule.areIdentical(before, after)) {
             return;
         }
-        List<UUID> had = rule.digests(before);
+        List<UUID> had = born ? List.of() : rule.digests(before);
         List<UUID> has = dies ? List.of() : rule.digests(after);
         // A text of an exempt instance is checked too, as another field may end the exemption.
-        if (!dies && (has.isEmpty() || !has.equals(had))) {
+        if (!dies && !rule.ofZeros() && (has.isEmpty() || !has.equals(had))) {
             rule.requireFlawless(before, after);
-        }
-        if (!dies && has.isEmpty() && !rule.hasNull(after) && site.domain.rules.isFirstExemption(rule)) {
-            UserCode.log(() -> LOG.warn("{} is unique, but {} is not checked, as a handler has left a text of the rule"
-                    + " blank or its values zero. Unlike a database, kay lets any number of instances share those."
-                    + " Refuse such values, as by @NotBlank, or mark the field @Nullable and use null for none."
-                    + " This is logged once for each rule", rule.label(), new Id<>(owner)));
         }
         if (!has.equals(had)) {
             changes.add(new Change(rule, owner, had, has));
@@ -138,7 +135,7 @@ public final class UniqueValues {
     private void update(Change change, Frame frame) {
         for (UUID digest : change.has) {
             requireInForce(change.rule, frame);
-            if (!claim(change.rule, digest, change.owner, frame).isNone()) {
+            if (claim(change.rule, digest, change.owner, frame) != null) {
                 throw new RefusedException(new Taken(String.join(", ", change.rule.members())));
             }
         }
@@ -161,15 +158,16 @@ public final class UniqueValues {
      * Adds an owner to a claim, and returns another instance that has the value, if any. One that is only listed is
      * removed: it was killed after a panic, or has changed while the field was not unique.
      */
-    private static Id<?> claim(UniqueRule rule, UUID digest, long owner, Frame frame) {
+    private static @Nullable Id<?> claim(UniqueRule rule, UUID digest, long owner, Frame frame) {
         while (true) {
             long[] others =
                     (long[]) Objects.requireNonNull(frame.call(new Claim.Open(digest), new Claim.Update(owner, true)));
             if (others.length == 0) {
-                return Id.none();
+                return null;
             }
             Id<?> other = new Id<>(others[0]);
-            if (other.equals(callIfAlive(frame, other, new Invocation.Audit(rule.name(), digest)))) {
+            if (others[0] == Claim.UNLISTED
+                    || other.equals(callIfAlive(frame, other, new Invocation.Audit(rule.name(), digest)))) {
                 return other;
             }
             free(digest, other.bits(), frame);
@@ -201,13 +199,26 @@ public final class UniqueValues {
                 .allMatch(rule -> rule.digests(site.store, row).contains(audit.digest()));
     }
 
+    /** Whether a claim lists no more owners. It then notes that it has others. */
+    private static boolean isCrowded(UUID digest, Frame frame) {
+        if (!(callIfAlive(frame, Claim.at(digest), new Claim.Owners()) instanceof long[] owners)) {
+            return false;
+        }
+        boolean noted = LongStream.of(owners).anyMatch(owner -> owner == Claim.UNLISTED);
+        if (!noted && owners.length >= LISTED_ZEROS) {
+            var _ = frame.call(Claim.at(digest), new Claim.Update(Claim.UNLISTED, true));
+        }
+        return noted || owners.length >= LISTED_ZEROS;
+    }
+
     private void claimAll(int row, Frame frame) {
         Id<?> owner = new Id<>(site.store.id(row));
         Map<String, Id<?>> duplicates = new TreeMap<>();
         for (UniqueRule rule : rules) {
             for (UUID digest : rule.digests(site.store, row)) {
-                Id<?> other = claim(rule, digest, owner.bits(), frame);
-                if (!other.isNone()) {
+                Id<?> other =
+                        rule.ofZeros() && isCrowded(digest, frame) ? null : claim(rule, digest, owner.bits(), frame);
+                if (other != null) {
                     duplicates.put(rule.label(), other);
                 }
             }

@@ -45,14 +45,14 @@ final class Library {
     static class Book {
         @Key private String name;
         @Index private String title = "";
-        @Unique(ignoreCase = true) private String code = "";
+        @Unique(ignoreCase = true) private @Nullable String code;
         private int stock;
         private List<Integer> stocks;
         private @Nullable KeyAddress<Book> sequel;
 
         public void set(int copies) {
             title = name;
-            code = code.isEmpty() ? name : code;
+            code = code == null ? name : code;
             stock = copies;
             stocks.add(copies);
             if (copies < 0) {

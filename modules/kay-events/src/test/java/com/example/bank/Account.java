@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Alarm;
 import io.kay.Fate;
 import io.kay.RefusedException;
@@ -32,7 +34,7 @@ public class Account {
     private World world;
     private Alarm fee;
     @Key private String name;
-    @Unique private String mail = "";
+    @Unique private @Nullable String mail;
     @OrderedIndex private long balance = FIRST_BALANCE;
     private List<Long> recent;
     private Map<String, Long> partners;

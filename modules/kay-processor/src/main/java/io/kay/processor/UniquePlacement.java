@@ -4,22 +4,24 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.PrimitiveType;
 import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.ClassName;
+import com.sun.source.util.Trees;
 
-/** Refuses a {@code @Unique} that would have no effect. The engine reads the annotation itself, so no code is written for it. */
+/** Refuses a {@code @Unique} that would have no effect, or would refuse each second birth. The engine reads the annotation itself, so no code is written for it. */
 final class UniquePlacement {
 
     private static final ClassName UNIQUE = ClassName.get("io.kay.transaction", "Unique");
@@ -56,11 +58,13 @@ final class UniquePlacement {
                             + " @UniqueTogether(fields = {\"row\", \"number\"}) on the class");
                 } else if (fields.isEmpty()) {
                     checkState(marked, marked, path);
-                    checkFirstValue(marked, path);
                 } else if (mirrors.has(type, Names.ACTOR_TYPE)) {
                     fields.forEach(field -> checkNamed(type, field));
                 }
             }
+        }
+        if (mirrors.has(type, Names.ACTOR_TYPE)) {
+            checkBirths(type);
         }
     }
 
@@ -83,14 +87,19 @@ final class UniquePlacement {
                 : Stream.empty();
     }
 
-    /** The start checks the rest of a path such as {@code address.city}. */
-    private void checkNamed(TypeElement type, String field) {
+    private Map<String, Element> state(TypeElement type) {
         Map<String, Element> state = new TreeMap<>();
         mirrors.hierarchy(type)
                 .stream()
                 .flatMap(UniquePlacement::members)
                 .filter(UniquePlacement::isState)
                 .forEach(member -> state.put(member.getSimpleName().toString(), member));
+        return state;
+    }
+
+    /** The start checks the rest of a path such as {@code address.city}. */
+    private void checkNamed(TypeElement type, String field) {
+        Map<String, Element> state = state(type);
         Element member = state.get(field.split("\\.", -1)[0]);
         String path = Names.display(type) + "." + field;
         if (member == null) {
@@ -108,13 +117,59 @@ final class UniquePlacement {
         }
     }
 
-    /** Zero is seldom a meant value, but the first constant of an enum is one like any other. */
-    private void checkFirstValue(Element member, String path) {
-        if (typeOf(member) instanceof DeclaredType type && type.asElement().getKind() == ElementKind.ENUM
-                && !Nullness.isMarked(member, type)) {
-            findings.refuse(member, member, path + ": @Unique exempts the first constant, so any number of instances"
-                    + " could have it; declare it as @Nullable " + mirrors.display(type));
+    /** Only null is exempt from a rule. So if a birth leaves the initial value, the second birth is refused. */
+    private void checkBirths(TypeElement actor) {
+        Trees trees = mirrors.trees();
+        Map<String, Element> state = state(actor);
+        List<List<String>> rules = mirrors.hierarchy(actor)
+                .stream()
+                .flatMap(type -> Stream.<Element>concat(Stream.of(type), members(type)))
+                .flatMap(marked -> rules(marked).stream()
+                        .map(rule -> marked instanceof TypeElement
+                                ? values(rule, "fields").map(field -> field.toString().split("\\.", -1)[0]).toList()
+                                : List.of(marked.getSimpleName().toString())))
+                .filter(state.keySet()::containsAll)
+                .toList();
+        if (trees == null || rules.isEmpty()) {
+            return;
         }
+        Members members = new Members(mirrors, actor);
+        FieldFlow flow = new FieldFlow(mirrors, trees, members, state.keySet());
+        List<ExecutableElement> births = members.all().stream().filter(it -> mirrors.has(it, Names.SPAWN)).toList();
+        for (List<String> rule : rules) {
+            List<Element> fields =
+                    rule.stream().map(state::get).filter(field -> !mirrors.has(field, Names.KEY)).toList();
+            if (!fields.isEmpty() && fields.stream().noneMatch(this::mayBeNull)) {
+                births.stream()
+                        .filter(birth -> Collections.disjoint(flow.of(birth).assigned(), rule))
+                        .map(birth -> Members.path(birth) + " may return without assigning it")
+                        .findFirst()
+                        .or(() -> Optional.of("no @Spawn method assigns it")
+                                .filter(_ -> births.isEmpty() && mirrors.isPlain(actor)))
+                        .ifPresent(why -> refuseUnassigned(fields.getLast(), actor, why));
+            }
+        }
+    }
+
+    /** An ordinary class is null until it is assigned. */
+    private boolean mayBeNull(Element member) {
+        TypeMirror type = typeOf(member);
+        return Nullness.isMarked(member, type) || (!type.getKind().isPrimitive() && new ShapeProbe(mirrors,
+                Members.declaring(member)).shape(member, type)
+                .map(shape -> shape instanceof Shape.Option
+                        || (shape instanceof Shape.Composite composite && !composite.isRecord()))
+                .orElse(true));
+    }
+
+    private void refuseUnassigned(Element field, TypeElement actor, String why) {
+        TypeMirror type = typeOf(field);
+        String boxed = type instanceof PrimitiveType primitive ? mirrors.types().boxedClass(primitive).getSimpleName()
+                .toString() : mirrors.display(type);
+        String declared = "@Nullable " + boxed + " " + field.getSimpleName();
+        findings.refuse(field, actor, Members.path(field) + " is unique, but " + why + ". All instances would begin"
+                + " with the same value, so the second would be refused. Only null is exempt; write `"
+                + (field instanceof ExecutableElement ? "abstract " + declared + "();" : "private " + declared + ";")
+                + "`, or assign it in each @Spawn method");
     }
 
     private static boolean isState(Element member) {

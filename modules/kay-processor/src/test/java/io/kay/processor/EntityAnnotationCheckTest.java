@@ -117,7 +117,7 @@ class EntityAnnotationCheckTest {
                             @Transient private World world;
                             @SuppressWarnings("kay") @javax.persistence.Version private long version;
                             @SuppressWarnings("kay") @other.Nullable private Product bought;
-                            @PrePersist @Spawn public void open() { year = 2030; }
+                            @PrePersist @Spawn public void open() { year = 2030; till = 1; mail = "a"; }
                             @Transient int twice() { return 2 * year; }
                         }
                         """);

@@ -360,27 +360,27 @@ class StartMigrationsTest {
 
     @ActorType(name = "Customer")
     static class Guarded extends Shown {
-        @Unique private String name = "";
+        @Unique private @Nullable String name;
         private long credit;
 
         public void rename(String to) { name = to; }
 
         @Override
-        public String show() { return name; }
+        public String show() { return String.valueOf(name); }
     }
 
     @ActorType(name = "Customer")
     static class Shortened extends Shown {
-        @Unique private String name = "";
+        @Unique private @Nullable String name;
         private long credit;
 
         @Migration(1)
-        void shorten() { name = name.substring(4); }
+        void shorten() { name = name == null ? null : name.substring(4); }
 
         public void rename(String to) { name = to; }
 
         @Override
-        public String show() { return name; }
+        public String show() { return String.valueOf(name); }
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,7 +78,7 @@ class GeneratedKeysTest {
     @ActorType
     static class Note {
         @Key @GeneratedKey private UUID id;
-        @Unique private String text = "";
+        @Unique private @Nullable String text;
 
         public void write(String text) { this.text = text; }
 

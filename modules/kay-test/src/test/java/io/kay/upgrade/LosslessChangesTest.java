@@ -334,7 +334,7 @@ class LosslessChangesTest {
         private World world;
         @Key private long key;
         @Unique private @Nullable Level level;
-        @Unique private long number;
+        @Unique private @Nullable Long number;
         @Index private String group = "";
 
         public void take(Level newLevel, long newNumber, String newGroup) {
@@ -354,7 +354,7 @@ class LosslessChangesTest {
     static class NextHolder {
         @Key private long key;
         @Unique private @Nullable Medal level;
-        @Unique private BigDecimal number = BigDecimal.ZERO;
+        @Unique private @Nullable BigDecimal number;
         @Index private Rank group = Rank.BEST;
 
         public void take(Medal newLevel, BigDecimal newNumber, Set<Rank> newGroup) {

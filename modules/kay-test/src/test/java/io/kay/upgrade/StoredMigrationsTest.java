@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -25,7 +26,7 @@ class StoredMigrationsTest {
     public static class Diary {
         private World world;
         @Key private long number;
-        @Unique private String title = "";
+        @Unique private @Nullable String title;
         private List<String> entries;
 
         @Migration(1)

@@ -153,7 +153,7 @@ public final class ClaimPurge {
             for (int i = 0; owners != null && i < Math.min(owners.length, OWNERS_AT_ONCE); i++) {
                 Id<?> owner = new Id<>(owners[i]);
                 // The owner in a domain that is not known here may be alive.
-                if (site.routing.registry().isReachable(owners[i])
+                if (owners[i] != Claim.UNLISTED && site.routing.registry().isReachable(owners[i])
                         && !owner.equals(UniqueValues.callIfAlive(frame, owner, new Invocation.Audit(rules, digest)))) {
                     UniqueValues.free(digest, owners[i], frame);
                     hasMore = owners.length > OWNERS_AT_ONCE;

@@ -90,7 +90,7 @@ final class UniqueDeclarations {
         return new UniqueRule(
                 UniqueRule.isOneText(parts) ? label
                         : label + " " + parts.stream().map(part -> signature(type, part)).toList(),
-                label, declared.members, parts);
+                label, declared.members, parts, false);
     }
 
     /** A claim has the name of its constant, so stored instances claim anew when one is renamed. */

@@ -43,7 +43,7 @@ public record UniquePart(String member, StateField field, @Nullable Spelling spe
         return field.name() + " " + kind + (ofKey ? " of key" : field.mayBeAbsent() ? " or null" : "");
     }
 
-    /** The text that all equal values have; empty for what is no value. A number keeps it when its type is widened. */
+    /** The text that all equal values have; empty for null and for blanks. A number keeps it when its type is widened. */
     String text(@Nullable Object value) {
         return switch (value) {
             case null -> "";

@@ -22,16 +22,32 @@ import io.kay.turn.request.RequestHash;
 /**
  * One {@link Unique}. Its methods get the values of an instance as a function, which gives null for an absent one.
  *
+ * <p>Each annotation makes two rules. Up to Ginkgo, blanks and zeros had no claims. So they have a rule of their own,
+ * which is new to such a state and claims them, while the stored claims of all other values stay in force.
+ *
  * @param name is stored, and is part of each digest. So a changed rule has no claims in common with the one before
  * @param label names it for operators
  * @param members the fields as the annotation lists them
  * @param parts sorted by name, so that neither the order of the members nor that of a row counts
+ * @param ofZeros whether it is the rule for blanks and zeros
  */
-public record UniqueRule(String name, String label, List<String> members, List<UniquePart> parts) {
+public record UniqueRule(String name, String label, List<String> members, List<UniquePart> parts, boolean ofZeros) {
 
     /** The rules of an actor type; mostly none. */
     public static List<UniqueRule> of(ActorTypeDefinition<?> type) {
+        List<UniqueRule> rules = withoutZeros(type);
+        return Stream.concat(rules.stream(), rules.stream().map(UniqueRule::forZeros)).toList();
+    }
+
+    /** The rules whose claims list all owners of a value, as a query needs. A blank or zero may have too many. */
+    public static List<UniqueRule> withoutZeros(ActorTypeDefinition<?> type) {
         return UniqueDeclarations.read(type).stream().map(rule -> rule.after(MigrationMethod.of(type))).toList();
+    }
+
+    /** The signatures make it a new rule when a text loses its {@code @Nullable}, and nulls become blanks. */
+    private UniqueRule forZeros() {
+        return new UniqueRule(name + " zeros " + parts.stream().map(UniquePart::signature).toList(),
+                label + " (blank or zero)", members, parts, true);
     }
 
     /** A start's migration changes values without their claims. So the rule counts as a new one, which claims them all. */
@@ -40,7 +56,7 @@ public record UniqueRule(String name, String label, List<String> members, List<U
                 .stream()
                 .filter(migration -> migration.mayChange(members))
                 .findFirst()
-                .map(last -> new UniqueRule(name + " after " + last.number(), label, members, parts))
+                .map(last -> new UniqueRule(name + " after " + last.number(), label, members, parts, false))
                 .orElse(this);
     }
 
@@ -67,17 +83,23 @@ public record UniqueRule(String name, String label, List<String> members, List<U
             return values.apply(parts.getFirst().field()) instanceof String text ? digestsOfText(text) : List.of();
         }
         StringBuilder all = new StringBuilder();
+        Set<String> notNull = new HashSet<>();
         Set<String> present = new HashSet<>();
         boolean set = false;
         for (UniquePart part : parts) {
-            String text = part.text(values.apply(part.field()));
+            Object value = values.apply(part.field());
+            if (value != null) {
+                notNull.add(part.member());
+            }
+            String text = part.text(value);
             all.append(text.length()).append(':').append(text);
             set |= part.isSet(text);
             if (!text.isEmpty()) {
                 present.add(part.member());
             }
         }
-        return set && present.containsAll(members) ? List.of(digest(all.toString())) : List.of();
+        boolean isZero = !(set && present.containsAll(members));
+        return notNull.containsAll(members) && isZero == ofZeros ? List.of(digest(all.toString())) : List.of();
     }
 
     /**
@@ -85,11 +107,14 @@ public record UniqueRule(String name, String label, List<String> members, List<U
      * that were stored before their rule.
      */
     private List<UUID> digestsOfText(String text) {
-        return Stream.of(spelling().canonical(text), spelling().normalized(text))
+        List<String> forms = Stream.of(spelling().canonical(text), spelling().normalized(text))
                 .filter(form -> !form.isEmpty())
                 .distinct()
-                .map(this::digest)
                 .toList();
+        if (ofZeros) {
+            return forms.isEmpty() ? List.of(digest("")) : List.of();
+        }
+        return forms.stream().map(this::digest).toList();
     }
 
     private UUID digest(String value) {
@@ -98,11 +123,6 @@ public record UniqueRule(String name, String label, List<String> members, List<U
 
     public List<UUID> digests(InstanceStore store, int row) {
         return digests(StateReader.fields(store.layout(), store.chunk(row), store.offset(row), store.tails()));
-    }
-
-    /** Whether a value is absent, which would exempt the instance in a database too. */
-    public boolean hasNull(Function<StateField, ?> values) {
-        return parts.stream().anyMatch(part -> values.apply(part.field()) == null);
     }
 
     public boolean areIdentical(Function<StateField, ?> one, Function<StateField, ?> other) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -130,14 +131,14 @@ public final class Cells {
         abstract void value(long value);
 
         @Unique(ignoreCase = true)
-        abstract String name();
+        abstract @Nullable String name();
 
-        abstract void name(String value);
+        abstract void name(@Nullable String value);
 
         @Unique @MaxLength(8)
-        abstract String mail();
+        abstract @Nullable String mail();
 
-        abstract void mail(String value);
+        abstract void mail(@Nullable String value);
 
         @Index
         abstract LongList log();
@@ -194,7 +195,8 @@ public final class Cells {
 
         @Receive
         String show(Show show) {
-            return Serial.Row.show(key(), value(), name(), mail(), Arrays.stream(log().toArray()).boxed().toList());
+            return Serial.Row.show(key(), value(), Objects.toString(name(), ""), Objects.toString(mail(), ""),
+                    Arrays.stream(log().toArray()).boxed().toList());
         }
 
         private long bits() {
@@ -247,9 +249,9 @@ public final class Cells {
         @Override
         public void rename(boolean mail, String value) {
             if (mail) {
-                cell.mail(value);
+                cell.mail(value.isEmpty() ? null : value);
             } else {
-                cell.name(value);
+                cell.name(value.isEmpty() ? null : value);
             }
         }
 

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.kay.ActorSystem;
@@ -42,7 +43,7 @@ class FirstUseTest {
 
         private World world;
         @Key private int number;
-        @Unique private String mail = "";
+        @Unique private @Nullable String mail;
         private List<String> tags = new ArrayList<>(List.of("new"));
 
         public List<String> register(String address) {

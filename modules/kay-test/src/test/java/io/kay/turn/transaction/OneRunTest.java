@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Actors;
@@ -43,13 +44,13 @@ class OneRunTest {
 
         private World world;
         @Key private int number;
-        @Unique private String token = "";
-        @Unique private long serial;
+        @Unique private @Nullable String token;
+        @Unique private @Nullable Long serial;
         private List<String> tokens = new ArrayList<>();
         private Alarm rotation;
 
         public List<String> renew() {
-            serial = RUNS.incrementAndGet();
+            serial = (long) RUNS.incrementAndGet();
             token = "t" + serial;
             tokens.add(token);
             return tokens;
@@ -133,7 +134,7 @@ class OneRunTest {
         private static final String BLOCK = ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW + ROW;
 
         @Key private int number;
-        @Unique private String name = "";
+        @Unique private @Nullable String name;
         private List<String> seats = new ArrayList<>(List.of("box", BLOCK, BLOCK, BLOCK, BLOCK, BLOCK, BLOCK));
 
         public void open(String wanted) {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,7 +78,7 @@ class OnlineMigrationTest {
         @Key private String code;
         @Hidden private int quantity;
         @Hidden private String secret = "swordfish";
-        @Unique private String label = "";
+        @Unique private @Nullable String label;
         private List<String> notes = new ArrayList<>();
 
         @Migration(value = 1, online = true)

@@ -1,5 +1,7 @@
 package io.kay.turn.transaction;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.Fate;
 import io.kay.World;
 import io.kay.annotation.ActorType;
@@ -14,8 +16,8 @@ import io.kay.transaction.Unique;
 public class Person {
 
     private World world;
-    @Unique(ignoreCase = true) private String mail;
-    @Unique @MaxLength(20) private String nick;
+    @Unique(ignoreCase = true) private @Nullable String mail;
+    @Unique @MaxLength(20) private @Nullable String nick;
     private int greetings;
 
     @Spawn
@@ -24,9 +26,10 @@ public class Person {
         world.send(Purse.class, "welcomes", purse -> purse.book(1));
     }
 
+    /** An empty text stands for none. */
     public void change(String mail, String nick) {
-        this.mail = mail;
-        this.nick = nick;
+        this.mail = mail.isEmpty() ? null : mail;
+        this.nick = nick.isEmpty() ? null : nick;
     }
 
     public int greet() {
@@ -34,7 +37,7 @@ public class Person {
     }
 
     public String mail() {
-        return mail;
+        return mail == null ? "" : mail;
     }
 
     public Fate leave() {

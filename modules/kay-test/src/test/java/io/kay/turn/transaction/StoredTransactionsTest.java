@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -37,7 +39,7 @@ class StoredTransactionsTest {
 
         private World world;
         @Key private long number;
-        @Unique private String title = "";
+        @Unique private @Nullable String title;
         private List<String> entries;
 
         public void write(String entry) {
@@ -55,7 +57,7 @@ class StoredTransactionsTest {
         }
 
         public String read() {
-            return title + entries;
+            return Objects.toString(title, "") + entries;
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,10 +45,10 @@ class UniqueTest {
     public static class Free {
 
         @Key private long number;
-        private String mail = "";
+        private @Nullable String mail;
 
         public void change(String value) {
-            mail = value;
+            mail = value.isEmpty() ? null : value;
         }
     }
 
@@ -55,7 +56,7 @@ class UniqueTest {
     public static class Exact {
 
         @Key private long number;
-        @Unique private String mail = "";
+        @Unique private @Nullable String mail;
 
         public void change(String value) {
             mail = value;
@@ -67,7 +68,7 @@ class UniqueTest {
     public static class Loose {
 
         @Key private long number;
-        @Unique(ignoreCase = true) private String mail = "";
+        @Unique(ignoreCase = true) private @Nullable String mail;
 
         public void change(String value) {
             mail = value;
@@ -162,7 +163,7 @@ class UniqueTest {
             assertThat(all.where(Person__Fields.MAIL.is("p3")).explain().join()).isEqualTo(new Explanation(true, 1, 1));
             assertThat(all.where(Person__Fields.MAIL.is("nobody")).count().join()).isZero();
             assertThat(all.where(Person__Fields.MAIL.is("p3").not()).count().join()).isEqualTo(9);
-            assertThat(all.where(Person__Fields.NICK.is("")).count().join()).isEqualTo(10);
+            assertThat(all.where(Person__Fields.NICK.isNull()).count().join()).isEqualTo(10);
             assertThat(kay.deadLetters()).isEmpty();
         });
     }

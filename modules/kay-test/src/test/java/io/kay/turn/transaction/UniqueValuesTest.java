@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,12 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -34,8 +33,11 @@ import io.kay.RefusedException;
 import io.kay.SnapshotSettings;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.annotation.Spawn;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
 import io.kay.hidden.Hidden;
 import io.kay.index.Explanation;
 import io.kay.plain.Calls;
@@ -69,17 +71,16 @@ class UniqueValuesTest {
     public static class Badge {
 
         @Key private int key;
-        @Unique @Hidden private long pin;
-        @Unique private double weight;
-        @Unique private BigDecimal price = BigDecimal.ZERO;
-        @Unique @SuppressWarnings("kay") private Role role;
-        @Unique private UUID token = new UUID(0, 0);
-        @Unique private Id<Purse> purse = Id.none();
-        @Unique private KeyAddress<Purse> owner = new KeyAddress<>(Purse.class, "");
-        @Unique private Instant at = Instant.EPOCH;
-        @Unique private LocalDate day = LocalDate.EPOCH;
-        @Unique private byte[] hash = new byte[0];
-        @Unique(ignoreCase = true) private Place place = new Place("", "", 0);
+        @Unique @Hidden private @Nullable Long pin;
+        @Unique private @Nullable Double weight;
+        @Unique private @Nullable BigDecimal price;
+        @Unique private @Nullable UUID token;
+        @Unique private @Nullable Id<Purse> purse;
+        @Unique private @Nullable KeyAddress<Purse> owner;
+        @Unique private @Nullable Instant at;
+        @Unique private @Nullable LocalDate day;
+        @Unique private byte @Nullable [] hash;
+        @Unique(ignoreCase = true) private @Nullable Place place;
         @Unique private @Nullable Integer rank;
         @Unique private @Nullable BigDecimal fee;
         @Unique private @Nullable Role office;
@@ -107,27 +108,25 @@ class UniqueValuesTest {
             }
         }
 
-        public void pin(@Hidden long value) { pin = value; }
+        public void pin(@Hidden @Nullable Long value) { pin = value; }
 
-        public void weight(double value) { weight = value; }
+        public void weight(@Nullable Double value) { weight = value; }
 
-        public void price(BigDecimal value) { price = value; }
+        public void price(@Nullable BigDecimal value) { price = value; }
 
-        public void role(Role value) { role = value; }
+        public void token(@Nullable UUID value) { token = value; }
 
-        public void token(UUID value) { token = value; }
+        public void purse(@Nullable Id<Purse> value) { purse = value; }
 
-        public void purse(Id<Purse> value) { purse = value; }
+        public void owner(@Nullable KeyAddress<Purse> value) { owner = value; }
 
-        public void owner(KeyAddress<Purse> value) { owner = value; }
+        public void at(@Nullable Instant value) { at = value; }
 
-        public void at(Instant value) { at = value; }
+        public void day(@Nullable LocalDate value) { day = value; }
 
-        public void day(LocalDate value) { day = value; }
+        public void hash(byte @Nullable [] value) { hash = value; }
 
-        public void hash(byte[] value) { hash = value; }
-
-        public void place(Place value) { place = value; }
+        public void place(@Nullable Place value) { place = value; }
 
         public Fate end() { return Fate.DIE; }
     }
@@ -140,11 +139,11 @@ class UniqueValuesTest {
         public record Code(String show, int serial) {}
 
         @Key private Code code;
-        private String row = "";
+        private @Nullable String row;
         private int number;
         private String guest = "";
 
-        public void seat(String row, int number, String guest) {
+        public void seat(@Nullable String row, int number, String guest) {
             this.row = row;
             this.number = number;
             this.guest = guest;
@@ -158,6 +157,9 @@ class UniqueValuesTest {
         private int floor;
         private int number;
 
+        @Spawn
+        public void open(int floor, int number) { move(floor, number); }
+
         public void move(int floor, int number) { this.floor = floor; this.number = number; }
     }
 
@@ -168,6 +170,9 @@ class UniqueValuesTest {
         @Key private int key;
         private int floor;
         private int number;
+
+        @Spawn
+        public void open(int floor, int number) { move(floor, number); }
 
         public void move(int floor, int number) { this.floor = floor; this.number = number; }
     }
@@ -180,6 +185,9 @@ class UniqueValuesTest {
         private long number;
         private double floor;
 
+        @Spawn
+        public void open(int floor, int number) { move(floor, number); }
+
         public void move(int floor, int number) { this.floor = floor; this.number = number; }
     }
 
@@ -190,6 +198,9 @@ class UniqueValuesTest {
         @Key private int key;
         private @Nullable Long number;
         private double floor;
+
+        @Spawn
+        public void open(int floor, int number) { move(floor, (long) number); }
 
         public void move(int floor, @Nullable Long number) { this.floor = floor; this.number = number; }
     }
@@ -203,8 +214,8 @@ class UniqueValuesTest {
         return Query.from(actors).where(Condition.of(field, Operator.IN, values));
     }
 
-    private static <V> void assertUnique(ActorTestKit kay, String field, BiConsumer<Badge, V> set, V value, V equal,
-            V other, V unset) {
+    private static <V> void assertUnique(ActorTestKit kay, String field, BiConsumer<Badge, @Nullable V> set,
+            V value, V equal, V other, @Nullable V zero) {
         Actors<Badge> badges = kay.actors(Badge.class);
         set.accept(badges.of(1), value);
         assertTaken(field, () -> set.accept(badges.of(2), equal));
@@ -212,9 +223,13 @@ class UniqueValuesTest {
         if (!List.of("place", "phone", "hash").contains(field)) {
             assertThat(where(badges, field, equal).explain().join()).as(field).isEqualTo(new Explanation(true, 1, 1));
         }
-        set.accept(badges.of(1), unset);
+        if (zero != null) {
+            set.accept(badges.of(1), zero);
+            assertTaken(field, () -> set.accept(badges.of(2), zero));
+        }
+        set.accept(badges.of(1), null);
         set.accept(badges.of(2), equal);
-        set.accept(badges.of(2), unset);
+        set.accept(badges.of(2), null);
         set.accept(badges.of(1), other);
         badges.of(1).end();
         kay.run();
@@ -234,7 +249,6 @@ class UniqueValuesTest {
             assertUnique(kay, "weight", Badge::weight, 0.1, 0.1, Double.NaN, -0.0);
             assertUnique(kay, "price", Badge::price, new BigDecimal("1.5"), new BigDecimal("1.5" + "0".repeat(30)),
                     new BigDecimal("15"), new BigDecimal("0.00"));
-            assertUnique(kay, "role", Badge::role, Role.CHAIR, Role.CHAIR, Role.CLERK, Role.NONE);
             assertUnique(kay, "token", Badge::token, new UUID(0, 1), new UUID(0, 1), new UUID(1, 0), new UUID(0, 0));
             assertUnique(kay, "purse", Badge::purse, ann, ann, bob, Id.none());
             assertUnique(kay, "owner", Badge::owner, purses.key("0"), purses.key("0"), purses.key("0 "),
@@ -244,12 +258,11 @@ class UniqueValuesTest {
             assertUnique(kay, "hash", Badge::hash, new byte[1], new byte[1], new byte[2], new byte[0]);
             assertUnique(kay, "place", Badge::place, new Place("Elm", "", 0), new Place("ELM ", "", 0),
                     new Place("El", "m", 0), new Place("", "", 0));
-            assertThat(where(kay.actors(Badge.class), "pin", 0, 5).count().join()).isOne();
         });
     }
 
     @Test
-    void nullClaimsNothingAndMakesZeroAValue() {
+    void soHasEachKindThatIsAbsentAtFirst() {
         ActorTestKit.of(Badge.class, Purse.class).seeds(1, kay -> {
             OffsetDateTime slot = Instant.EPOCH.atOffset(ZoneOffset.UTC);
             URI site = URI.create("urn:" + "x".repeat(300));
@@ -257,7 +270,7 @@ class UniqueValuesTest {
             assertUnique(kay, "rank", Badge::rank, 0, 0, 1, null);
             assertUnique(kay, "fee", Badge::fee, BigDecimal.ZERO, new BigDecimal("0.0"), BigDecimal.ONE, null);
             assertUnique(kay, "office", Badge::office, Role.NONE, Role.NONE, Role.CHAIR, null);
-            assertUnique(kay, "nick", Badge::nick, "ann", "ANN", "bob", null);
+            assertUnique(kay, "nick", Badge::nick, "ann", "ANN", "bob", " ");
             assertUnique(kay, "slot", Badge::slot, slot, slot.withOffsetSameInstant(ZoneOffset.MAX),
                     slot.withOffsetSameLocal(ZoneOffset.MAX), null);
             assertUnique(kay, "site", Badge::site, site, site, URI.create("urn:y"), null);
@@ -272,7 +285,7 @@ class UniqueValuesTest {
                 .contains(UUID.fromString("228b4113-72aa-2da3-8dd2-2a080742374f"));
         UniqueRule seat = UniqueRule.of(ActorTypeDefinitions.of(Ticket.class)).getFirst();
         assertThat(seat.digests(field -> field.name().equals("row") ? "A" : 10)).containsExactly(RequestHash
-                .digest(("Ticket[number, row] [number number, row text]\0" + "4:1E+11:A").getBytes(UTF_8)));
+                .digest(("Ticket[number, row] [number number, row text or null]\0" + "4:1E+11:A").getBytes(UTF_8)));
     }
 
     @Test
@@ -281,13 +294,15 @@ class UniqueValuesTest {
             Actors<Ticket> tickets = kay.actors(Ticket.class);
             Ticket first = tickets.of(new Ticket.Code("cats", 1));
             Ticket second = tickets.of(new Ticket.Code("cats", 2));
+            first.seat(null, 7, "ann");
+            second.seat(null, 7, "ann");
             first.seat("", 7, "ann");
-            second.seat("", 7, "ann");
+            assertTaken("row, number", () -> second.seat(" ", 7, "bob"));
             first.seat("A", 0, "ann");
 
             assertTaken("row, number", () -> second.seat("A", 0, "bob"));
             assertTaken("code.show, row, guest", () -> second.seat("A", 1, "ANN"));
-            assertThatThrownBy(() -> second.seat("", 1, "a\u200Bnn")).hasMessageContaining("guest has the invisible");
+            assertThatThrownBy(() -> second.seat(null, 1, "a\u200Bnn")).hasMessageContaining("guest has the invisible");
             tickets.of(new Ticket.Code("CATS", 1)).seat("A", 1, "ann");
             second.seat("a", 0, "bob");
 
@@ -297,48 +312,40 @@ class UniqueValuesTest {
         });
     }
 
-    private static List<String> exemptionsLoggedBy(Consumer<ActorTestKit> calls) {
-        PrintStream console = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, UTF_8));
-        try {
-            ActorTestKit.of(Ticket.class, Badge.class, Purse.class).seeds(1, calls::accept);
-        } finally {
-            System.setErr(console);
+    @Test
+    void aBirthClaimsZeroAlthoughItChangesNothing() {
+        ActorTestKit.of(Ruled.class).machines(2).seeds(2, kay -> {
+            Actors<Ruled> desks = kay.actors(Ruled.class);
+            desks.of(1).open(0, 0);
+
+            assertTaken("floor, number", () -> desks.of(2).open(0, 0));
+            assertTaken("floor, number", () -> kay.transactions().run(() -> desks.of(2).open(0, 0)));
+            desks.of(1).move(0, 1);
+            kay.transactions().run(() -> desks.of(2).open(0, 0));
+            assertTaken("floor, number", () -> desks.of(1).move(0, 0));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 150})
+    @FromTier(Tier.CI)
+    void storedZerosStayReadableAndNobodyElseGetsThem(int sharing, @TempDir Path folder) {
+        try (ActorSystem system = version(folder, Free.class).start()) {
+            IntStream.range(0, sharing).forEach(key -> system.actors(Free.class).of(key).open(0, 0));
         }
-        return log.toString(UTF_8)
-                .lines()
-                .filter(line -> line.contains("WARN") && line.contains("is not checked"))
-                .map(line -> line.replaceFirst(".* - (.*) is unique.*", "$1"))
-                .toList();
-    }
+        try (ActorSystem system = version(folder, Ruled.class).start()) {
+            Actors<Ruled> desks = system.actors(Ruled.class);
+            assertTaken("floor, number", () -> desks.of(-1).open(0, 0));
+            assertThat(where(desks, "floor", 0).where(Condition.of("number", Operator.IN, 0)).count().join())
+                    .isEqualTo(sharing);
 
-    @Test
-    void theLogSaysOnceThatABlankOrZeroIsNotChecked() {
-        assertThat(exemptionsLoggedBy(kay -> {
-            for (int i = 1; i <= 3; i++) {
-                kay.actors(Ticket.class).of(new Ticket.Code("cats", i)).seat("A", i, " ");
-                Badge badge = kay.actors(Badge.class).of(i);
-                badge.nick("");
-                badge.weight(i);
-                badge.weight(0);
+            IntStream.range(1, sharing).forEach(key -> desks.of(sharing - key - 1).move(1, key));
+            assertTaken("floor, number", () -> desks.of(-1).open(0, 0));
+            desks.of(sharing - 1).move(1, 0);
+            if (sharing <= 100) {
+                desks.of(-1).open(0, 0);
             }
-        })).containsExactly("Ticket[code.show, guest, row] ignoring case", "Badge.nick ignoring case", "Badge.weight");
-    }
-
-    @Test
-    void theLogSaysNothingOfNullOrOfADeath() {
-        assertThat(exemptionsLoggedBy(kay -> {
-            Badge badge = kay.actors(Badge.class).of(1);
-            badge.rank(0);
-            badge.rank(null);
-            badge.nick("ann");
-            badge.nick(null);
-            badge.phone(1L);
-            badge.phone(null);
-            badge.weight(1);
-            badge.end();
-        })).isEmpty();
+        }
     }
 
     private static ActorSystemBuilder version(Path folder, Class<?> type) {
@@ -352,10 +359,11 @@ class UniqueValuesTest {
     @Test
     void storedInstancesGetARuleWhichSurvivesChangedTypes(@TempDir Path folder) {
         try (ActorSystem system = version(folder, Free.class).start()) {
-            IntStream.range(0, 5).forEach(key -> system.actors(Free.class).of(key).move(key / 2 * 10, 0));
+            IntStream.range(0, 5).forEach(key -> system.actors(Free.class).of(key).open(key / 2 * 10, 0));
         }
         assertThat(String.join("\n", version(folder, Ruled.class).dryRun()))
-                .contains("Desk[floor, number] becomes unique: 3 values", "of which 1 repeat");
+                .contains("Desk[floor, number] becomes unique: 3 values", "of which 1 repeat",
+                        "Desk[floor, number] (blank or zero) becomes unique: 2 values");
         try (ActorSystem system = version(folder, Ruled.class).start()) {
             system.actors(Ruled.class).of(2).move(10, 1);
             assertTaken("floor, number", () -> system.actors(Ruled.class).of(4).move(10, 0));

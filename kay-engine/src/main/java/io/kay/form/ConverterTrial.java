@@ -5,46 +5,78 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
-import io.kay.value.ConvertedBy;
 
 /**
- * Warns of a user's converter that stores one value in several ways, as encryption with a random salt does. kay
- * compares what is stored, so it would take equal values for different ones. For generated code; any thread.
+ * Finds a user's converter that stores one value in several ways, as encryption with a random salt does. kay compares
+ * what is stored, so it would take equal values for different ones. Such a converter may store, but nothing that
+ * compares its values succeeds. Any thread.
  */
 public final class ConverterTrial {
 
-    /** More than one, since a converter may leave an empty or initial value as it is. */
-    private static final int TRIALS = 32;
+    /** Volatile flags that are never cleared. The thread that converts a value is the one that then compares it. */
+    private static final class State {
+        volatile boolean watched;
+        volatile boolean varies;
+    }
 
-    private static final ClassValue<AtomicInteger> LEFT = new ClassValue<>() {
+    private static final ClassValue<State> STATES = new ClassValue<>() {
         @Override
-        protected AtomicInteger computeValue(Class<?> converter) {
-            return new AtomicInteger(TRIALS);
+        protected State computeValue(Class<?> converter) {
+            return new State();
         }
     };
 
     private ConverterTrial() {}
 
-    /** Returns a value that is about to be converted. The first ones of a process are converted twice, and compared. */
+    /** For generated code: returns a value that is about to be converted. A watched converter is tried with it. */
     public static <T> T of(Class<?> converter, T value) {
-        // Volatile, but it publishes nothing. Threads that race may at worst both warn.
-        AtomicInteger left = LEFT.get(converter);
-        if (left.get() > 0 && left.getAndDecrement() > 0 && varies(converter, value)) {
-            left.set(0);
-            LoggerFactory.getLogger(ConvertedBy.class)
-                    .warn("The converter {} stores one value differently each time, and kay compares what is stored. So"
-                            + " reading counts as a change, a repeated request or call as another one, and queries and"
-                            + " unique rules find no equal value. Make toStored deterministic, as AES-SIV is, or"
-                            + " encrypt before the call and keep the result as a byte[]", converter.getName());
+        State state = STATES.get(converter);
+        if (state.watched && !state.varies && varies(converter, value)) {
+            state.varies = true;
         }
         return value;
+    }
+
+    /** Has a converter tried with each value from now on, as it may leave some as they are, such as empty ones. */
+    public static void watch(Class<?> converter) {
+        STATES.get(converter).watched = true;
+    }
+
+    /**
+     * Checks a {@linkplain #watch watched} converter.
+     *
+     * @param comparer what would compare its values
+     * @throws IllegalStateException if it has stored a value in two ways
+     */
+    public static void requireSteady(Class<?> converter, String comparer) {
+        if (STATES.get(converter).varies) {
+            throw refusal("The converter " + converter.getName(), comparer);
+        }
+    }
+
+    /**
+     * The stored form of a value that is about to be compared.
+     *
+     * @throws IllegalStateException if the converter gives another one each time
+     */
+    public static Object toCompare(Form form, Object value, String comparer) {
+        Object stored = form.toStored(value);
+        if (!form.isOfJdk() && differ(stored, form.toStored(value))) {
+            throw refusal("The converter " + form.converter().getName(), comparer);
+        }
+        return stored;
+    }
+
+    /** The error for a converter that varies. Its first words name that. */
+    public static IllegalStateException refusal(String converter, String comparer) {
+        return new IllegalStateException(converter + " stores one value differently each time, so " + comparer
+                + " would take equal values for different ones. Make toStored deterministic, as AES-SIV is, or compare"
+                + " another value, such as a keyed hash");
     }
 
     private static boolean varies(Class<?> converter, Object value) {

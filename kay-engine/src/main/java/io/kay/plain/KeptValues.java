@@ -28,6 +28,7 @@ import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.annotation.Formerly;
+import io.kay.form.ConverterTrial;
 import io.kay.form.Form;
 import io.kay.form.ValueTexts;
 import io.kay.form.ValueType;
@@ -233,7 +234,9 @@ public final class KeptValues {
                     + write(actualType(value), value);
             case ValueType.Simple _ -> "=" + simple(value);
             case ValueType.Option option -> write(option.element(), option.unwrap(value));
-            case ValueType.Converted converted -> write(converted.stored(), converted.form().toStored(value));
+            case ValueType.Converted converted -> write(converted.stored(),
+                    byValue ? ConverterTrial.toCompare(converted.form(), value, "a repeated request")
+                            : converted.form().toStored(value));
             case ValueType.Sequence sequence -> join("[", value instanceof Set,
                     sequence.elements(value).stream().map(each -> part(write(sequence.element(), each))));
             case ValueType.Mapping map -> join("{", true, ((Map<?, ?>) value).entrySet()

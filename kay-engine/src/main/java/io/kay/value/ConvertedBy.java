@@ -19,7 +19,8 @@ import java.lang.annotation.Target;
  * in a record. A converter that kay would not call fails the build.
  *
  * <p>Equal values must give equal stored values, since kay compares these to find changes, repeated requests and
- * duplicates. So encrypt deterministically, without a random salt. The log warns of a converter that varies.
+ * duplicates. So encrypt deterministically, without a random salt. A converter that varies may store values, but a
+ * call fails that would compare one: in a unique rule, in the content of a request, or in a query's condition.
  *
  * <p>Queries compare the stored values. They refuse orders and ranges, unless the converter has {@link KeepsOrder}.
  */

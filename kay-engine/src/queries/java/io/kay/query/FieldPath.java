@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.api.Internal;
+import io.kay.form.ConverterTrial;
 import io.kay.form.Form;
 import io.kay.form.JdkForms;
 import io.kay.form.Pair;
@@ -167,7 +168,9 @@ public record FieldPath(String name, Part part, StateField stored, StateField va
         if (form != null && form.isOfJdk() && form.type() == Date.class && given instanceof Date date) {
             return JdkForms.instantOf(date);
         }
-        Object converted = form != null && form.type().isInstance(given) ? form.toStored(given) : given;
+        Object converted = form != null && form.type().isInstance(given)
+                ? ConverterTrial.toCompare(form, given, "a condition on " + name)
+                : given;
         return converted instanceof Pair<?, ?> pair ? pair.first() : converted;
     }
 

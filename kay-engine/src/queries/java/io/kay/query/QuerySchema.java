@@ -22,6 +22,7 @@ import io.kay.KeyAddress;
 import io.kay.api.Internal;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
+import io.kay.form.ConverterTrial;
 import io.kay.form.Form;
 import io.kay.form.ValueType;
 import io.kay.guard.Spelling;
@@ -540,7 +541,8 @@ public final class QuerySchema {
         Condition<A> present =
                 whole(name) == null ? Condition.always() : Condition.of(presenceOf(name), Operator.IN, true);
         return switch (type.present()) {
-            case ValueType.Converted converted -> equal(name, converted.stored(), converted.form().toStored(value));
+            case ValueType.Converted converted -> equal(name, converted.stored(),
+                    ConverterTrial.toCompare(converted.form(), value, "a condition on " + name));
             case ValueType.Composite record -> record.components()
                     .stream()
                     .map(part -> this.<A>equal(name + "." + part.name(), part.type(), record.get(value, part)))

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Answer;
 import io.kay.Id;
+import io.kay.form.ConverterTrial;
 import io.kay.message.Block;
 import io.kay.message.MessageCodec;
 import io.kay.message.schema.MessageValues;
@@ -122,12 +123,21 @@ public final class RequestHash {
     }
 
     /** The codec gives no components of a message with classes, converters or sets, as only their bytes tell their values. */
-    @SuppressWarnings("unchecked") // the caller has checked the class
     private Object storedValues(Object message) {
+        byte[] bytes = written(message);
+        // A schema marks the converters of users with a dollar sign.
+        if (codec.declaredSchema().contains("$") && !Arrays.equals(bytes, written(message))) {
+            throw ConverterTrial.refusal("A converter of a value in " + codec.name(), "a repeated request");
+        }
+        return MessageValues.of(codec.declaredSchema(), bytes);
+    }
+
+    @SuppressWarnings("unchecked") // the caller has checked the class
+    private byte[] written(Object message) {
         MessageCodec<Object> untyped = (MessageCodec<Object>) codec;
         byte[] bytes = new byte[untyped.bound(message)];
         untyped.write(message, new Block(MemorySegment.ofArray(bytes)), 0);
-        return MessageValues.of(codec.declaredSchema(), bytes);
+        return bytes;
     }
 
     private BigDecimal scaled(BigDecimal number) {

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
+import io.kay.form.ConverterTrial;
 import io.kay.lifecycle.LogLimit;
 import io.kay.state.StateField;
 import io.kay.state.StateReader;
@@ -57,6 +58,7 @@ public final class UniqueValues {
     public UniqueValues(Site site) {
         this.site = site;
         this.rules = UniqueRule.of(site.turn.type().definition());
+        rules.forEach(rule -> rule.converters().forEach(ConverterTrial::watch));
         this.changesInRow = rules.stream().flatMap(rule -> rule.parts().stream()).anyMatch(UniquePart::changesInRow);
     }
 
@@ -121,6 +123,9 @@ public final class UniqueValues {
             rule.requireFlawless(before, after);
         }
         if (!has.equals(had)) {
+            if (!has.isEmpty()) {
+                rule.converters().forEach(each -> ConverterTrial.requireSteady(each, "the @Unique of " + rule.label()));
+            }
             changes.add(new Change(rule, owner, had, has));
         }
     }

@@ -21,6 +21,9 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.KeyDefinition;
 import io.kay.extension.Spelling;
 import io.kay.form.FormerConstants;
+import io.kay.form.ValueType;
+import io.kay.form.ValueTypes;
+import io.kay.guard.ActorClasses;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.transaction.Unique;
@@ -72,6 +75,39 @@ final class UniqueDeclarations {
         return byName.values().stream().sorted(Comparator.comparingInt(rule -> rule.members().size())).toList();
     }
 
+    /** The users' converters on the way to the members of a rule, and inside them. */
+    private static List<Class<?>> converters(Class<?> actor, List<String> members) {
+        return members.stream().flatMap(member -> {
+            List<String> path = List.of(member.split("\\.", -1));
+            Stream<ValueType> declared = Stream.concat(
+                    ActorClasses.fields(actor)
+                            .stream()
+                            .filter(field -> field.getName().equals(path.getFirst()))
+                            .map(field -> ValueTypes.ofField(field, actor)),
+                    ActorClasses.methods(actor)
+                            .filter(method -> isGetter(method, path.getFirst()))
+                            .map(getter -> ValueTypes.ofResult(getter, actor)));
+            return declared.flatMap(type -> converters(type, path.subList(1, path.size())));
+        }).distinct().toList();
+    }
+
+    private static Stream<Class<?>> converters(ValueType type, List<String> path) {
+        return switch (type.present()) {
+            case ValueType.Converted converted when !converted.form().isOfJdk() ->
+                Stream.concat(Stream.of(converted.form().converter()), converters(converted.stored(), path));
+            case ValueType.Composite whole -> whole.components()
+                    .stream()
+                    .filter(part -> path.isEmpty() || part.name().equals(path.getFirst()))
+                    .flatMap(part -> converters(part.type(), path.stream().skip(1).toList()));
+            default -> Stream.empty();
+        };
+    }
+
+    private static boolean isGetter(Method method, String name) {
+        return method.getName().equals(name) && method.getParameterCount() == 0
+                && Modifier.isAbstract(method.getModifiers());
+    }
+
     private static UniqueRule rule(ActorTypeDefinition<?> type, Declared declared) {
         List<String> sorted = declared.members.stream().sorted().toList();
         String path = type.name() + (sorted.size() == 1 ? "." + sorted.getFirst() : sorted);
@@ -90,7 +126,7 @@ final class UniqueDeclarations {
         return new UniqueRule(
                 UniqueRule.isOneText(parts) ? label
                         : label + " " + parts.stream().map(part -> signature(type, part)).toList(),
-                label, declared.members, parts, false);
+                label, declared.members, parts, converters(type.type(), declared.members), false);
     }
 
     /** A claim has the name of its constant, so stored instances claim anew when one is renamed. */
@@ -160,8 +196,7 @@ final class UniqueDeclarations {
                 .filter(field -> field.getName().equals(member))
                 .map(Field::getGenericType);
         Stream<Type> getters = Stream.of(holder.getDeclaredMethods())
-                .filter(method -> method.getName().equals(member) && method.getParameterCount() == 0
-                        && Modifier.isAbstract(method.getModifiers()))
+                .filter(method -> isGetter(method, member))
                 .map(Method::getGenericReturnType);
         return Stream.concat(Stream.concat(fields, getters), above(holder).flatMap(above -> typesOf(above, member)));
     }

@@ -29,9 +29,11 @@ import io.kay.turn.request.RequestHash;
  * @param label names it for operators
  * @param members the fields as the annotation lists them
  * @param parts sorted by name, so that neither the order of the members nor that of a row counts
+ * @param converters those of users that make its stored values
  * @param ofZeros whether it is the rule for blanks and zeros
  */
-public record UniqueRule(String name, String label, List<String> members, List<UniquePart> parts, boolean ofZeros) {
+public record UniqueRule(String name, String label, List<String> members, List<UniquePart> parts,
+        List<Class<?>> converters, boolean ofZeros) {
 
     /** The rules of an actor type; mostly none. */
     public static List<UniqueRule> of(ActorTypeDefinition<?> type) {
@@ -47,7 +49,7 @@ public record UniqueRule(String name, String label, List<String> members, List<U
     /** The signatures make it a new rule when a text loses its {@code @Nullable}, and nulls become blanks. */
     private UniqueRule forZeros() {
         return new UniqueRule(name + " zeros " + parts.stream().map(UniquePart::signature).toList(),
-                label + " (blank or zero)", members, parts, true);
+                label + " (blank or zero)", members, parts, converters, true);
     }
 
     /** A start's migration changes values without their claims. So the rule counts as a new one, which claims them all. */
@@ -56,7 +58,7 @@ public record UniqueRule(String name, String label, List<String> members, List<U
                 .stream()
                 .filter(migration -> migration.mayChange(members))
                 .findFirst()
-                .map(last -> new UniqueRule(name + " after " + last.number(), label, members, parts, false))
+                .map(last -> new UniqueRule(name + " after " + last.number(), label, members, parts, converters, false))
                 .orElse(this);
     }
 

@@ -125,7 +125,7 @@ import io.kay.guard.Durations;
  *
  * <ul>
  * <li>On PostgreSQL, the snapshot of a start does not count, as it keeps the older one and its log. With
- *     {@code kay.snapshot.interval}, the next one follows within a minute.
+ *     {@code kay.snapshot.interval}, or if the daily one was missed, the next one follows within a minute.
  * <li>In a cluster, each domain counts its own snapshots. The last one before a stop or a move does not count, as it
  *     removes no older one.
  * <li>A pod's cached copy of a domain that runs elsewhere goes about two minutes after the copy in the tables.
@@ -134,7 +134,8 @@ import io.kay.guard.Durations;
  * </ul>
  *
  * @param directory where snapshots are stored; used by one system at a time
- * @param interval time from one snapshot to the next; zero to take them only on request
+ * @param interval time from one snapshot to the next. With zero, a system with commits takes one each day between 23:00
+ *     and midnight UTC, so that erased values leave its files, and any other takes them only on request
  * @param keep number of snapshots to keep, 1 or more
  * @param onShutdown whether to take a last snapshot when the system stops
  * @param verification when checksums are verified
@@ -217,7 +218,7 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
     }
 
     /**
-     * Snapshots only on request and when the system stops; the last two are kept.
+     * Snapshots on request, when the system stops, and with commits daily; the last two are kept.
      *
      * @param directory directory of the snapshots; created if missing
      * @return the settings

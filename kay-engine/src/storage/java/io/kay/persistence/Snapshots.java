@@ -342,6 +342,11 @@ public final class Snapshots {
             Manifest first = base;
             boolean early = first != null && first.thin() != null && settings.interval().compareTo(AFTER_THIN) > 0;
             timers.after(early ? AFTER_THIN : settings.interval(), this::takeRegularly);
+        } else if (committer != null) {
+            Manifest first = base;
+            boolean missed = newest != null && first != null && first.thin() != null
+                    && DailySnapshots.isDueBetween(newest.manifest().time(), time.now(), domain());
+            takeDaily(missed ? AFTER_THIN : DailySnapshots.until(time.now(), domain()));
         }
         if (copies != null) {
             expireLater(copies);
@@ -417,6 +422,16 @@ public final class Snapshots {
             if (lifeCycle.accepting()) {
                 timers.after(settings.interval(), this::takeRegularly);
             }
+        });
+    }
+
+    private void takeDaily(Duration delay) {
+        timers.after(delay, () -> {
+            var _ = take().whenComplete((_, _) -> {
+                if (lifeCycle.accepting()) {
+                    takeDaily(DailySnapshots.until(time.now(), domain()));
+                }
+            });
         });
     }
 

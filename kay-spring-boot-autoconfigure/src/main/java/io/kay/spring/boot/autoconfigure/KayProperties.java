@@ -246,7 +246,8 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
      *
      * @param directory Directory of the snapshots, commits and journal, for one system at a time. Without it or
      *     PostgreSQL, no state survives.
-     * @param interval Pause between two snapshots. With 0, none is scheduled.
+     * @param interval Pause between two snapshots. With 0, one is taken each day if there are commits, and none
+     *     otherwise.
      * @param keep How many snapshots a directory keeps; they share unchanged data. A domain of a cluster keeps one more
      *     when it stops.
      * @param onShutdown Whether a shutdown takes a last snapshot.

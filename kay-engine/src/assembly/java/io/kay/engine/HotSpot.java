@@ -7,18 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
-import javax.management.JMException;
-import javax.management.ObjectName;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 
+import io.kay.guard.DiagnosticCommands;
 import io.kay.storage.file.FileProblems;
 import io.kay.store.TemporaryDirectories;
 
 /** The compiler control of the running JVM. This class cannot be used without the module {@code jdk.management}. */
 final class HotSpot {
 
-    private static final String COMMANDS = "com.sun.management:type=DiagnosticCommand";
     /** Occurs once for each directive in the JVM's listing, which includes one of its own. */
     private static final String EACH_DIRECTIVE = "Directive:";
     /** The JVM reports a failure only by another text. */
@@ -27,7 +25,7 @@ final class HotSpot {
     private HotSpot() {}
 
     static boolean hasDirectives() throws IOException {
-        String known = command("compilerDirectivesPrint", new Object[0], new String[0]);
+        String known = DiagnosticCommands.run("compilerDirectivesPrint");
         return known.indexOf(EACH_DIRECTIVE) != known.lastIndexOf(EACH_DIRECTIVE);
     }
 
@@ -65,19 +63,9 @@ final class HotSpot {
         try {
             Files.writeString(file, directive);
             String quoted = "\"" + file + "\""; // the JVM splits arguments at spaces and equals signs
-            return command("compilerDirectivesAdd", new Object[] {new String[] {quoted}},
-                    new String[] {String[].class.getName()});
+            return DiagnosticCommands.run("compilerDirectivesAdd", quoted);
         } finally {
             Files.deleteIfExists(file);
-        }
-    }
-
-    private static String command(String name, Object[] arguments, String[] signature) throws IOException {
-        try {
-            return String.valueOf(ManagementFactory.getPlatformMBeanServer()
-                    .invoke(new ObjectName(COMMANDS), name, arguments, signature));
-        } catch (JMException | RuntimeException e) {
-            throw new IOException("the JVM refuses " + name + ": " + e, e);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.kay.guard;
 
+import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -29,16 +31,28 @@ public final class Heap {
     /** An entry of a linked hash table, with its slot. */
     private static final int ENTRY = 48;
 
-    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+    private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
         @Override
-        protected List<Field> computeValue(Class<?> type) {
-            return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        protected Shape computeValue(Class<?> type) {
+            List<Field> fields = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                     .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-                    .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
-                            && field.trySetAccessible())
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
                     .toList();
+            return new Shape(fields.stream().mapToLong(field -> width(field.getType())).sum(),
+                    fields.stream()
+                            .filter(field -> !field.getType().isPrimitive()
+                                    && !Modifier.isTransient(field.getModifiers()) && field.trySetAccessible())
+                            .toList());
         }
     };
+
+    /**
+     * The fields of a class.
+     *
+     * @param bytes what the fields themselves take
+     * @param parts those whose objects can be counted, which the closed ones of the JDK's classes cannot
+     */
+    private record Shape(long bytes, List<Field> parts) {}
 
     private Heap() {}
 
@@ -49,16 +63,31 @@ public final class Heap {
 
     /**
      * Whether a quarter of the heap stays free beside some more bytes. Only a collection tells garbage from living
-     * objects, so this asks for one where the heap is about to need it anyway.
+     * objects, so this asks for one where the heap is about to need it anyway. If the JVM makes none, nothing is known
+     * of other objects, and the caller may have half of the heap.
+     *
+     * @param held the bytes that the caller has on the heap already
      */
-    public static boolean hasRoom(long bytes) {
+    public static boolean hasRoom(long held, long more) {
         long most = MAX_BYTES / 4 * 3;
-        if (isPlentiful(bytes)) {
+        if (isPlentiful(more)) {
             return true;
-        } else if (bytes <= most) {
+        } else if (more > most) {
+            return false;
+        }
+        boolean collected = collect();
+        return used() + more <= most || (!collected && held + more <= MAX_BYTES / 2);
+    }
+
+    /** Returns whether a collection took place. With most collectors, DisableExplicitGC does not stop the command. */
+    private static boolean collect() {
+        WeakReference<Object> garbage = new WeakReference<>(new Object());
+        try {
+            var _ = DiagnosticCommands.run("gcRun");
+        } catch (IOException _) { // not HotSpot
             System.gc();
         }
-        return used() + bytes <= most;
+        return garbage.refersTo(null);
     }
 
     private static long used() {
@@ -75,13 +104,12 @@ public final class Heap {
             return 0;
         }
         return HEADER + switch (value) {
-            case String text -> 2L * HEADER + text.length();
+            case String text -> 2L * HEADER + (long) text.length() * (isLatin1(text) ? 1 : 2);
             case Optional<?> optional -> sizeOf(optional.orElse(null), depth - 1);
             case Collection<?> elements -> sum(elements, elements instanceof Set ? ENTRY : REFERENCE, depth);
             case Map<?, ?> map -> sum(map.keySet(), ENTRY, depth) + sum(map.values(), 0, depth);
             case Object[] elements -> sum(Arrays.asList(elements), REFERENCE, depth);
-            case byte[] bytes -> bytes.length;
-            default -> value.getClass().isArray() ? (long) Integer.BYTES * Array.getLength(value)
+            default -> value.getClass().isArray() ? width(value.getClass().componentType()) * Array.getLength(value)
                     : ofFields(value, depth);
         };
     }
@@ -97,16 +125,36 @@ public final class Heap {
         return bytes;
     }
 
-    /** The fields of the JDK's classes are closed, and mostly take a word or two. */
+    private static boolean isLatin1(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 0xFF) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The bytes of a field or of an array's element. */
+    private static long width(Class<?> type) {
+        return switch (type.getName()) {
+            case "long", "double" -> Long.BYTES;
+            case "int", "float" -> Integer.BYTES;
+            case "short", "char" -> Short.BYTES;
+            case "byte", "boolean" -> Byte.BYTES;
+            default -> REFERENCE;
+        };
+    }
+
     private static long ofFields(Object value, int depth) {
-        long bytes = 0;
-        for (Field field : FIELDS.get(value.getClass())) {
+        Shape shape = SHAPES.get(value.getClass());
+        long bytes = shape.bytes();
+        for (Field field : shape.parts()) {
             try {
-                bytes += REFERENCE + (field.getType().isPrimitive() ? 0 : sizeOf(field.get(value), depth - 1));
+                bytes += sizeOf(field.get(value), depth - 1);
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(field + " was made accessible, but cannot be read", e);
             }
         }
-        return Math.max(Long.BYTES, bytes);
+        return bytes;
     }
 }

@@ -100,7 +100,7 @@ final class ArgumentScan {
     }
 
     private static boolean isImmutable(Class<?> type, Set<Class<?>> records) {
-        return ChangeScan.isImmutable(type) || (type.isRecord() && (!records.add(type)
+        return KnownCode.isImmutable(type) || (type.isRecord() && (!records.add(type)
                 || Arrays.stream(type.getRecordComponents()).allMatch(part -> isImmutable(part.getType(), records))));
     }
 
@@ -229,7 +229,7 @@ final class ArgumentScan {
                         .map(target -> follow(target, arguments))
                         .reduce(Value.OTHER, Value::or);
             } catch (Finding inside) {
-                throw ChangeScan.isOfJdk(owner) ? passed : inside;
+                throw KnownCode.isOfJdk(owner) ? passed : inside;
             }
         }
 

@@ -44,7 +44,7 @@ final class CallScan {
     }
 
     private void follow(Found method) {
-        if (ChangeScan.isOfJdk(method.owner()) || !followed.add(method)) {
+        if (KnownCode.isOfJdk(method.owner()) || !followed.add(method)) {
             return;
         } else if (followed.size() > MOST_METHODS) {
             throw new Finding("it uses more methods than kay follows");
@@ -71,7 +71,7 @@ final class CallScan {
         if ((owner == World.class || owner == Actors.class || owner == ActorSystem.class)
                 && HandlerScan.isCall(name, type.descriptorString())) {
             throw new Finding(uses);
-        } else if (owner.isArray() || owner == Logger.class || ChangeScan.isOfJdk(owner)
+        } else if (owner.isArray() || owner == Logger.class || KnownCode.isOfJdk(owner)
                 || API.contains(owner.getPackageName())) {
             return;
         }

@@ -71,8 +71,8 @@ public final class HandlerScan {
     }
 
     private static boolean isCompared(Class<?> value) {
-        return value.isArray() || (value != SeededRandom.class && !ChangeScan.isImmutable(value)
-                && !ChangeScan.isOfJdk(value) && !ActorClasses.fields(value).isEmpty());
+        return value.isArray() || (value != SeededRandom.class && !KnownCode.isImmutable(value)
+                && !KnownCode.isOfJdk(value) && !ActorClasses.fields(value).isEmpty());
     }
 
     private static Optional<String> methodOf(ActorTypeDefinition<?> type, int handler) {

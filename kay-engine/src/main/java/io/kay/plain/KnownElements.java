@@ -124,20 +124,6 @@ final class KnownElements<E> {
         root = null;
     }
 
-    /** Forgets the indexes whose objects nobody has any more, and returns how many are left. */
-    int purge() {
-        Node<E> all = root;
-        root = null;
-        int[] left = {0};
-        forEach(all, 0, (held, index) -> {
-            if (HeldObjects.get(held) != null) {
-                put(index, held);
-                left[0]++;
-            }
-        });
-        return left[0];
-    }
-
     /** Gives each object with its index, in ascending order. */
     void forEach(ObjIntConsumer<E> action) {
         forEach(root, 0, action);

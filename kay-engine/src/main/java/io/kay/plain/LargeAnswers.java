@@ -33,7 +33,7 @@ public final class LargeAnswers {
         if (!Heap.isPlentiful(most)) {
             long bytes = Math.min(most, Heap.sizeOf(answer));
             // A heap that others have filled is no fault of a modest answer.
-            if (bytes > Heap.MAX_BYTES / 8 && !Heap.hasRoom(bytes)) {
+            if (bytes > Heap.MAX_BYTES / 8 && !Heap.hasRoom(0, bytes)) {
                 throw new MessageTooLargeException("An answer to " + codec.name() + " needs "
                         + (bytes > Heap.MAX_BYTES ? "more than " + (Heap.MAX_BYTES >> 20) : "about " + (bytes >> 20))
                         + " MB as objects, but a quarter of the heap of " + (Heap.MAX_BYTES >> 20)

@@ -1,11 +1,10 @@
 package io.kay.plain;
 
 import java.util.AbstractList;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.ObjIntConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -20,24 +19,21 @@ public final class TrackingList<E> extends ListView<E> {
 
     private final ListView<E> stored;
     private final ValueCodec<E> codec;
-    private final @Nullable FieldUse use;
-    /** Each entry is for {@link HeldObjects#get}. */
-    private final KnownElements<Object> known = new KnownElements<>();
+    private final KnownElements<E> known = new KnownElements<>();
     private int remembered;
-    private @Nullable HeldObjects<E> many;
+    private @Nullable HeldObjects many;
     /** Null until a search among many objects that equal only themselves. Then it has at least all known ones. */
     private @Nullable Set<Object> identities;
 
-    /** For code that Fir or an earlier release has generated. */
-    public TrackingList(ListView<E> stored, ValueCodec<E> codec) {
-        this(stored, codec, null);
+    /** For code that an older processor has generated. */
+    public TrackingList(ListView<E> stored, ValueCodec<E> codec, FieldUse use) {
+        this(stored, codec);
     }
 
-    public TrackingList(ListView<E> stored, ValueCodec<E> codec, @Nullable FieldUse use) {
+    public TrackingList(ListView<E> stored, ValueCodec<E> codec) {
         super(stored.scope);
         this.stored = stored;
         this.codec = codec;
-        this.use = use;
     }
 
     @Override
@@ -57,7 +53,7 @@ public final class TrackingList<E> extends ListView<E> {
 
     @Override
     protected E read(int index) {
-        E element = HeldObjects.get(known.get(index));
+        E element = known.get(index);
         if (element == null) {
             element = stored.read(index);
             remember(index, element);
@@ -66,24 +62,21 @@ public final class TrackingList<E> extends ListView<E> {
     }
 
     private void remember(int index, @Nullable E element) {
-        known.put(index, element == null || ++remembered <= HeldObjects.FEW ? element : amongMany(element));
+        known.put(index, element);
         if (identities != null && element != null) {
             identities.add(element);
         }
-    }
-
-    private Object amongMany(E element) {
-        if (many == null) {
-            many = new HeldObjects<>(codec, field(), use == null ? null : use.changes());
-        } else if (many.isPurgeDue()) {
-            many.purged(known.purge());
+        if (element != null && ++remembered % HeldObjects.SAMPLE == 0) {
+            if (many == null) {
+                many = new HeldObjects(field());
+            }
+            many.addSample(element);
         }
-        return many.hold(element);
     }
 
     @Override
     E peek(int index) {
-        E element = HeldObjects.get(known.get(index));
+        E element = known.get(index);
         return isDetached() ? get(index) : element != null ? element : stored.get(index);
     }
 
@@ -134,28 +127,19 @@ public final class TrackingList<E> extends ListView<E> {
     /** Finds an object that can only equal one which the handler has got or added. */
     private int searchKnown(Object wanted, boolean fromEnd) {
         if (identities == null && remembered > FEW && ElementHash.of(wanted.getClass()).hashesIdentity()) {
-            Set<Object> all = Collections.newSetFromMap(new WeakHashMap<>());
-            forEachKnown((element, _) -> all.add(element));
+            Set<Object> all = new HashSet<>();
+            known.forEach((element, _) -> all.add(element));
             identities = all;
         }
         int[] found = {-1};
         if (identities == null || identities.contains(wanted)) {
-            forEachKnown((element, index) -> {
+            known.forEach((element, index) -> {
                 if ((fromEnd || found[0] < 0) && wanted.equals(element)) {
                     found[0] = index;
                 }
             });
         }
         return found[0];
-    }
-
-    private void forEachKnown(ObjIntConsumer<E> action) {
-        known.forEach((held, index) -> {
-            E element = HeldObjects.get(held);
-            if (element != null) {
-                action.accept(element, index);
-            }
-        });
     }
 
     @Override
@@ -221,9 +205,8 @@ public final class TrackingList<E> extends ListView<E> {
         if (many != null) {
             many.requireWithinLimit();
         }
-        known.forEach((held, index) -> {
-            E element = HeldObjects.get(held);
-            if (element != null && CallScope.differs(codec, element, stored.read(index))) {
+        known.forEach((element, index) -> {
+            if (CallScope.differs(codec, element, stored.read(index))) {
                 writer.accept(element, index);
             }
         });

@@ -12,22 +12,19 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
 
     private final MapView<K, V> stored;
     private final ValueCodec<V> codec;
-    private final @Nullable FieldUse use;
-    /** Each value is for {@link HeldObjects#get}. */
-    private final Map<K, @Nullable Object> known = new LinkedHashMap<>();
+    private final Map<K, @Nullable V> known = new LinkedHashMap<>();
     private int remembered;
-    private @Nullable HeldObjects<V> many;
+    private @Nullable HeldObjects many;
 
-    /** For code that Fir or an earlier release has generated. */
-    public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec) {
-        this(stored, codec, null);
+    /** For code that an older processor has generated. */
+    public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec, FieldUse use) {
+        this(stored, codec);
     }
 
-    public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec, @Nullable FieldUse use) {
+    public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec) {
         super(stored.scope);
         this.stored = stored;
         this.codec = codec;
-        this.use = use;
     }
 
     @Override
@@ -51,7 +48,7 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
     @Override
     @SuppressWarnings("unchecked") // only a K has a value
     protected @Nullable V read(@Nullable Object key) {
-        V value = HeldObjects.get(known.get(key));
+        V value = known.get(key);
         if (value == null && key != null) {
             value = stored.read(key);
             if (value != null) {
@@ -62,17 +59,13 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
     }
 
     private void remember(K key, @Nullable V value) {
-        known.put(key, value == null || ++remembered <= HeldObjects.FEW ? value : amongMany(value));
-    }
-
-    private Object amongMany(V value) {
-        if (many == null) {
-            many = new HeldObjects<>(codec, field(), use == null ? null : use.changes());
-        } else if (many.isPurgeDue()) {
-            known.values().removeIf(held -> HeldObjects.get(held) == null);
-            many.purged(known.size());
+        known.put(key, value);
+        if (value != null && ++remembered % HeldObjects.SAMPLE == 0) {
+            if (many == null) {
+                many = new HeldObjects(field());
+            }
+            many.addSample(value);
         }
-        return many.hold(value);
     }
 
     @Override
@@ -98,8 +91,7 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
         if (many != null) {
             many.requireWithinLimit();
         }
-        known.forEach((key, held) -> {
-            V value = HeldObjects.get(held);
+        known.forEach((key, value) -> {
             if (value != null && CallScope.differs(codec, value, stored.read(key))) {
                 stored.write(key, value);
             }

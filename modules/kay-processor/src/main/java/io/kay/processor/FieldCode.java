@@ -125,7 +125,7 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
     }
 
     private String newView() {
-        return field.isMutable() ? "new " + tracking() + "(new View$#name(), codec$#name(), use)" : "new View$#name()";
+        return field.isMutable() ? "new " + tracking() + "(new View$#name(), codec$#name())" : "new View$#name()";
     }
 
     private static String asSet(String list) {

@@ -232,7 +232,7 @@ final class PlainWriter {
         return """
 
                 private static final io.kay.plain.FieldUse USE$#number =
-                        SCAN$.use("#method", Definition$.FIELDS$).changing(MUTABLE$, #actor.class, "#method");
+                        SCAN$.use("#method", Definition$.FIELDS$).changing(MUTABLE$);
                 private static final boolean NEW$#number =
                         (USE$#number.open() || USE$#number.uses(OBJECTS$)) && SCAN$.hasTrivialConstructor();
                 private Instance$ own$#number;
@@ -265,7 +265,6 @@ final class PlainWriter {
                 }
                 """.replace("#number", String.valueOf(number))
                 .replace("#method", method.getSimpleName())
-                .replace("#actor", actor.name().toString())
                 .replace("#masks", FieldCode.MASKS)
                 .replace("#unnamed", bits(used.negate()))
                 .replace("#unassigned", bits(written.negate()))

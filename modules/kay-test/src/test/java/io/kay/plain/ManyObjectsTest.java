@@ -3,6 +3,8 @@ package io.kay.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -27,13 +30,16 @@ import io.kay.extension.Publisher;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.guard.DiagnosticCommands;
 
-/** A call needs no heap for the elements that it only passes, and is refused before it fills the heap. */
+/** A call keeps the mutable objects that it gets, and is refused before it fills the heap. */
 @FromTier(Tier.CI)
 class ManyObjectsTest {
 
     /** As objects, so many cards do not fit into the heap of the test's process, and the names fit only once. */
     private static final int SIZE = 120_000;
+    /** So many cards take about a third of that heap. */
+    private static final int FITTING = 50_000;
     private static final int STEP = 4000;
     private static final AtomicInteger MADE = new AtomicInteger();
 
@@ -54,8 +60,21 @@ class ManyObjectsTest {
         }
     }
 
+    public static class Tutor {
+        public Consumer<Card> review() { return card -> card.reviews++; }
+
+        public void rest() {
+            try {
+                var _ = DiagnosticCommands.run("gcRun");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
     @ActorType
     public static class Deck {
+        private final Tutor tutor = new Tutor();
         @Key private int number;
         private List<Card> cards;
         private Map<Integer, Card> byNumber;
@@ -70,15 +89,14 @@ class ManyObjectsTest {
             }
         }
 
-        /** Negative if a card that it has kept is no longer the list's. */
-        public long reviews() {
-            if (cards.isEmpty()) {
-                return byNumber.size();
-            }
-            Card kept = cards.get(SIZE / 2);
-            long sum = cards.stream().mapToLong(card -> card.reviews).sum()
-                    + byNumber.values().stream().mapToLong(card -> card.reviews).sum();
-            return cards.indexOf(kept) == SIZE / 2 ? sum : -1;
+        public long reviews(int first) { return cards.stream().limit(first).mapToLong(card -> card.reviews).sum(); }
+
+        public long numberedReviews() { return byNumber.values().stream().mapToLong(card -> card.reviews).sum(); }
+
+        /** Only a bean's function changes the cards, and no variable has them during the collection. */
+        public void reviewEachHundredth(int first) {
+            cards.stream().limit(first).filter(card -> card.front.endsWith("00")).toList().forEach(tutor.review());
+            tutor.rest();
         }
 
         public void review(int first) { cards.subList(0, first).forEach(card -> card.reviews++); }
@@ -86,6 +104,8 @@ class ManyObjectsTest {
         public List<Card> cards() { return cards; }
 
         public Set<String> names() { return names; }
+
+        public List<Set<String>> namesThrice() { return List.of(names, names, names); }
 
         public int reset() {
             int had = cards.size();
@@ -131,8 +151,8 @@ class ManyObjectsTest {
     void readingReturningAndClearingWorkOrAreRefusedInASmallHeap() throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "-Xmx48m", "-XX:MaxDirectMemorySize=1g", "-XX:+UseSerialGC",
-                "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                SmallHeap.class.getName()).redirectErrorStream(true).start();
+                "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-XX:+DisableExplicitGC", "-cp",
+                System.getProperty("java.class.path"), SmallHeap.class.getName()).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();
@@ -159,12 +179,17 @@ class ManyObjectsTest {
                 }
                 deck.review(10_000);
                 assertThatThrownBy(() -> deck.review(SIZE)).hasStackTraceContaining("Deck.cards: this call may change");
-                assertThat(deck.reviews()).isEqualTo(2L * SIZE + 10_000);
-                assertThatThrownBy(deck::cards).hasStackTraceContaining("return it in parts");
+                assertThatThrownBy(deck::numberedReviews).hasStackTraceContaining("Deck.byNumber: this call may");
+                deck.reviewEachHundredth(FITTING);
+                for (int call = 0; call < 4; call++) { // the garbage of one call is no reason to refuse the next
+                    assertThat(deck.reviews(FITTING)).isEqualTo(FITTING + 10_000 + FITTING / 100 - 1);
+                }
+                assertThatThrownBy(deck::cards).hasStackTraceContaining("Deck.cards: this call may change");
+                assertThatThrownBy(deck::namesThrice).hasStackTraceContaining("return it in parts");
                 assertThat(deck.reset()).isEqualTo(SIZE);
                 deck.forgetNumbers();
                 assertThat(sizes.removed).hasValue(2 * SIZE);
-                assertThat(deck.reviews()).isZero(); // a later turn, so no undo of those calls is left
+                assertThat(deck.reviews(SIZE)).isZero(); // a later turn, so no undo of those calls is left
                 assertThat(deck.names().size()).isEqualTo(SIZE + SIZE / 2);
             }
         }

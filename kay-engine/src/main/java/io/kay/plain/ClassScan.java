@@ -8,7 +8,6 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
-import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -24,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -38,12 +36,6 @@ import io.kay.guard.UserCode;
 
 /** What the class files of a plain actor class say about its fields. Any thread. */
 public final class ClassScan {
-
-    /** A debugger should show all fields. It may also swap the code of a method, as these agents do. */
-    static final boolean CODE_MAY_CHANGE =
-            Pattern.compile("(?i)jdwp|(javaagent|agentpath):[^,]*(aspectj|spring-instrument|jrebel|hotswap)")
-                    .matcher(ManagementFactory.getRuntimeMXBean().getInputArguments().toString())
-                    .find();
 
     private static final ClassValue<ClassScan> OF_CLASSES = new ClassValue<>() {
         @Override
@@ -63,6 +55,7 @@ public final class ClassScan {
     private final Set<MethodScan> construction = new LinkedHashSet<>();
     /** By the name of its setter, the path of each field that only kay sets. */
     private final Map<String, String> refusedSetters = new HashMap<>();
+    private final boolean codeMayDiffer = Agents.whyCodeMayDiffer().isPresent();
     private boolean complete = !OF_OBJECT.isEmpty();
 
     private ClassScan(Class<?> type) {
@@ -104,14 +97,14 @@ public final class ClassScan {
 
     /** Whether the constructor only fills fields, so that nobody can tell if it runs again with the same arguments. */
     public boolean hasTrivialConstructor() {
-        return complete && !CODE_MAY_CHANGE && construction.stream()
+        return complete && !codeMayDiffer && construction.stream()
                 .allMatch(method -> method.isConstructor() && method.onlyFillsFields(fields.keySet()));
     }
 
     /** Finds what the methods with a name can do. The index of a field among the given ones is its bit. */
     public FieldUse use(String handler, List<String> numbered) {
         Set<MethodScan> reached = reach(handler);
-        if (!complete || CODE_MAY_CHANGE || reached.isEmpty() || escapes(reached)) {
+        if (!complete || codeMayDiffer || reached.isEmpty() || escapes(reached)) {
             return FieldUse.ALL;
         }
         long reads = 0;
@@ -138,12 +131,13 @@ public final class ClassScan {
                 .anyMatch(it -> it.handsOutRandom);
     }
 
-    /** Whether the methods with a name hand out {@code this}, so that they get all fields. */
-    boolean handsOutThis(String method) {
-        return escapes(reach(method));
+    /** Why the methods with a name get all fields, as a clause for users. */
+    Optional<String> whyAllFields(String method) {
+        return escapes(reach(method)) ? Optional.of(type.getSimpleName() + "." + method + " hands out this")
+                : codeMayDiffer ? Agents.whyCodeMayDiffer() : Optional.empty();
     }
 
-    /** Whether the methods with a name may change a field. Unlike {@link #use}, that does not depend on a debugger. */
+    /** Whether the methods with a name may change a field. Unlike {@link #use}, that does not depend on {@link Agents}. */
     boolean mayChange(String method, String name) {
         Set<MethodScan> reached = reach(method);
         if (!complete || escapes(reached) || !fields.containsKey(name)) {

@@ -39,12 +39,11 @@ public final class HandlerScan {
     public static Optional<String> whyCopied(ActorTypeDefinition<?> type, int handler) {
         if (!type.handled().get(handler).carriesArrays()) {
             return Optional.empty();
-        } else if (ClassScan.CODE_MAY_CHANGE) {
-            return Optional.of("a debugger or an agent may change the handler's code");
         }
         HandlerScan scan = OF_ACTORS.get(type.type());
         return scan.copies.computeIfAbsent(type.handled().get(handler).type(),
-                message -> scan.run(finder -> new ArgumentScan(finder).requireOnlyReads(message)));
+                message -> Agents.whyCodeMayDiffer()
+                        .or(() -> scan.run(finder -> new ArgumentScan(finder).requireOnlyReads(message))));
     }
 
     /** Why a handler may call another instance. */
@@ -56,8 +55,7 @@ public final class HandlerScan {
 
     /** Why a public method of a plain class gets all fields, and not only those that it uses. */
     public static Optional<String> whyAllFields(ActorTypeDefinition<?> type, int handler) {
-        return methodOf(type, handler).filter(method -> ClassScan.of(type.type()).handsOutThis(method))
-                .map(method -> type.type().getSimpleName() + "." + method + " hands out this");
+        return methodOf(type, handler).flatMap(method -> ClassScan.of(type.type()).whyAllFields(method));
     }
 
     /** A field of a plain class that a public method reads, and whose value must then be compared with the stored one. */

@@ -57,7 +57,7 @@ public record SlowBroadcast(String message, String reason, String remedy) {
                     .ifPresent(found::add);
             HandlerScan.whyAllFields(type, handler)
                     .map(why -> new SlowBroadcast(message, "All fields are loaded and stored, as " + why + ".",
-                            "Pass the values that the other code needs."))
+                            "Pass the values that the other code needs, or run without the agent if one is named."))
                     .ifPresent(found::add);
             HandlerScan.comparedField(type, handler)
                     .map(field -> new SlowBroadcast(message,

@@ -3,21 +3,18 @@ package io.kay.plain;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
-import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.ArrayLoadInstruction;
 import java.lang.classfile.instruction.ArrayStoreInstruction;
+import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
+import java.lang.classfile.instruction.OperatorInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.constant.ClassDesc;
-import java.lang.constant.DirectMethodHandleDesc;
-import java.lang.constant.MethodTypeDesc;
-import java.lang.reflect.AccessFlag;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -26,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 import io.kay.plain.MethodFinder.Finding;
 import io.kay.plain.MethodFinder.Found;
@@ -37,14 +33,7 @@ import io.kay.plain.MethodFinder.Found;
  */
 final class ArgumentScan {
 
-    /** The methods of the JDK's collections that change nothing, and hand their content to nobody but their caller. */
-    private static final Pattern READS_COLLECTION = Pattern.compile("java\\.util\\.[\\w$]+\\.(size|isEmpty|isPresent"
-            + "|contains(Key|Value)?|get(First|Last|Key|Value|OrDefault)?|indexOf|iterator|hasNext|next|values|keySet"
-            + "|entrySet)");
-    /** Those that only read an array, in code that cannot be followed. */
-    private static final Pattern READS_ARRAY =
-            Pattern.compile("java\\.util\\.Arrays\\.(equals|hashCode|mismatch|compare|stream)|\\[.*\\.clone");
-    private static final int MOST_METHODS = 200;
+    private static final String UNKNOWN = "passes it to code that kay cannot follow";
 
     /** What a slot may hold. */
     private enum Value {
@@ -108,9 +97,8 @@ final class ArgumentScan {
     private Value follow(Found method, List<Value> arguments) {
         Call call = new Call(method, List.copyOf(arguments));
         Value result = results.putIfAbsent(call, Value.DEEP);
-        if (results.size() > MOST_METHODS) {
-            throw new Finding("it goes through more methods than kay follows");
-        } else if (result == null) {
+        if (result == null) {
+            finder.enter(method);
             result = new Flow(method).resultFor(arguments);
             results.put(call, result);
         }
@@ -120,13 +108,12 @@ final class ArgumentScan {
     /** Follows the parts of the message through one method. */
     private final class Flow extends MethodFlow<Value> {
 
-        private final Found method;
+        private final Found found;
         private Value result = Value.OTHER;
 
-        Flow(Found method) {
-            super((CodeAttribute) method.model().code().orElseThrow(() -> new Finding(method.shown() + " is native")),
-                    Value.OTHER);
-            this.method = method;
+        Flow(Found found) {
+            super(found.model(), Value.OTHER);
+            this.found = found;
         }
 
         Value resultFor(List<Value> arguments) {
@@ -151,16 +138,18 @@ final class ArgumentScan {
                     refuse(pop(store.typeKind().slotSize()), "keeps it in an array");
                     refuse(pop(2), "changes it");
                 }
-                case InvokeInstruction call -> invoke(call);
+                case InvokeInstruction call ->
+                    push(slots, call.typeSymbol().returnType(), call(Callee.ofCall(call), take(slotsOf(call))));
                 case InvokeDynamicInstruction dynamic -> link(dynamic);
                 case TypeCheckInstruction cast when cast.opcode() == Opcode.CHECKCAST ->
                     push(slots, cast.type().asSymbol(), pop(1));
                 case MonitorInstruction _ -> refuse(pop(1), "synchronizes on it");
                 case ReturnInstruction end -> result = result.or(pop(end.typeKind().slotSize()));
                 case ThrowInstruction _ -> refuse(pop(1), "throws it");
-                default -> {
-                    var _ = apply(instruction);
+                case BranchInstruction _,TypeCheckInstruction _,OperatorInstruction _ -> {
+                    var _ = apply(instruction); // these only look at an identity, a class or a length
                 }
+                default -> apply(instruction).forEach(operand -> refuse(operand, UNKNOWN));
             }
         }
 
@@ -176,58 +165,38 @@ final class ArgumentScan {
             }
         }
 
-        private void invoke(InvokeInstruction call) {
-            List<Value> arguments = take(slotsOf(call));
-            push(slots, call.typeSymbol().returnType(),
-                    call(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol(),
-                            call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE,
-                            arguments));
-        }
-
         /** A lambda counts as called with what it captures. Nobody knows who gets its result. */
         private void link(InvokeDynamicInstruction dynamic) {
             List<Value> arguments = take(slotsOf(dynamic.typeSymbol()));
             if (arguments.stream().anyMatch(Value::isShared)) {
-                if (!dynamic.bootstrapMethod().methodName().equals("metafactory")
-                        || !(dynamic.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc target)
-                        || target.kind() == DirectMethodHandleDesc.Kind.CONSTRUCTOR) {
-                    throw finding("passes it to code that kay cannot follow");
-                }
-                arguments.addAll(Collections.nCopies(slotsOf(target.invocationType()) - arguments.size(), Value.OTHER));
-                refuse(call(target.owner(), target.methodName(), MethodTypeDesc.ofDescriptor(target.lookupDescriptor()),
-                        target.kind().name().endsWith("VIRTUAL"), arguments), "returns it from a lambda");
+                // A serializable lambda hands out what it has captured.
+                Callee target = Callee.of(dynamic)
+                        .filter(callee -> callee.kind() != Callee.Kind.CONSTRUCTOR
+                                && dynamic.bootstrapMethod().methodName().equals("metafactory"))
+                        .orElseThrow(() -> finding(UNKNOWN));
+                int operands = slotsOf(target.type()) + (target.hasReceiver() ? 1 : 0);
+                arguments.addAll(Collections.nCopies(operands - arguments.size(), Value.OTHER));
+                refuse(call(target, arguments), "returns it from a lambda");
             }
             push(slots, dynamic.typeSymbol().returnType(), Value.OTHER);
         }
 
-        private Value call(ClassDesc ownerName, String name, MethodTypeDesc type, boolean virtual,
-                List<Value> arguments) {
-            if (arguments.stream().noneMatch(Value::isShared)) {
-                return Value.OTHER;
-            }
-            Class<?> owner = finder.load(ownerName);
-            String fullName = owner.getName() + "." + name;
+        private Value call(Callee callee, List<Value> arguments) {
             boolean onlyFirst = arguments.stream().skip(1).noneMatch(Value::isShared);
-            if (virtual && onlyFirst && READS_COLLECTION.matcher(fullName).matches()) {
-                return Value.DEEP;
-            } else if (!arguments.contains(Value.DEEP) && (READS_ARRAY.matcher(fullName).matches()
-                    || (onlyFirst && fullName.equals("java.lang.System.arraycopy")))) {
+            if (arguments.stream().noneMatch(Value::isShared)
+                    || (!arguments.contains(Value.DEEP) && KnownCode.readsArrays(callee, onlyFirst))) {
                 return Value.OTHER;
+            } else if (onlyFirst && KnownCode.readsCollection(callee)) {
+                return Value.DEEP;
             }
-            Finding passed = finding("passes it to " + owner.getSimpleName() + "." + name);
-            List<Found> targets = owner.isArray() ? List.of() : finder.named(owner, name, type);
-            if (virtual && !targets.isEmpty() && !Modifier.isFinal(owner.getModifiers())
-                    && !targets.getFirst().is(AccessFlag.FINAL) && !targets.getFirst().is(AccessFlag.PRIVATE)) {
-                targets = arguments.getFirst() == Value.ACTOR ? finder.named(finder.actor, name, type) : List.of();
-            }
-            if (targets.isEmpty() || targets.getFirst().is(AccessFlag.ABSTRACT)) {
-                throw passed;
-            }
+            Class<?> owner = finder.load(callee.owner());
+            Finding passed = finding("passes it to " + owner.getSimpleName() + "." + callee.name());
             try {
-                return targets.stream()
-                        .filter(target -> !target.is(AccessFlag.ABSTRACT))
+                return finder.targets(callee, arguments.getFirst() == Value.ACTOR ? finder.actor : null)
+                        .stream()
                         .map(target -> follow(target, arguments))
-                        .reduce(Value.OTHER, Value::or);
+                        .reduce(Value::or)
+                        .orElseThrow(() -> passed);
             } catch (Finding inside) {
                 throw KnownCode.isOfJdk(owner) ? passed : inside;
             }
@@ -245,7 +214,7 @@ final class ArgumentScan {
         }
 
         private Finding finding(String deed) {
-            return new Finding(method.shown() + " " + deed);
+            return new Finding(found.shown() + " " + deed);
         }
     }
 }

@@ -3,9 +3,9 @@ package io.kay.plain;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.constant.ClassDesc;
-import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AccessFlag;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,13 +15,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.guard.ActorClasses;
 
 /** Finds the bytecode of a handler and of the methods that it calls. It serves one scan, on one thread. */
 final class MethodFinder {
 
+    private static final int MOST_METHODS = 500;
+
     final Class<?> actor;
     private final Map<Class<?>, List<MethodModel>> files = new HashMap<>();
+    private int entered;
 
     /** Ends a scan. Its message is a clause for users that says what was found, such as "Wolf.eat changes it". */
     static final class Finding extends RuntimeException {
@@ -68,11 +73,36 @@ final class MethodFinder {
         return found;
     }
 
+    /**
+     * The code that a call may run; empty if that is unknown, as for a method that an unknown class may override.
+     *
+     * @param receiver the class of the object that is called; null if only its declared type is known
+     */
+    List<Found> targets(Callee callee, @Nullable Class<?> receiver) {
+        Class<?> owner = load(callee.owner());
+        List<Found> found = owner.isArray() ? List.of() : named(owner, callee);
+        if (callee.kind() == Callee.Kind.VIRTUAL && !found.isEmpty() && !Modifier.isFinal(owner.getModifiers())
+                && !found.getFirst().is(AccessFlag.FINAL) && !found.getFirst().is(AccessFlag.PRIVATE)) {
+            found = receiver == null ? List.of() : named(receiver, callee);
+        }
+        return found.isEmpty() || found.getFirst().is(AccessFlag.ABSTRACT) ? List.of()
+                : found.stream().filter(method -> !method.is(AccessFlag.ABSTRACT)).toList();
+    }
+
+    /** Counts a method that the scan enters, so that it ends soon also in a large library. */
+    void enter(Found method) {
+        if (++entered > MOST_METHODS) {
+            throw new Finding("it goes through more methods than kay follows");
+        } else if (method.is(AccessFlag.NATIVE)) {
+            throw new Finding(method.shown() + " is native");
+        }
+    }
+
     /** The methods of a class and its supertypes that a call may mean. The one that it names comes first. */
-    List<Found> named(Class<?> type, String name, MethodTypeDesc descriptor) {
-        List<Found> found = all(type, method -> method.methodName().equalsString(name)
-                && method.methodTypeSymbol().equals(descriptor));
-        return name.equals("<init>") && !found.isEmpty() ? List.of(found.getFirst()) : found;
+    private List<Found> named(Class<?> type, Callee callee) {
+        List<Found> found = all(type, method -> method.methodName().equalsString(callee.name())
+                && method.methodTypeSymbol().equals(callee.type()));
+        return callee.kind() == Callee.Kind.CONSTRUCTOR && !found.isEmpty() ? List.of(found.getFirst()) : found;
     }
 
     private List<Found> all(Class<?> type, Predicate<MethodModel> wanted) {

@@ -1,8 +1,10 @@
 package io.kay.plain;
 
+import java.lang.classfile.Attributes;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.attribute.CodeAttribute;
@@ -42,34 +44,42 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.kay.plain.MethodFinder.Finding;
 
 /**
- * Follows values through the stack, the local variables and all branches of one method, until nothing changes. A
- * subclass says what a slot may hold, and what the instructions make of that. It serves one scan, on one thread.
+ * The walker of bytecode. It follows values through the stack, the local variables and all branches of one method,
+ * until nothing changes. A subclass says what a slot may hold, and what the instructions that it knows make of that.
+ * Of any other instruction it gets the operands, and has to count them as lost. Code that the walker cannot follow at
+ * all is a {@link Finding}. It serves one scan, on one thread.
  *
  * @param <V> what a slot may hold
  */
 abstract class MethodFlow<V> {
 
-    final CodeAttribute body;
+    final MethodModel method;
     /** The index in this list is the number of an instruction. */
     final List<Instruction> code = new ArrayList<>();
     /** The local variables, followed by the stack. */
     List<V> slots = List.of();
 
     private final V other;
+    private final int locals;
+    private final List<ExceptionCatch> catches;
     private final Map<Label, Integer> labels = new HashMap<>();
     private final Map<Integer, List<V>> before = new HashMap<>();
     private final Deque<Integer> unvisited = new ArrayDeque<>();
 
     /** @param other a value that is of no interest to the scan */
-    MethodFlow(CodeAttribute body, V other) {
-        this.body = body;
+    MethodFlow(MethodModel method, V other) {
+        this.method = method;
         this.other = other;
-        for (CodeElement element : body) {
+        Optional<CodeAttribute> body = method.findAttribute(Attributes.code());
+        locals = body.map(CodeAttribute::maxLocals).orElse(0);
+        catches = body.map(CodeAttribute::exceptionHandlers).orElse(List.of());
+        for (CodeElement element : body.map(CodeAttribute::elementList).orElse(List.of())) {
             if (element instanceof LabelTarget target) {
                 labels.put(target.label(), code.size());
             } else if (element instanceof Instruction instruction) {
@@ -86,14 +96,17 @@ abstract class MethodFlow<V> {
 
     /** Begins at an instruction. At the first one, the slots are the arguments. */
     final void run(int start, List<V> initial) {
+        if (code.isEmpty()) {
+            throw new Finding(method.methodName() + " is abstract or native");
+        }
         slots = new ArrayList<>(initial);
-        pushOthers(Math.max(0, body.maxLocals() - slots.size()));
+        pushOthers(Math.max(0, locals - slots.size()));
         flowTo(start, slots);
         while (!unvisited.isEmpty()) {
             int at = unvisited.pop();
             slots = new ArrayList<>(Objects.requireNonNull(before.get(at)));
             for (ExceptionCatch handler : catchesAround(at)) {
-                List<V> caught = new ArrayList<>(slots.subList(0, body.maxLocals()));
+                List<V> caught = new ArrayList<>(slots.subList(0, locals));
                 caught.add(other);
                 flowTo(number(handler.handler()), caught);
             }
@@ -109,9 +122,14 @@ abstract class MethodFlow<V> {
     }
 
     final List<ExceptionCatch> catchesAround(int at) {
-        return body.exceptionHandlers()
-                .stream()
+        return catches.stream()
                 .filter(handler -> number(handler.tryStart()) <= at && at < number(handler.tryEnd()))
+                .toList();
+    }
+
+    /** The numbers of the instructions that may run after one, also by an exception. */
+    final List<Integer> mayFollow(int at) {
+        return Stream.concat(successors(at).stream(), catchesAround(at).stream().map(each -> number(each.handler())))
                 .toList();
     }
 
@@ -160,7 +178,7 @@ abstract class MethodFlow<V> {
                     slots.set(store.slot() + i, slots.removeLast());
                 }
             }
-            case StackInstruction _ -> MethodScan.rearrange(slots, instruction.opcode());
+            case StackInstruction _ -> rearrange(slots, instruction.opcode());
             case IncrementInstruction increment -> {
                 return List.of(slots.set(increment.slot(), other));
             }
@@ -185,8 +203,7 @@ abstract class MethodFlow<V> {
             case ArrayLoadInstruction load -> replace(2, load.typeKind());
             case ArrayStoreInstruction store -> take(2 + store.typeKind().slotSize());
             case ConstantInstruction constant -> replace(0, constant.typeKind());
-            case OperatorInstruction operator ->
-                replace(MethodScan.operandSlots(operator), MethodScan.result(operator));
+            case OperatorInstruction operator -> replace(operandSlots(operator), result(operator));
             case ConvertInstruction convert -> replace(convert.fromType().slotSize(), convert.toType());
             case NewObjectInstruction _ -> replace(0, TypeKind.REFERENCE);
             case TypeCheckInstruction _,NewPrimitiveArrayInstruction _,NewReferenceArrayInstruction _ ->
@@ -198,6 +215,42 @@ abstract class MethodFlow<V> {
             case NopInstruction _ -> List.of();
             default -> throw new Finding("it has the instruction " + name);
         };
+    }
+
+    private static int operandSlots(OperatorInstruction operator) {
+        return switch (operator.opcode()) {
+            case ARRAYLENGTH -> 1;
+            case INEG, LNEG, FNEG, DNEG -> operator.typeKind().slotSize();
+            case LSHL, LSHR, LUSHR -> 3;
+            default -> 2 * operator.typeKind().slotSize();
+        };
+    }
+
+    private static TypeKind result(OperatorInstruction operator) {
+        return switch (operator.opcode()) {
+            case ARRAYLENGTH, LCMP, DCMPL, DCMPG -> TypeKind.INT;
+            default -> operator.typeKind();
+        };
+    }
+
+    private static <T> void rearrange(List<T> stack, Opcode opcode) {
+        int top = stack.size();
+        switch (opcode) {
+            case POP -> stack.removeLast();
+            case POP2 -> stack.subList(top - 2, top).clear();
+            case SWAP -> Collections.swap(stack, top - 1, top - 2);
+            case DUP -> duplicate(stack, 1, 0);
+            case DUP_X1 -> duplicate(stack, 1, 1);
+            case DUP_X2 -> duplicate(stack, 1, 2);
+            case DUP2 -> duplicate(stack, 2, 0);
+            case DUP2_X1 -> duplicate(stack, 2, 1);
+            default -> duplicate(stack, 2, 2);
+        }
+    }
+
+    private static <T> void duplicate(List<T> stack, int slots, int under) {
+        int first = stack.size() - slots;
+        stack.addAll(first - under, new ArrayList<>(stack.subList(first, stack.size())));
     }
 
     /** The slots of the receiver and the arguments. */

@@ -3,7 +3,6 @@ package io.kay.plain;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
-import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.reflect.AccessFlag;
@@ -31,8 +30,8 @@ final class ValueTrace extends MethodFlow<ValueTrace.Holds> {
     private boolean returnsIt;
     private boolean returnsOther;
 
-    private ValueTrace(CodeAttribute body) {
-        super(body, Holds.NO);
+    private ValueTrace(MethodModel method) {
+        super(method, Holds.NO);
     }
 
     /** Traces the last parameter of a method, or {@code this} if it has none. */
@@ -42,7 +41,7 @@ final class ValueTrace extends MethodFlow<ValueTrace.Holds> {
         if (count > 0) {
             arguments.set(count - 1, Holds.YES);
         }
-        ValueTrace trace = new ValueTrace((CodeAttribute) method.code().orElseThrow());
+        ValueTrace trace = new ValueTrace(method);
         trace.run(0, arguments);
         return trace;
     }
@@ -52,7 +51,7 @@ final class ValueTrace extends MethodFlow<ValueTrace.Holds> {
         InvokeInstruction call = (InvokeInstruction) code.get(at);
         List<Holds> after = new ArrayList<>(Collections.nCopies(slotsBefore(at) - slotsOf(call), Holds.NO));
         after.addAll(Collections.nCopies(resultSlots(call), Holds.YES));
-        ValueTrace trace = new ValueTrace(body);
+        ValueTrace trace = new ValueTrace(method);
         trace.run(at + 1, after);
         return trace;
     }

@@ -37,6 +37,11 @@ class PlainRunsTest {
     }
 
     @Test
+    void randomLoopsKeepTheirChangesThoughGarbageIsCollectedAtEachElement() {
+        Seeds.of(PlainRunsTest.class, 1, 1, 25).forEach(seed -> LoopRun.inProcess(seed, directory.resolve("seed" + seed)));
+    }
+
+    @Test
     @FromTier(Tier.SOAK)
     void aFaultInEachOfTheThreeRulesIsFound() throws Exception {
         PlainRun.compile(Compiler.JAVAC, 1, directory);

@@ -61,6 +61,9 @@ final class RandomProgram {
                     for (Crate each : crates) each.change(# % 50);
                     if (crate != null) crates.addFirst(crate); crate = crates.size() > 2 ? crates.removeLast() : null;
                     crates.sort(Comparator.comparing(Crate::toString)); if (!crates.isEmpty()) crates.getLast().change(n);
+                    crates.add(new Crate()); crates.forEach(PACKER.stamp(n)); if (crates.size() > 4) crates.removeFirst();
+                    crates.stream().filter(each -> each.price == null).toList().forEach(Crate::open);
+                    crates.stream().skip(n % 2).forEach(PACKER::empty); Optional.ofNullable(crate).ifPresent(PACKER.stamp(#));
                     gaps.add(maybe); if (gaps.size() > 4) gaps.remove(gaps.get((int) n % 4));
                     days.computeIfAbsent(mood, _ -> new ArrayList<>()).add(MonthDay.of(2, 1 + (int) n % 29));
                     days.values().forEach(all -> all.removeIf(day -> day.getDayOfMonth() % 3 == n % 3));
@@ -129,8 +132,14 @@ final class RandomProgram {
                         public BigDecimal price;
                         public Set<Long> marks = new LinkedHashSet<>();
                         void change(long n) { price = BigDecimal.valueOf(n, 1); if (!marks.add(n %% 4)) marks.clear(); }
+                        void open() { price = BigDecimal.ONE; }
                         @Override public String toString() { return label + price + marks; }
                     }
+                    public static class Packer {
+                        Consumer<Crate> stamp(long n) { return each -> each.change(n %% 50); }
+                        void empty(Crate each) { each.marks.clear(); }
+                    }
+                    private static final Packer PACKER = new Packer();
                     class Inner { void bump(long n) { b += n; } }
 
                     @Key private String name;

@@ -108,7 +108,7 @@ public final class EncodedRefusal {
      * @param asked the class of the question or birth, whose loader finds the record
      * @param converter null to take only a record with the same schema
      */
-    static RefusedException read(byte[] bytes, Class<?> asked, @Nullable Conversion converter) {
+    static RefusedException read(byte[] bytes, Class<?> asked, @Nullable PayloadConverter converter) {
         Block block = EncodedMessage.open(bytes);
         block.seek(0);
         String text = block.nextString();
@@ -117,12 +117,7 @@ public final class EncodedRefusal {
                 : Objects.requireNonNullElse(UserCode.call(() -> typed(block, asked, converter, plain)).value(), plain);
     }
 
-    /** One of the two ways in which a {@link PayloadConverter} converts a record. */
-    interface Conversion {
-        byte[] convert(String schema, byte[] payload, MessageCodec<?> codec);
-    }
-
-    private static RefusedException typed(Block block, Class<?> asked, @Nullable Conversion converter,
+    private static RefusedException typed(Block block, Class<?> asked, @Nullable PayloadConverter converter,
             RefusedException plain) {
         Class<?> type = RefusalCodecs.named(block.nextString(), asked.getClassLoader());
         String schema = block.nextString();

@@ -44,7 +44,7 @@ public record InstanceOutcome(Id<?> id, String text) {
         byte[] reason = Arrays.copyOfRange(description, Long.BYTES, description.length);
         return EncodedMessage.open(description).getLong(0) == CONFLICT
                 ? new RequestConflictException(EncodedRefusal.text(reason))
-                : EncodedRefusal.read(reason, asked, converter == null ? null : converter::convertSent);
+                : EncodedRefusal.read(reason, asked, converter);
     }
 
     /** The bytes after the first one of an answer. */

@@ -119,7 +119,7 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
     /** The reason, if it was refused. */
     public RefusedException refusal(MessageType asked, PayloadConverter converter) {
         return format == TYPED
-                ? EncodedRefusal.read(payload, asked.codec().type(), converter == null ? null : converter::convert)
+                ? EncodedRefusal.read(payload, asked.codec().type(), converter)
                 : new RefusedException(new String(payload, StandardCharsets.UTF_8));
     }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.form.ValueType;
 import io.kay.message.MessageCodec;
 
-/** Converts a record that another version of the application has encoded. Any thread. */
+/** Converts a record that another version of the application has encoded, also a newer one. Any thread. */
 public interface PayloadConverter {
 
     /**
@@ -15,11 +15,6 @@ public interface PayloadConverter {
      * @throws RuntimeException if it cannot be converted
      */
     byte[] convert(String schema, byte[] payload, MessageCodec<?> codec);
-
-    /** As {@link #convert}, for what a running version has sent. That may be the newer one. */
-    default byte[] convertSent(String schema, byte[] payload, MessageCodec<?> codec) {
-        return convert(schema, payload, codec);
-    }
 
     /**
      * The answer that a transaction of another version has kept for its request id. That may be the newer version.

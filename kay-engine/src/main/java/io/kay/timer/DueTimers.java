@@ -180,6 +180,9 @@ public final class DueTimers {
         int start = block.end();
         int length = Envelope.size(kind) + payload;
         Envelope.write(block, start, length, rows.tag(row), kind, to, rows.number(row), 0);
+        if (KeySuffix.isNamedBy(to)) {
+            Envelope.markFromTimer(block, start);
+        }
         rows.copyMessage(row, payload, block, start + Envelope.size(kind));
         block.append(start + length, false);
         if (system.probe != null) {

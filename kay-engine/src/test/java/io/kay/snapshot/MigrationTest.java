@@ -236,9 +236,9 @@ class MigrationTest {
                 .hasMessageContaining("was taken by domain 0")
                 .hasMessageContaining("this is domain 7");
 
-        Tampering.manifest(directory, "kay-snapshot 6", "kay-snapshot 8");
+        Tampering.manifest(directory, "kay-snapshot 8", "kay-snapshot 9");
         assertThatThrownBy(() -> builder(OldCar.class, Other.class).start()).isInstanceOf(SnapshotException.class)
-                .hasMessageContaining("it has snapshot format 8, but this version reads up to format 7");
+                .hasMessageContaining("it has snapshot format 9, but this version reads up to format 8");
     }
 
     /** An actor type whose name comes before those in the snapshot. */

@@ -94,7 +94,7 @@ class NewerFormatsTest {
 
     private void assertRefusedAsNewer(Class<?> exception, Path file, String format) throws IOException {
         assertRefused(exception, file.toString(), format + " format " + NEWER,
-                "reads up to format " + (format.equals("ids") ? 1 : format.equals("snapshot") ? 7 : 5));
+                "reads up to format " + (format.equals("ids") ? 1 : format.equals("snapshot") ? 8 : 5));
     }
 
     @Test

@@ -94,7 +94,7 @@ class StoredValuesTest {
             } while (simulation.moveToTimer(end));
         }
         assertThat(SnapshotDirectory.snapshots(directory).getLast().resolve("manifest")).content()
-                .startsWith("kay-snapshot 6");
+                .startsWith("kay-snapshot 8");
         try (Engine system = start(directory, commits)) {
             assertThat(system.collect(system.all(Purse.class), new Purse.Show(), Collectors.toList()).join())
                     .containsExactlyInAnyOrder("10.50 0 [1, -20, -20]", "-12345678901234567890.125 0 [2, 3]");

@@ -30,8 +30,7 @@ import io.kay.storage.snapshot.SnapshotWriter;
  * number | kind | note | # and the actor type  see {@link MigrationNote}
  * </pre>
  *
- * <p>Fir takes the second line for one of an actor type that it lacks, and does not write it again. So no note outlives
- * a run of Fir, which would not keep it up to date.
+ * <p>The snapshots of Fir lack the second line.
  */
 public final class MigrationHistory {
 

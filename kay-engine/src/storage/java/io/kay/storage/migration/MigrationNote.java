@@ -6,13 +6,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.kay.SnapshotException;
+import io.kay.storage.file.FileFormat;
 import io.kay.store.InstanceStore;
 
 /**
  * What the {@link MigrationHistory} knows about the results of a migration, for the time when a version lacks it.
  *
  * <pre>
- * note/1;fields;lost;shrunk;digest;migrated;reason      as in: note/1;lines,total;total;true;;;deleted
+ * note/2;fields;lost;shrunk;digest;migrated;reason      as in: note/2;lines,total;total;true;;;deleted
  * </pre>
  *
  * @param fields those that it may have changed; {@link #ANY} if it has last run with Fir, which keeps no notes
@@ -21,13 +23,14 @@ import io.kay.store.InstanceStore;
  * @param digest of all instances when the method went; empty if that is not known
  * @param migrated the text of an {@link InstanceSet} of the same moment; empty if that is not known
  * @param reason why the last version has lacked the method: {@link #DELETED}, or the {@link CodeStamp} of its actor
- *     class if it was older than the migration. It is empty if that is not known. Ginkgo leaves this part out
+ *     class if it was older than the migration. It is empty if that is not known. Version 1 ends before it
  */
 record MigrationNote(Set<String> fields, Set<String> lost, boolean shrunk, String digest, String migrated,
         String reason) {
 
     static final String DELETED = "deleted";
-    private static final String VERSION = "note/1";
+    private static final String VERSION = "note/2";
+    private static final String WITHOUT_REASON = "note/1";
     private static final Set<String> ANY = Set.of("*");
 
     static final MigrationNote UNKNOWN = of(ANY);
@@ -36,12 +39,16 @@ record MigrationNote(Set<String> fields, Set<String> lost, boolean shrunk, Strin
         return new MigrationNote(fields, Set.of(), false, "", "", "");
     }
 
-    /** A note of a later release counts as none, so the start asks where it would have needed it. */
+    /** Refuses a note of a later release. Without it, the start could skip a migration unasked. */
     static MigrationNote parse(String text) {
         String[] parts = text.split(";", -1);
-        return !parts[0].equals(VERSION) ? UNKNOWN
-                : new MigrationNote(names(parts[1]), names(parts[2]), Boolean.parseBoolean(parts[3]), parts[4],
-                        parts[5], parts.length > 6 ? parts[6] : "");
+        boolean hasReason = parts[0].equals(VERSION);
+        if (!hasReason && !parts[0].equals(WITHOUT_REASON)) {
+            throw new SnapshotException("The snapshot was written by a newer version of kay: it has a " + parts[0]
+                    + " of a migration, but this version reads up to " + VERSION + ". " + FileFormat.WAY_OUT);
+        }
+        return new MigrationNote(names(parts[1]), names(parts[2]), Boolean.parseBoolean(parts[3]), parts[4], parts[5],
+                hasReason ? parts[6] : "");
     }
 
     private static Set<String> names(String text) {

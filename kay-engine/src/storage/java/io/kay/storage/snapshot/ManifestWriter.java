@@ -7,7 +7,6 @@ import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 import io.kay.state.FieldForm;
-import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.storage.file.Checksum;
@@ -23,7 +22,7 @@ import io.kay.store.TimerTableImage;
  * Writes a manifest as lines of words that people can read too. One line of each kind, with what it says:
  *
  * <pre>
- * kay-snapshot 7                           version of the format
+ * kay-snapshot 8                           version of the format
  * name 2026-11-27T21-43-39-1
  * system bank
  * machine 0                                domain
@@ -63,8 +62,8 @@ public final class ManifestWriter {
     public static final String MIGRATIONS = "migrations";
 
     static final String FORMAT = "kay-snapshot";
-    static final int VERSION = 7;
-    private static final int BEFORE_FORMS = 6;
+    /** Also that of the unread messages, here and in the commits that follow. */
+    static final int VERSION = 8;
     static final String FORM = "form";
     static final String IN_ROW = "in-row";
     public static final String CHECKSUM = "crc32c ";
@@ -95,23 +94,8 @@ public final class ManifestWriter {
         return writer.text.toString();
     }
 
-    /** A snapshot that has nothing of format 7 keeps format 6, so pods of Elm can take it over during an update. */
-    private static int version(Manifest manifest) {
-        return manifest.types().stream().anyMatch(it -> it.layout().fields().stream().anyMatch(ManifestWriter::isNew))
-                || manifest.stores().stream().anyMatch(store -> store.image().paged())
-                || manifest.sections().stream().anyMatch(section -> section.name().equals(MIGRATIONS))
-                || manifest.messageTypes().stream().anyMatch(type -> type.schema().contains("<")) ? VERSION
-                        : BEFORE_FORMS;
-    }
-
-    private static boolean isNew(StateField field) {
-        return field.isFlag() || field.form() != null || field.element()
-                .stream()
-                .anyMatch(part -> isNew(part) || (part.hasTail() && part.kind() != FieldKind.STRING));
-    }
-
     private void all(Manifest manifest) {
-        line(FORMAT, version(manifest));
+        line(FORMAT, VERSION);
         line("name", word(manifest.name()));
         line("system", word(manifest.system()));
         line("machine", manifest.domain());

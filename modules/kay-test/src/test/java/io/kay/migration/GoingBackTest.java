@@ -557,7 +557,11 @@ class GoingBackTest {
 
     /** In these files, a migration has run on ann, and then {@link Old} has created bob as {@link #fill} does. */
     private void unpack(String name) throws IOException {
-        try (FileSystem zip = FileSystems.newFileSystem(Path.of("src/test/resources/stored/gone-back.zip"));
+        unpack("gone-back.zip", name);
+    }
+
+    private void unpack(String archive, String name) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(Path.of("src/test/resources/stored", archive));
                 Stream<Path> files = Files.walk(zip.getPath(name))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path target = directory.resolve(zip.getPath(name).relativize(file).toString());
@@ -588,6 +592,23 @@ class GoingBackTest {
         visit(Old.class);
 
         assertThat(refusal(release(Pruned.class))).contains("Start a version that has toCents first");
+    }
+
+    /** The reason is a stamp of {@link Old}, so unlike the note of Ginkgo it also stops a release without migrations. */
+    @Test
+    void aStoredNoteKnowsThatItsVersionHasGoneBack() throws IOException {
+        unpack("notes-2.zip", "gone-back");
+
+        assertThat(refusal(release(AfterCents.class))).contains("Start a version that has toCents first");
+        assertComputed(InCents.class, 300, 300, "Cart.toCents:rest");
+    }
+
+    /** Here {@link AfterCents} has followed the migration, and has paid 200 to bob. */
+    @Test
+    void aStoredNoteKnowsThatItsMigrationWasDeleted() throws IOException {
+        unpack("notes-2.zip", "deleted");
+
+        run(Pruned.class, all -> assertThat(all.of("bob").credit()).isEqualTo(201));
     }
 
     @Test

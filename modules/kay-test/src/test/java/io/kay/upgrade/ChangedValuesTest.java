@@ -3,10 +3,8 @@ package io.kay.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -390,9 +388,8 @@ class ChangedValuesTest {
     }
 
     @Test
-    void aNewFieldIsAbsentUnlessItHasAnInitializerOrABackfill() throws IOException {
+    void aNewFieldIsAbsentUnlessItHasAnInitializerOrABackfill() {
         run(Small.class, Small::fill);
-        assertThat(formats()).containsOnly("kay-snapshot 6");
 
         assertRefused(Misfit.class, "other has @Backfill(\"seven\"), which does not fit its type (Code)");
         assertThat(builder(Grown.class).dryRun()).contains("Box: none is new and starts as absent",
@@ -401,17 +398,6 @@ class ChangedValuesTest {
                 .isEqualTo("[Code[number=12], null, 0, null, null, Optional[], 10:30, EUR, Code[number=7]]"));
         run(Grown.class,
                 box -> assertThat(box.initialized()).isEqualTo("[2030-01-02T03:04+01:00, Optional[de_DE], [0, 0]]"));
-        assertThat(formats()).contains("kay-snapshot 7");
-    }
-
-    private List<String> formats() throws IOException {
-        List<String> formats = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path manifest : files.filter(file -> file.endsWith("manifest")).toList()) {
-                formats.add(Files.readAllLines(manifest).getFirst());
-            }
-        }
-        return formats;
     }
 
     @ActorType(name = "Box")

@@ -153,6 +153,8 @@ class NullableOfElmTest {
         assertThat(diaries().of(CHANGED).entries()).containsExactlyInAnyOrder("", "decided", "sent decided", "waiting",
                 "sent waiting");
         domains.advance(Duration.ofMinutes(1));
+        var _ = domains.get(0).engine().parked().retry(_ -> true); // later calls have overtaken it
+        domains.run();
         root.write(null);
         assertThat(root.entries()).containsExactlyInAnyOrder("decided", "waiting", "parked", "timed", null);
     }

@@ -43,6 +43,13 @@ final class StoredDomains implements AutoCloseable {
         }
     }
 
+    /** Takes one step, or else moves the time to the next timer. */
+    void step() {
+        assertThat(simulation.step() || simulation.moveToTimer(simulation.time() + Duration.ofMinutes(1).toNanos()))
+                .as("whether anything is left to do")
+                .isTrue();
+    }
+
     void advance(Duration duration) {
         for (long end = simulation.time() + duration.toNanos(); simulation.moveToTimer(end);) {
             run();

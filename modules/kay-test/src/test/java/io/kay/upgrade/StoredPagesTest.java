@@ -84,22 +84,21 @@ class StoredPagesTest {
     @Test
     void noPagesAreAcknowledgedBeforeASnapshotSaysSo() throws IOException {
         book().add(0, 10);
-        assertThat(newestFormat()).isEqualTo("kay-snapshot 6");
+        assertThat(newestManifest()).doesNotContain("paged");
 
         book().add(10, SIZE);
         domains.get(0).crash();
-        assertThat(newestFormat()).isEqualTo("kay-snapshot 7");
+        assertThat(newestManifest()).contains("paged");
 
         domains.get(0).resume(0);
         domains.run();
         assertThat(book().add(0, 0)).isZero();
-        assertThat(newestFormat()).isEqualTo("kay-snapshot 7");
+        assertThat(newestManifest()).contains("paged");
     }
 
-    private String newestFormat() throws IOException {
+    private List<String> newestManifest() throws IOException {
         try (Stream<Path> files = Files.walk(domains.get(0).directory())) {
-            return Files.readAllLines(files.filter(file -> file.endsWith("manifest")).sorted().toList().getLast())
-                    .getFirst();
+            return Files.readAllLines(files.filter(file -> file.endsWith("manifest")).sorted().toList().getLast());
         }
     }
 

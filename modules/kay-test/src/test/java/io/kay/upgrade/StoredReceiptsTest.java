@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.fail;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -22,7 +25,11 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.plain.OpenTransaction;
 import io.kay.transaction.Transactions;
+import io.kay.turn.transaction.KeyEntry;
+import io.kay.turn.transaction.Receipt;
+import io.kay.turn.transaction.lambda.OperationList;
 import io.kay.value.GeneratedKey;
 
 /** Opens the instances of {@code KayGeneratedKey} and {@code KayRequest} that were stored before a crash. */
@@ -30,6 +37,9 @@ import io.kay.value.GeneratedKey;
 class StoredReceiptsTest {
 
     private static final Bill BILL = new Bill(7, new BigDecimal("1.50"), List.of("pear", "Zoë"));
+    private static final Map<List<String>, Instant> METHODS =
+            Map.of(List.of("shop.Till.pay", "shop.Checkout.pay"), Instant.parse("2026-01-02T00:00:00Z"),
+                    List.of("shop.Café.order"), Instant.parse("2027-01-01T00:00:00Z"));
 
     record Bill(long cents, BigDecimal tax, List<String> lines) {}
 
@@ -99,6 +109,42 @@ class StoredReceiptsTest {
                 .isEqualTo(new Wider(BigDecimal.valueOf(7), BILL.tax(), BILL.lines()));
         assertThatThrownBy(() -> order("paid", 3).get(AsText.class, () -> fail("ran again")))
                 .hasMessageContaining("has taken effect");
+    }
+
+    private <R> R inTransaction(Function<OpenTransaction, R> calls) {
+        return Transactions.of(domains.get(0).engine()).get(() -> calls.apply(OpenTransaction.current()));
+    }
+
+    @Test
+    void theListOfMethodsHasTheirNamesUntilTheirRequestsExpire() throws IOException {
+        domains.open("operations-1.zip");
+
+        assertThat(inTransaction(OperationList::read)).isEqualTo(METHODS);
+        domains.advance(Duration.ofDays(2));
+        assertThat(inTransaction(OperationList::read)).containsOnlyKeys(List.of("shop.Café.order"));
+    }
+
+    @Test
+    void theRequestsOfGinkgoHaveNoListOfMethods() throws IOException {
+        domains.open("receipts-3.zip");
+
+        assertThat(inTransaction(OperationList::read)).isEmpty();
+    }
+
+    @Test
+    void aNewerListOfMethodsIsNotRead() {
+        var _ = inTransaction(own -> own.call(new Receipt.Open(KeyEntry.digestOf("", "")),
+                new Receipt.Keep(Duration.ofDays(1).toNanos(), new long[] {2, 0})));
+
+        assertThatThrownBy(() -> inTransaction(OperationList::read)).hasMessageContaining("newer version of kay");
+    }
+
+    /** How {@code operations-1.zip} was made. */
+    @Test
+    @EnabledIfSystemProperty(named = "kay.stored.write", matches = ".+")
+    void writeOperations() throws IOException {
+        Transactions.of(domains.get(0).engine()).run(() -> OperationList.write(OpenTransaction.current(), METHODS));
+        domains.write();
     }
 
     /** How the files were made: {@code receipts-1.zip} with the jars of Fir, and the other with those after it. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -20,6 +21,7 @@ import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 /**
@@ -31,8 +33,11 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
     static final String OWN_GENERATOR = "give each instance its own: write `private SeededRandom random;` and"
             + " `@Spawn public void born(SeededRandom random) { this.random = random; }`, and pass `random.split()`";
 
+    private static final String BIRTH_IN_LOOP = "make the birth inside the loop, as in `spawn(birth(it -> ...))`";
     private static final ClassName SPLITTABLE = ClassName.get("java.util", "SplittableRandom");
     private static final String CREATES = Names.SEEDED_RANDOM + ".<init>";
+    private static final Pattern DRAWS = Pattern.compile("java\\.(lang\\.(Strict)?Math\\.random|util\\.UUID\\.randomUUID"
+            + "|.*Random\\w*\\.next\\w*)|io\\.kay\\.(sim\\.SeededRandom\\.next\\w*|World\\.newUuid)");
     private static final Set<Tree.Kind> REPEATING = Set.of(Tree.Kind.FOR_LOOP, Tree.Kind.ENHANCED_FOR_LOOP,
             Tree.Kind.WHILE_LOOP, Tree.Kind.DO_WHILE_LOOP);
 
@@ -48,6 +53,7 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
                         .stream()
                         .flatMap(this::generators)
                         .forEach(generator -> checkPassed(generator, path, sender)));
+                CallLambdaCheck.recordedBy(path, source, mirrors).forEach(lambda -> checkDrawn(lambda, path));
             }
         });
     }
@@ -178,10 +184,17 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
         Element called = Objects.requireNonNull(source.element(call));
         String target = called.getKind() == ElementKind.METHOD ? Members.path(called)
                 : Names.display(Members.declaring(called));
-        if (isBroadcast(sender)) {
+        if (goesToMany(sender)) {
             findings.refuse(generator, called, target + ": each instance gets a copy of this generator, so all draw"
-                    + " the same random numbers; " + OWN_GENERATOR);
-        } else if (source.element(generator) instanceof VariableElement variable && isUsedAgain(variable, generator)) {
+                    + " the same random numbers; " + (isBroadcast(sender) ? OWN_GENERATOR : BIRTH_IN_LOOP));
+        } else {
+            checkCopied(generator, called, target, new HashSet<>());
+        }
+    }
+
+    /** Follows a generator back through the helpers that pass it on. */
+    private void checkCopied(TreePath generator, Element called, String target, Set<Element> seen) {
+        if (source.element(generator) instanceof VariableElement variable && isUsedAgain(variable, generator)) {
             findings.refuse(generator, called, target + " gets a copy of " + generator.getLeaf() + ", and both give the"
                     + " same random numbers; pass `" + generator.getLeaf() + ".split()`");
         } else if (source.callee(generator).equals(CREATES) && loops(generator).findAny().isPresent()
@@ -189,17 +202,68 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
             findings.refuse(generator, called, target + " gets this seed in each round of the loop, so all draw the"
                     + " same random numbers; write `var random = " + generator.getLeaf() + ";` before the loop, and"
                     + " pass `random.split()`");
+        } else if (source.element(generator) instanceof VariableElement parameter && seen.add(parameter)
+                && parameter.getEnclosingElement() instanceof ExecutableElement helper && !parts.isHandler(helper)
+                && helper.getParameters().contains(parameter) && source.values(parameter).isEmpty()) {
+            source.uses(helper)
+                    .stream()
+                    .map(TreePath::getParentPath)
+                    .filter(call -> helper.equals(source.element(call)))
+                    .flatMap(call -> SourceIndex.arguments(call)
+                            .stream()
+                            .skip(helper.getParameters().indexOf(parameter))
+                            .limit(1))
+                    .flatMap(this::generators)
+                    .forEach(passed -> checkCopied(passed, called, target, seen));
         }
     }
 
-    /** Whether a call of kay, or one that it is an argument of, goes to all instances. */
+    /** The lambda of a {@code forEach} would draw for each element, but that of kay runs once for all. */
+    private void checkDrawn(TreePath lambda, TreePath sender) {
+        if (goesToMany(sender)) {
+            SourceIndex.inside(lambda).filter(part -> draws(part, new HashSet<>())).findFirst().ifPresent(draw -> {
+                String wayOut = isBroadcast(sender) ? "draw in the method that it calls, from a field `private"
+                        + " SeededRandom random;`. If one value is meant for all, write `var drawn = " + draw.getLeaf()
+                        + ";` before the lambda" : BIRTH_IN_LOOP;
+                findings.forbid(draw, "The lambda runs only once, so all instances get the same value of "
+                        + draw.getLeaf() + "; " + wayOut);
+            });
+        }
+    }
+
+    /** Whether an invocation gives a random value, or a method of this source returns one. */
+    private boolean draws(TreePath call, Set<Element> seen) {
+        String callee = source.callee(call);
+        return DRAWS.matcher(callee).matches() || (!callee.isEmpty() && seen.add(source.element(call))
+                && source.values(source.element(call))
+                        .stream()
+                        .flatMap(result -> source.origins(result).stream())
+                        .flatMap(SourceIndex::inside)
+                        .anyMatch(part -> draws(part, seen)));
+    }
+
+    /** Whether a call is a broadcast, or makes one birth that a loop uses again and again. */
+    private boolean goesToMany(TreePath call) {
+        return isBroadcast(call) || (source.callee(call).endsWith(".birth") && usesOfResult(call).anyMatch(
+                use -> loops(use).anyMatch(loop -> loops(call).noneMatch(it -> it.getLeaf().equals(loop.getLeaf())))));
+    }
+
+    /** Where the local variable is used that a call initializes. */
+    private Stream<TreePath> usesOfResult(TreePath call) {
+        return call.getParentPath().getLeaf() instanceof VariableTree
+                && source.element(call.getParentPath()) instanceof VariableElement variable
+                && variable.getKind() == ElementKind.LOCAL_VARIABLE ? source.uses(variable).stream() : Stream.empty();
+    }
+
+    /** Whether a call of kay, or one that gets its message, goes to all instances. */
     private boolean isBroadcast(TreePath call) {
         return isOfKay(call) && (source.callee(call).matches(".*\\.(step\\w*|collect)")
                 || SourceIndex.arguments(call)
                         .stream()
                         .flatMap(argument -> source.origins(argument).stream())
                         .anyMatch(to -> isOfKay(to) && source.callee(to).matches(".*\\.(all|here)"))
-                || isBroadcast(call.getParentPath()));
+                || isBroadcast(call.getParentPath()) || (source.callee(call).matches(".*\\.(message|question)")
+                        && usesOfResult(call).map(TreePath::getParentPath).anyMatch(this::isBroadcast)));
     }
 
     /** Whether the original lives on after it was passed. */

@@ -35,8 +35,8 @@ import com.sun.source.util.TreePath;
  */
 final class Deeds {
 
-    /** A use of a bean or a static field. */
-    record Effect(TreePath code, VariableElement field) {}
+    /** A use of a bean or a static field, or an invocation of a method that reaches the outside. */
+    record Effect(TreePath code, Element used) {}
 
     /** @param isOnThis whether the actor type may override the method */
     record Invoked(ExecutableElement method, boolean isOnThis) {}
@@ -103,6 +103,9 @@ final class Deeds {
                         || tree instanceof MemberReferenceTree) {
                     if (source.element(path) instanceof ExecutableElement method && !runsLater(path)) {
                         invoke(path, method, deeds);
+                        if (shared.reachesOutside(path)) {
+                            deeds.effects.add(new Effect(path, method));
+                        }
                     }
                 } else if ((tree instanceof IdentifierTree || tree instanceof MemberSelectTree)
                         && source.element(path) instanceof VariableElement field && isShared(field)) {

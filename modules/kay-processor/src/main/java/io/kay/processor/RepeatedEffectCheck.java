@@ -187,15 +187,22 @@ final class RepeatedEffectCheck {
 
     private void refuse(List<Deeds> all, String reason) {
         for (Effect effect : all.stream().flatMap(deeds -> deeds.effects.stream()).toList()) {
-            VariableElement field = effect.field();
-            String declared = mirrors.display(field.asType()) + " " + field.getSimpleName();
-            if (reported.add(effect.code().getLeaf())) {
+            if (!reported.add(effect.code().getLeaf())) {
+                continue;
+            }
+            if (effect.used() instanceof VariableElement field) {
+                String declared = mirrors.display(field.asType()) + " " + field.getSimpleName();
                 findings.refuse(effect.code(), field, reason + ", and each run uses the " + declared + ", which kay"
                         + " cannot undo; write world.publish(new Done(...)) with a record of yours, and use "
                         + field.getSimpleName() + " in a @KayListener of that record. If it only computes or reads,"
                         + " declare it as @SuppressWarnings(\"kay\") "
                         + PlainModel.join(List.copyOf(field.getModifiers()), "", modifier -> modifier + " ")
                         + declared);
+            } else {
+                findings.refuse(effect.code(), effect.used(), reason + ", and each run uses "
+                        + Members.declaring(effect.used()).getSimpleName() + ", whose effects kay cannot undo; write"
+                        + " world.publish(new Done(...)) with a record of yours, and move this code into a"
+                        + " @KayListener of that record");
             }
         }
     }

@@ -53,6 +53,11 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
     private static final Pattern ACCUMULATES = Pattern.compile("java\\.(?!.*Set\\.).*(Queue\\.put|\\.((add|offer|poll"
             + "|getAnd(?!Set))\\w*|push|pop|take|remove(First|Last)|merge|compute|append|\\w+AndGet|(in|de)crement"
             + "|accumulate))");
+    private static final Pattern WRITES_FILE = Pattern.compile("java\\.(nio\\.file\\.Files\\.(write\\w*|delete|move|copy"
+            + "|create(File|Temp\\w+)|new(OutputStream|BufferedWriter))|io\\.File(Writer|OutputStream)\\.<init>"
+            + "|lang\\.(ProcessBuilder\\.start|Runtime\\.exec))");
+    private static final String FACTORIES = "(java\\.net|org\\.springframework)\\..*";
+    private static final Pattern EXECUTOR = Pattern.compile("java\\.util\\.concurrent\\.Executor");
     /** javac shows these as fields. */
     private static final Set<String> KEYWORDS = Set.of("this", "super", "class");
     private static final Pattern SERVICES = Pattern.compile("Component|Service|Repository");
@@ -80,6 +85,23 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
         }
         return !invoked(use).isEmpty() && !invoked(use).startsWith("java.")
                 && (!field.getModifiers().contains(Modifier.FINAL) || holdsOutside(type) || returnsNothing(use));
+    }
+
+    /**
+     * Whether an invocation reaches the outside without a field: it writes a file, starts a process or makes a client.
+     * An executor is judged by the code that it is given.
+     */
+    boolean reachesOutside(TreePath call) {
+        return WRITES_FILE.matcher(source.callee(call)).matches() || (isMadeAnew(call)
+                && source.type(call).filter(type -> isA(type, OUTSIDE) && !isA(type, EXECUTOR)).isPresent());
+    }
+
+    /** Whether a chain of invocations begins with a constructor or a static method of a library. */
+    private boolean isMadeAnew(TreePath call) {
+        return !source.callee(call).isEmpty() && source.element(call) instanceof ExecutableElement method
+                && (method.getKind() == ElementKind.CONSTRUCTOR
+                        || (method.getModifiers().contains(Modifier.STATIC) && source.callee(call).matches(FACTORIES))
+                        || SourceIndex.receiver(call).filter(this::isMadeAnew).isPresent());
     }
 
     private boolean returnsNothing(TreePath receiver) {

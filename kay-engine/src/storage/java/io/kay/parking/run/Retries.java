@@ -20,7 +20,6 @@ import io.kay.route.Outbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
-import io.kay.state.KeyFormat;
 import io.kay.state.RowAlarm;
 import io.kay.store.NoRoom;
 import io.kay.turn.Ending;

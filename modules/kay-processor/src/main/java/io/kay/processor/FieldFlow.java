@@ -74,7 +74,8 @@ final class FieldFlow {
     Set<String> initialized() {
         Set<String> found = new HashSet<>();
         for (TypeElement type : mirrors.hierarchy(members.type())) {
-            if (trees.getTree(type) instanceof ClassTree declared) {
+            ClassTree declared = trees.getTree(type);
+            if (declared != null) {
                 for (Tree member : declared.getMembers()) {
                     if (member instanceof VariableTree field && field.getInitializer() != null
                             && field.getInitializer().getKind() != Tree.Kind.NULL_LITERAL) {
@@ -106,7 +107,8 @@ final class FieldFlow {
         if (method.getModifiers().contains(Modifier.ABSTRACT)) { // an accessor
             return method.getParameters().isEmpty() ? new Effect(Set.of(), name) : new Effect(name, Set.of());
         }
-        if (!(trees.getTree(method) instanceof MethodTree declared) || declared.getBody() == null) {
+        MethodTree declared = trees.getTree(method);
+        if (declared == null || declared.getBody() == null) {
             return owner.getQualifiedName().toString().startsWith("java.") ? Effect.NONE : ofClassFile(method);
         }
         Effect effect = new AssignmentScanner(this, owner).of(declared.getParameters(), declared.getBody());

@@ -130,7 +130,7 @@ final class SharedObjectCheck {
         if (!(source.element(user) instanceof ExecutableElement method)) {
             return false;
         }
-        return user.getLeaf() instanceof MemberSelectTree || user.getLeaf() instanceof MemberReferenceTree
+        return (user.getLeaf() instanceof MemberSelectTree || user.getLeaf() instanceof MemberReferenceTree)
                 ? method.getKind() == ElementKind.METHOD && !ValueReads.isReader(method)
                 : user.getLeaf() instanceof MethodInvocationTree && !methods.containsKey(method)
                         && !source.callee(user).matches("(java|org\\.slf4j)\\..*");

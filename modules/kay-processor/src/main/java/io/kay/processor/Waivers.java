@@ -31,8 +31,7 @@ final class Waivers {
 
     private static boolean isMarked(Element element) {
         if (element instanceof RecordComponentElement component) { // Java passes the annotation on to the field
-            return component.getEnclosingElement()
-                    .getEnclosedElements()
+            return classOf(component).getEnclosedElements()
                     .stream()
                     .anyMatch(field -> field.getKind().isField()
                             && field.getSimpleName().equals(component.getSimpleName()) && isMarked(field));

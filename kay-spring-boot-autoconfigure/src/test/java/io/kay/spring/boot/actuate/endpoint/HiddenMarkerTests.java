@@ -32,12 +32,14 @@ import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
 import io.kay.ActorSystem;
+import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.city.RunningCity;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.repository.KayRepositories;
+import io.kay.spring.boot.autoconfigure.DeadLetterListener;
 
 /** Puts a marker into hidden fields and components, shows all values, and asks each route of {@link MarkerTests}. */
 @FromTier(Tier.CI)
@@ -72,12 +74,20 @@ class HiddenMarkerTests {
         }
     }
 
+    /** With it, a message to a missing key is a dead letter under either policy. */
+    static class Bin implements DeadLetterListener {
+
+        @Override
+        public void onDeadLetter(DeadLetter letter) {}
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"panic", "undo"})
     void theMarkerIsInNoAnswerAndNoLogLine(String policy, @TempDir Path directory, CapturedOutput log)
             throws Exception {
-        try (RunningCity city = new RunningCity(new Class<?>[] {Doors.class}, "kay.packages=com.example.hidden",
-                "kay.workers=1", "kay.partitions=1", "kay.snapshot.directory=" + directory,
+        try (RunningCity city = new RunningCity(new Class<?>[] {Doors.class, Bin.class},
+                "kay.packages=com.example.hidden", "kay.workers=1", "kay.partitions=1",
+                "kay.snapshot.directory=" + directory,
                 "kay.failures.policy=" + policy, "management.endpoint.kay.show-values=always",
                 "management.endpoint.health.show-details=always")) {
             LoggingSystem logging = city.context().getBean(LoggingSystem.class);

@@ -16,7 +16,8 @@ class MigrationNoteTest {
         MigrationNote note = MigrationNote.parse("note/1;lines,total;total;true;ab;");
 
         assertThat(note).isEqualTo(new MigrationNote(Set.of("lines", "total"), Set.of("total"), true, "ab", "", ""));
-        assertThat(note.withReason(MigrationNote.DELETED).text()).isEqualTo("note/2;lines,total;total;true;ab;;deleted");
+        assertThat(note.withReason(MigrationNote.DELETED).text())
+                .isEqualTo("note/2;lines,total;total;true;ab;;deleted");
     }
 
     @Test

@@ -8,10 +8,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -28,6 +30,14 @@ final class UnknownProperties {
     /** What Kubernetes sets for a service, which may well be named kay-cluster. */
     private static final Pattern SERVICE_LINK = Pattern.compile("_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP|SCTP)");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)[:}]");
+    /** What YAML makes of a line below kay that has an equals sign, or no blank after its colon. */
+    private static final Pattern RUN_TOGETHER = Pattern.compile("(?s)([\\w.-]+)\\s*[=:].*");
+    /**
+     * The block of kay, indented below another one. It is told by the settings without which state is lost, as other
+     * names may be somebody else's. The names of loggers and meters end like these too.
+     */
+    private static final Pattern INDENTED = Pattern.compile("(?!logging\\.level|management\\.(?:metrics|observations))"
+            + ".+\\.(kay\\.(?:storage|snapshot\\.directory|cluster\\.enabled))");
     private static final String TEST_GROUP = "kay.test";
     /** Services that share their settings need not all have the same modules. */
     private static final Map<String, String> MODULES = Map.of("kay.events", "kay-events", "kay.bookings",
@@ -56,8 +66,12 @@ final class UnknownProperties {
 
     private void check(IterableConfigurationPropertySource source, ConfigurationPropertyName name) {
         boolean variable = is(source, StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+        if (!variable && name.toString().equals("kay")) {
+            checkGroup(source.getConfigurationProperty(name));
+            return;
+        }
         boolean kays = DeclaredProperty.isKays(name);
-        Optional<String> meant = kays ? Optional.empty() : misplaced(name);
+        Optional<String> meant = kays ? Optional.empty() : misplaced(name, variable);
         if (kays ? isKnown(name, variable) : meant.isEmpty()) {
             return;
         }
@@ -78,10 +92,20 @@ final class UnknownProperties {
         String nearest = meant.orElseGet(() -> nearest(name, text));
         String problem = shown + " is not a property of kay. The nearest known name is "
                 + (variable ? variable(nearest) : nearest);
-        if (!variable || !text.startsWith("kay.") || NameLikeness.isNear(text, nearest)) {
+        if (!variable && text.equals(nearest)) {
+            check.refuse(shown + " is a list, but takes one value. Write that right after `" + text + ": `");
+        } else if (!variable || !text.startsWith("kay.") || NameLikeness.isNear(text, nearest)) {
             check.refuse(problem);
         } else {
             check.advise(problem);
+        }
+    }
+
+    private void checkGroup(@Nullable ConfigurationProperty group) {
+        Matcher line = RUN_TOGETHER.matcher(group == null ? "" : String.valueOf(group.getValue()));
+        if (group != null && line.matches()) {
+            check.refuse("kay" + GivenSettings.origin(group) + " is one text, so nothing below it is read. In YAML,"
+                    + " write `" + line.group(1) + ": ` with a colon and a blank before the value");
         }
     }
 
@@ -90,8 +114,9 @@ final class UnknownProperties {
     }
 
     /** The unset property that a name means but for its separators or its parent, as in spring.kay.storage. */
-    private Optional<String> misplaced(ConfigurationPropertyName name) {
-        String letters = NameLikeness.letters(name.toString())
+    private Optional<String> misplaced(ConfigurationPropertyName name, boolean variable) {
+        Matcher indented = INDENTED.matcher(name.toString());
+        String letters = NameLikeness.letters(!variable && indented.matches() ? indented.group(1) : name.toString())
                 .replaceFirst("^spring", "")
                 .replaceFirst("^managementendpoints", "managementendpoint")
                 .replaceFirst("(?<=\\D)\\d+$", "");

@@ -54,9 +54,11 @@ class SettingsCheckTests {
             kay.workers.count: 2                      | kay.workers
             kay.cluster: true                         | kay.cluster.enabled
             kay.pakages: [a, b]                       | kay.packages
-            kay.storage: [jdbc]                       | kay.storage
             kay.failures.types.Car.polcy: undo        | kay.failures.types.Car.policy
             spring.kay.storage: jdbc                  | kay.storage
+            server.kay.storage: jdbc                  | kay.storage
+            spring.jpa.kay.snapshot.directory: /x     | kay.snapshot.directory
+            io.kay.cluster.enabled: true              | kay.cluster.enabled
             kay-storage: jdbc                         | kay.storage
             KAY_STORAGE: jdbc                         | kay.storage
             management.endpoint.kay.write-role: A     | management.endpoint.kay.write-roles
@@ -72,6 +74,9 @@ class SettingsCheckTests {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             kay.storage: data                            | is "data". Use file: and a directory
+            kay.storage: [jdbc]                          | is a list, but takes one value
+            kay: storage=file:data                       | is one text, so nothing below it is read
+            kay: storage:jdbc                            | is one text, so nothing below it is read
             kay.storage: ${STORAGE:}                     | is "". Use file: and a directory
             kay.storage: file:${STATE_DIR}               | has the placeholder ${STATE_DIR}
             kay.storage: file:~/state                    | Write kay.storage=file:${user.home}/state
@@ -135,6 +140,8 @@ class SettingsCheckTests {
             "kay: {packages: [a], panic.types.Car: type, failures.types.Car: {policy: undo, keepOrder: true}}",
             "kay: {base-dir: /a, storage: 'file:${kay.base-dir}/state'}", "kay: {cluster: , test.seed: 4}",
             "{kays.own: 1, kayak: 2, key.storage: 3, management.endpoint.kayak.paddles: 4}",
+            "{logging.level.io.kay.storage: debug, management.metrics.enable.kay.storage: false, app.kay.name: a}",
+            "{kay.storage: memory, app.kay.storage: own}", "kay: true", "kay:",
             "kay.journal: {enabled: false, sync: always}", "kay.journal: {enabled: true, sync: interval, interval: 1s}",
             "kay.cluster: {enabled: 'no', port: 1, directory: '${RAFT_DIR}'}", "kay.store.application: shop",
             "kay: {snapshot.directory: a, cluster: {enabled: 'yes', failover: true}}",

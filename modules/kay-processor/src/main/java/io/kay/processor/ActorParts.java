@@ -129,6 +129,9 @@ final class ActorParts {
 
     /** A field as {@code Cart.total}, and a parameter as {@code Cart.add(count)}. */
     static String path(Element variable) {
+        if (variable.getKind() == ElementKind.CONSTRUCTOR) {
+            return "the constructor of " + Names.display(Members.declaring(variable));
+        }
         return variable.getEnclosingElement() instanceof ExecutableElement method
                 ? Members.path(method) + "(" + variable.getSimpleName() + ")"
                 : Members.path(variable);

@@ -98,7 +98,11 @@ record CallLambdaCheck(Mirrors mirrors, SourceIndex source, Findings findings) {
                     .flatMap(use -> mistake(use.getParentPath()).stream())
                     .findFirst()
                     .ifPresent(deed -> findings.forbid(path, "The lambda " + deed + "; it runs at once on a stand-in"
-                            + " without state, only to name one call that comes later. " + wayOut()));
+                            + " without state, only to name one call that comes later. "
+                            + calls().filter(this::isHandedOut)
+                                    .findFirst()
+                                    .map(this::wayToResult)
+                                    .orElseGet(this::wayOut)));
         }
 
         /** @param selection the tree around a use of the stand-in */
@@ -264,6 +268,17 @@ record CallLambdaCheck(Mirrors mirrors, SourceIndex source, Findings findings) {
 
         private String actor() {
             return mirrors.element(standIn.asType()).getSimpleName().toString();
+        }
+
+        /** Whether the lambda exists to pass a result to other code, which could not move into a handler. */
+        private boolean isHandedOut(TreePath call) {
+            return answer().isEmpty() && calls().count() == 1
+                    && call.getParentPath().getLeaf() instanceof MethodInvocationTree;
+        }
+
+        private String wayToResult(TreePath call) {
+            return "To get the result, pass " + standIn + " -> " + call.getLeaf() + " to ask, or for all instances to"
+                    + " question and ActorSystem.collect, and use what that returns";
         }
 
         /** The lambda's code as a handler, whose parameters are the variables that the lambda captures. */

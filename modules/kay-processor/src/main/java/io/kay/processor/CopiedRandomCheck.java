@@ -36,8 +36,8 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
     private static final String BIRTH_IN_LOOP = "make the birth inside the loop, as in `spawn(birth(it -> ...))`";
     private static final ClassName SPLITTABLE = ClassName.get("java.util", "SplittableRandom");
     private static final String CREATES = Names.SEEDED_RANDOM + ".<init>";
-    private static final Pattern DRAWS = Pattern.compile("java\\.(lang\\.(Strict)?Math\\.random|util\\.UUID\\.randomUUID"
-            + "|.*Random\\w*\\.next\\w*)|io\\.kay\\.(sim\\.SeededRandom\\.next\\w*|World\\.newUuid)");
+    private static final Pattern DRAWS = Pattern.compile("java\\.(lang\\.(Strict)?Math\\.random|.*Random\\w*\\.next\\w*"
+            + "|util\\.UUID\\.randomUUID)|io\\.kay\\.(sim\\.SeededRandom\\.next\\w*|World\\.newUuid)");
     private static final Set<Tree.Kind> REPEATING = Set.of(Tree.Kind.FOR_LOOP, Tree.Kind.ENHANCED_FOR_LOOP,
             Tree.Kind.WHILE_LOOP, Tree.Kind.DO_WHILE_LOOP);
 

@@ -53,8 +53,8 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
     private static final Pattern ACCUMULATES = Pattern.compile("java\\.(?!.*Set\\.).*(Queue\\.put|\\.((add|offer|poll"
             + "|getAnd(?!Set))\\w*|push|pop|take|remove(First|Last)|merge|compute|append|\\w+AndGet|(in|de)crement"
             + "|accumulate))");
-    private static final Pattern WRITES_FILE = Pattern.compile("java\\.(nio\\.file\\.Files\\.(write\\w*|delete|move|copy"
-            + "|create(File|Temp\\w+)|new(OutputStream|BufferedWriter))|io\\.File(Writer|OutputStream)\\.<init>"
+    private static final Pattern WRITES_FILE = Pattern.compile("java\\.(nio\\.file\\.Files\\.(write\\w*|delete|move"
+            + "|copy|create(File|Temp\\w+)|new(OutputStream|BufferedWriter))|io\\.File(Writer|OutputStream)\\.<init>"
             + "|lang\\.(ProcessBuilder\\.start|Runtime\\.exec))");
     private static final String FACTORIES = "(java\\.net|org\\.springframework)\\..*";
     private static final Pattern EXECUTOR = Pattern.compile("java\\.util\\.concurrent\\.Executor");

@@ -48,7 +48,7 @@ class CallLambdaCheckTest {
                         o = flock.question(s -> s.energy() * 2); // public int update() { return energy() * 2; }
                         flock.send(1, s -> s.gain(s.energy())); // uses the result of Sheep.energy
                         o = flock.ask(1, s -> { int e = s.energy(); return e * e; }); // uses the result
-                        o = flock.run(1, s -> all.add(s.energy())); // uses the result
+                        o = flock.run(1, s -> all.add(s.energy())); // To get the result, pass s -> s.energy() to ask
                         o = flock.message(s -> System.out.println(s.names())); // uses the result of Sheep.names
                         o = flock.birth(s -> s.gain(1 + s.energy())); // uses the result
                         o = flock.create(s -> s.gain(2 + s.energy())); // uses the result

@@ -54,7 +54,7 @@ class FinalFieldsTest {
                             private final String first;
                             Cart(Clock clock, String street, Address given, List<String> names, int[] crowd) {
                                 created = clock.instant();                          // Cart.created: Clock.instant()
-                                work = new Address(street);                         // Cart.work
+                                work = new Address(street);                         // Cart.work … on the constructor of Cart
                                 mine = new ArrayList<>(names);                      // Cart.mine
                                 settings = new ArrayList<>(names);
                                 this.given = Objects.requireNonNull(given);

@@ -110,9 +110,8 @@ final class AssignmentScanner extends TreeScanner<@Nullable Void, @Nullable Void
             case IdentifierTree _,MemberSelectTree _ when field(tree).isPresent() ->
                 apply(new FieldFlow.Effect(Set.of(), Set.of(field(tree).orElseThrow())));
             case MethodInvocationTree call -> call(call);
-            case MemberReferenceTree reference when reference.getQualifierExpression().toString().equals("this") ->
-                perhaps(() -> apply(flow.callOnThis(owner, reference.getName().toString(), _ -> true)));
-            case LambdaExpressionTree _,AssertTree _ -> {
+            case MemberReferenceTree _,LambdaExpressionTree _ -> perhaps(() -> run(tree));
+            case AssertTree _ -> {
                 perhaps(() -> tree.accept(this, null));
                 jumps.subList(pending, jumps.size()).clear();
             }
@@ -171,6 +170,12 @@ final class AssignmentScanner extends TreeScanner<@Nullable Void, @Nullable Void
             receiver = select.getExpression().toString();
             name = select.getIdentifier().toString();
         }
+        if (name.equals("ifPresentOrElse") && arguments.test(2)) {
+            Set<String> ifPresent = perhaps(() -> run(call.getArguments().getFirst()));
+            run(call.getArguments().getLast());
+            assigned.retainAll(ifPresent);
+            return;
+        }
         scan(call.getArguments(), null);
         if (name.equals("this") || name.equals("super")) {
             apply(flow.call(name.equals("this") ? owner : flow.superclass(owner), "<init>", arguments));
@@ -179,6 +184,21 @@ final class AssignmentScanner extends TreeScanner<@Nullable Void, @Nullable Void
         } else if (receiver.matches("this|(?s)(this\\.)?(set|with)[A-Z]\\w*\\(.*\\)")) { // setters may be chained
             apply(flow.callOnThis(owner, name, arguments));
         }
+    }
+
+    /** Follows a function that is sure to run. */
+    private void run(Tree function) {
+        int pending = jumps.size();
+        int scope = locals.size();
+        switch (function) {
+            case MemberReferenceTree reference when reference.getQualifierExpression().toString().equals("this") ->
+                apply(flow.callOnThis(owner, reference.getName().toString(), _ -> true));
+            case MemberReferenceTree _,LambdaExpressionTree _ -> function.accept(this, null);
+            default -> scan(function, null);
+        }
+        land(pending, "return");
+        jumps.subList(pending, jumps.size()).clear();
+        locals.subList(scope, locals.size()).clear();
     }
 
     private void apply(FieldFlow.Effect effect) {

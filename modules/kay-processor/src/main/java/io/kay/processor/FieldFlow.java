@@ -28,8 +28,12 @@ import javax.tools.JavaFileObject;
 
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.ConditionalExpressionTree;
+import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ParenthesizedTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.Trees;
 
@@ -78,7 +82,7 @@ final class FieldFlow {
             if (declared != null) {
                 for (Tree member : declared.getMembers()) {
                     if (member instanceof VariableTree field && field.getInitializer() != null
-                            && field.getInitializer().getKind() != Tree.Kind.NULL_LITERAL) {
+                            && !mayBeNull(field.getInitializer(), declared)) {
                         found.add(field.getName().toString());
                     } else if (member instanceof BlockTree block && !block.isStatic()) {
                         found.addAll(new AssignmentScanner(this, type).of(List.of(), block).assigned);
@@ -88,6 +92,22 @@ final class FieldFlow {
         }
         Members.eligibleConstructors(members.type()).forEach(constructor -> found.addAll(of(constructor).assigned));
         return found;
+    }
+
+    /** Whether an initializer shows a null, itself or in a constant of its class. */
+    private static boolean mayBeNull(Tree value, ClassTree declared) {
+        return switch (value) {
+            case ParenthesizedTree inner -> mayBeNull(inner.getExpression(), declared);
+            case TypeCastTree cast -> mayBeNull(cast.getExpression(), declared);
+            case ConditionalExpressionTree choice ->
+                mayBeNull(choice.getTrueExpression(), declared) || mayBeNull(choice.getFalseExpression(), declared);
+            case IdentifierTree name -> declared.getMembers()
+                    .stream()
+                    .anyMatch(member -> member instanceof VariableTree constant
+                            && constant.getName().equals(name.getName()) && constant.getInitializer() != null
+                            && constant.getInitializer().getKind() == Tree.Kind.NULL_LITERAL);
+            default -> value.getKind() == Tree.Kind.NULL_LITERAL;
+        };
     }
 
     Effect of(ExecutableElement method) {

@@ -67,6 +67,38 @@ class UnsetStateTest {
     }
 
     @Test
+    void anInitializerThatShowsANullGivesNoValue() throws IOException {
+        MarkedLines.assertFindings(directory, """
+                @ActorType public class User {
+                    private static final String NONE = null, EMPTY = "";
+                    @Key private String login;
+                    private String token = NONE;    // User.token can be read before it has a value
+                    private String name = EMPTY;
+                    public boolean has(String given) { return given.equals(token) || given.equals(name); }
+                }
+                """);
+    }
+
+    @Test
+    void oneOfTheFunctionsOfIfPresentOrElseRuns() throws IOException {
+        MarkedLines.assertFindings(directory, """
+                @ActorType public class User {
+                    private String both, orRefused, byReference;
+                    private String onlyFirst;       // User.open may return without
+                    private String afterReturn;     // User.open may return without
+                    @Spawn public void open(Optional<String> name) {
+                        name.ifPresentOrElse(it -> both = it, () -> both = "");
+                        name.ifPresentOrElse(it -> orRefused = it, () -> { throw new RefusedException("No name"); });
+                        name.ifPresentOrElse(this::keep, () -> keep(""));
+                        name.ifPresentOrElse(it -> onlyFirst = it, () -> {});
+                        name.ifPresentOrElse(it -> { if (it.isEmpty()) return; afterReturn = it; }, () -> afterReturn = "");
+                    }
+                    private void keep(String name) { byReference = name; }
+                }
+                """);
+    }
+
+    @Test
     void withoutASpawnMethodEachHandlerMustAssign() throws IOException {
         MarkedLines.assertFindings(directory, """
                 @ActorType public class User {

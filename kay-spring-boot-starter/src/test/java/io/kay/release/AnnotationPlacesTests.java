@@ -56,7 +56,7 @@ class AnnotationPlacesTests {
     }
 
     private static String name(String annotation) {
-        return annotation.replaceAll("@|\\(.*", "");
+        return annotation.replaceAll("^@|[( ].*", "");
     }
 
     @Test

@@ -76,7 +76,7 @@ record AnnotationProbe(ClassLoader loader, AnnotationCell cell) {
 
     /** The names of an enum's constants, and those of a migration's parameters. */
     private List<?> formerNames() {
-        Class<?> values = load("io.kay.storage.migration.FormerValues");
+        Class<?> values = load("io.kay.storage.migration.FormerFields");
         return List.of(own("Value").filter(Class::isEnum).map(FormerConstants::of).toList(),
                 Stream.of(ActorClasses.withAccessors(actor()).getDeclaredClasses())
                         .filter(type -> type.getSimpleName().startsWith("Former$"))

@@ -65,6 +65,7 @@ public final class Requests {
     private final AwaitedRequests awaited;
     /** By handler. */
     private final boolean[] taken;
+    private boolean repeated;
 
     /** The record of a request, and the row that has it. */
     private record Found(RequestTables tables, int row, Known known) {}
@@ -167,10 +168,16 @@ public final class Requests {
         return handle(row, type, question, asker, true);
     }
 
+    /** Whether the last message that was sent or asked has only repeated a request, so that no handler has run. */
+    public boolean wasRepeated() {
+        return repeated;
+    }
+
     private Fate handle(int row, MessageType type, Object message, Answer<?> asker, boolean asked) {
         tables.beginChange(row);
         Request request = RequestHash.of(type.untyped(), message);
         Found found = request == null ? null : find(row, type, message, request, asked);
+        repeated = found != null;
         if (found != null) {
             repeat(found, asker);
             return Fate.LIVE;

@@ -516,7 +516,7 @@ final class MessageLoop {
         run.keepEarlier(last - first);
         reachedInBatch(block, first, last);
         if (waiting != null) {
-            overtake(waiting, block, last);
+            overtake(waiting, block, last, !(request && requests.wasRepeated()));
         }
         run.keep(batch.rows[last], died);
         if (died) {
@@ -534,13 +534,13 @@ final class MessageLoop {
         return Math.max(message, first + 1);
     }
 
-    private void overtake(WaitingRetries waiting, Block block, int message) {
+    private void overtake(WaitingRetries waiting, Block block, int message, boolean hasRun) {
         int offset = batch.offset(message);
-        if (Envelope.attempts(block, offset) == 0) {
-            turn.overtakeRetries(batch.rows[message], batch.handler(message));
-        } else {
+        if (Envelope.attempts(block, offset) > 0) {
             waiting.retried(batch.rows[message], parking.fingerprint(block, offset),
-                    turn.mayHaveWritten(batch.rows[message], batch.handler(message)));
+                    hasRun && turn.mayHaveWritten(batch.rows[message], batch.handler(message)));
+        } else if (hasRun) {
+            turn.overtakeRetries(batch.rows[message], batch.handler(message));
         }
     }
 
@@ -652,7 +652,9 @@ final class MessageLoop {
         if (requests.takes(handler)) {
             Fate fate = requests.handleAsked(row, asked, question,
                     requests.answers().of(asked, Envelope.asker(block, offset), Envelope.number(block, offset)));
-            turn.overtakeRetries(row, handler);
+            if (!requests.wasRepeated()) {
+                turn.overtakeRetries(row, handler);
+            }
             run.keep(row, fate == Fate.DIE);
             return;
         }

@@ -19,6 +19,7 @@ import io.kay.Actors;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.annotation.RequestId;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
@@ -64,6 +65,10 @@ class OvertakenRetriesTest {
 
         public void goHome() {
             street = "Home";
+        }
+
+        public void register(@RequestId String request, String at) {
+            street = at;
         }
 
         public void visit(String to) {
@@ -192,6 +197,22 @@ class OvertakenRetriesTest {
 
             assertThat(residents(kay).of("ann").street()).isEqualTo("Old");
             assertThat(kay.parked()).isEmpty();
+        }
+    }
+
+    @Test
+    void neitherDoesTheRepetitionOfAnEarlierRequest() {
+        try (ActorTestKit kay = test.inOrder().allowFailures()) {
+            residents(kay).of("ann").register("first", "High");
+            residents(kay).send("ann", ann -> ann.move("Old"));
+            kay.run();
+            residents(kay).of("ann").register("first", "High");
+            residents(kay).send("ann", ann -> ann.register("first", "High"));
+            kay.run();
+            atlas.away.clear();
+            kay.advance(Duration.ofSeconds(2));
+
+            assertThat(residents(kay).of("ann").street()).isEqualTo("Old");
         }
     }
 

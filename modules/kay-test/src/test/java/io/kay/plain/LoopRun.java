@@ -38,6 +38,13 @@ public final class LoopRun {
         assertThat(process.waitFor()).as(said).isZero();
     }
 
+    /** Collects the objects that have grown old during a loop, too. That takes too long for each element. */
+    public static void collectAll() {
+        if (collects) {
+            System.gc();
+        }
+    }
+
     /** Allocates until the young objects have been collected. */
     public static void collect() {
         WeakReference<Object> garbage = new WeakReference<>(new Object());
@@ -50,7 +57,8 @@ public final class LoopRun {
         Random random = new Random(Long.parseLong(args[0]));
         Class<?> type = Compiler.load("Stock", Path.of(args[1]));
         Object ordinary = type.getConstructor().newInstance();
-        try (Engine kay = new ActorSystemBuilder().actorType(type).workers(1).askTimeout(Duration.ofMinutes(5)).start()) {
+        try (Engine kay =
+                new ActorSystemBuilder().actorType(type).workers(1).askTimeout(Duration.ofMinutes(5)).start()) {
             Object reference = kay.actors(type).of("only");
             for (int batch = 0; batch < BATCHES; batch++) {
                 call(type, ordinary, "grow", BATCH);

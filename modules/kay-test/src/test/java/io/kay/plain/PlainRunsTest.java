@@ -38,7 +38,8 @@ class PlainRunsTest {
 
     @Test
     void randomLoopsKeepTheirChangesThoughGarbageIsCollectedAtEachElement() {
-        Seeds.of(PlainRunsTest.class, 1, 1, 25).forEach(seed -> LoopRun.inProcess(seed, directory.resolve("seed" + seed)));
+        Seeds.of(PlainRunsTest.class, 1, 1, 25)
+                .forEach(seed -> LoopRun.inProcess(seed, directory.resolve("seed" + seed)));
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.kay.plain;
 import java.util.List;
 import java.util.Random;
 
-/** The source of a plain class whose random handlers hide in many ways that they change the elements of a collection. */
+/** The source of a plain class whose random handlers hide in many ways that they change elements. */
 final class RandomLoops {
 
     private static final List<String> COLLECTIONS = List.of("list", "map.values()", "set", "list.reversed()");
@@ -23,14 +23,14 @@ final class RandomLoops {
             new Consumer<Item>() { public void accept(Item each) { each.count -= n; } }
             """.lines().toList();
 
-    /** Each applies the change {@code ?} to some elements of the collection {@code #}. */
+    /** Each applies the change {@code ?} to some elements of {@code #}; every second one after its loop. */
     private static final List<String> LOOPS = """
-            for (Item each : #) { if (picks(each, n)) { Consumer<Item> change = ?; change.accept(each); } }
-            #.stream().filter(each -> picks(each, n)).forEach(?);
+            for (Item next : #) { if (picks(next, n)) { Consumer<Item> change = ?; change.accept(next); } }
             #.stream().filter(each -> picks(each, n)).toList().forEach(?);
+            #.stream().filter(each -> picks(each, n)).forEach(?);
             #.stream().filter(each -> picks(each, n)).toList().iterator().forEachRemaining(?);
-            #.stream().filter(each -> picks(each, n)).reduce((_, later) -> later).ifPresent(?);
             bean.apply(#, each -> picks(each, n), ?);
+            #.stream().filter(each -> picks(each, n)).max(Comparator.comparing(each -> each.number % 600)).ifPresent(?);
             """.lines().toList();
 
     /** Each change has a handler, and the rest of that handler is random. */
@@ -40,12 +40,13 @@ final class RandomLoops {
 
     static String source(long seed) {
         Random random = new Random(seed);
+        int firstLoop = random.nextInt(LOOPS.size());
         StringBuilder handlers = new StringBuilder();
         for (int number = 0; number < HANDLERS; number++) {
-            String loop = LOOPS.get(random.nextInt(LOOPS.size()))
+            String loop = LOOPS.get((firstLoop + number) % LOOPS.size())
                     .replace("#", COLLECTIONS.get(random.nextInt(COLLECTIONS.size())))
                     .replace("?", CHANGES.get(number));
-            handlers.append("public void h%d(long n) { %s bean.collect(); }\n".formatted(number, loop));
+            handlers.append("public void h%d(long n) { %s bean.collectAll(); }\n".formatted(number, loop));
         }
         return """
                 @ActorType(partitions = 1)
@@ -54,7 +55,7 @@ final class RandomLoops {
                     public static class Item {
                         public int number;
                         public long count;
-                        public String text = "x".repeat(8000);
+                        public String text = "x".repeat(9000);
                         public Part part = new Part();
                         public List<Long> marks = new ArrayList<>();
                         void bump() { count++; }
@@ -69,6 +70,7 @@ final class RandomLoops {
                             items.stream().filter(picks).forEach(change);
                         }
                         void collect() { io.kay.plain.LoopRun.collect(); }
+                        void collectAll() { io.kay.plain.LoopRun.collectAll(); }
                     }
 
                     private final Bean bean = new Bean();
@@ -90,7 +92,9 @@ final class RandomLoops {
                             set.add(item(number));
                         }
                     }
-                    public String shown(long n) { return total + " " + (n == 0 ? list : n == 1 ? map.values() : set).stream().toList(); }
+                    public String shown(long n) {
+                        return total + " " + (n == 0 ? list : n == 1 ? map.values() : set).stream().toList();
+                    }
                 %s}
                 """.formatted(handlers);
     }

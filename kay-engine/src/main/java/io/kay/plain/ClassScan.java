@@ -137,7 +137,7 @@ public final class ClassScan {
                 : codeMayDiffer ? Agents.whyCodeMayDiffer() : Optional.empty();
     }
 
-    /** Whether the methods with a name may change a field. Unlike {@link #use}, that does not depend on {@link Agents}. */
+    /** Whether the methods with a name may change a field. Unlike {@link #use}, this disregards agents. */
     boolean mayChange(String method, String name) {
         Set<MethodScan> reached = reach(method);
         if (!complete || escapes(reached) || !fields.containsKey(name)) {

@@ -121,7 +121,8 @@ class AgentsTest {
         Path application = jar("app.jar", Map.of("Launcher-Agent-Class", Weaver.class.getName(), "Main-Class",
                 Program.class.getName(), "Class-Path", path));
 
-        assertThat(run("-jar", application.toString())).contains("shown 100.", "all fields: an agent that was attached");
+        assertThat(run("-jar", application.toString()))
+                .contains("shown 100.", "all fields: an agent that was attached");
     }
 
     @Test
@@ -151,7 +152,7 @@ class AgentsTest {
     }
 
     private static String run(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(),
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

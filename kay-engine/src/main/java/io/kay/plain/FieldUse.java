@@ -29,9 +29,4 @@ public record FieldUse(long reads, long writes, boolean open) {
     public FieldUse changing(long mutable) {
         return new FieldUse(reads, writes | (reads & mutable), open);
     }
-
-    /** For code that an older processor has generated. */
-    public FieldUse changing(long mutable, Class<?> actor, String handler) {
-        return changing(mutable);
-    }
 }

@@ -25,11 +25,6 @@ public final class TrackingList<E> extends ListView<E> {
     /** Null until a search among many objects that equal only themselves. Then it has at least all known ones. */
     private @Nullable Set<Object> identities;
 
-    /** For code that an older processor has generated. */
-    public TrackingList(ListView<E> stored, ValueCodec<E> codec, FieldUse use) {
-        this(stored, codec);
-    }
-
     public TrackingList(ListView<E> stored, ValueCodec<E> codec) {
         super(stored.scope);
         this.stored = stored;

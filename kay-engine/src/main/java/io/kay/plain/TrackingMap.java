@@ -16,11 +16,6 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
     private int remembered;
     private @Nullable HeldObjects many;
 
-    /** For code that an older processor has generated. */
-    public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec, FieldUse use) {
-        this(stored, codec);
-    }
-
     public TrackingMap(MapView<K, V> stored, ValueCodec<V> codec) {
         super(stored.scope);
         this.stored = stored;

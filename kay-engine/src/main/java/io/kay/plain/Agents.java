@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 import io.kay.guard.DiagnosticCommands;
-import io.kay.lifecycle.Debugger;
 
 /**
  * Tells whether the code that runs may differ from its class file. An agent can weave anything into a class, and a
@@ -51,16 +50,14 @@ final class Agents {
     }
 
     private static Optional<String> find() {
-        if (Debugger.hasAgent()) {
-            return Optional.of("a debugger");
-        } else if (OPTIONS.isEmpty()) {
+        if (OPTIONS.isEmpty()) {
             return hasAttachedAgent() ? Optional.of("an agent that was attached to the JVM") : Optional.empty();
         }
         return OPTIONS.stream()
                 .map(option -> option.split("=", 2)[0]) // an agent's arguments may hold its secrets
                 .filter(option -> !isHarmless(option))
                 .findFirst()
-                .map(option -> "the agent " + option);
+                .map(option -> option.contains("jdwp") ? "a debugger" : "the agent " + option);
     }
 
     /** The name of a jar says nothing, so this reads its manifest. */

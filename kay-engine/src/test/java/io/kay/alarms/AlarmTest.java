@@ -324,7 +324,7 @@ class AlarmTest {
     @Test
     void upgradesRenameAnAlarmAndRemoveAndAddExpiry() {
         Id<InRows> id = spawnDueIn(1000);
-        restart(500, new ActorSystemBuilder().actorType(Immortal.class));
+        restart(500, new ActorSystemBuilder().actorType(Immortal.class).discardFields(Set.of("Sleeper.calls")));
         assertThat(kay.state(id)).isEqualTo(Map.of("end", START.plusSeconds(1000)));
         kay.advance(ofSeconds(500));
         assertThat(kay.state(id)).isEqualTo(Map.of("end", "not set"));

@@ -213,9 +213,6 @@ final class Compiler {
                     }
                 }
             }
-            // The contract needs this class, but its neighbours need the whole engine.
-            Path debugger = Checkout.source(ENGINE, "io/kay/lifecycle").resolve("Debugger.java");
-            sources.add(source("io/kay/lifecycle/Debugger.java", Files.readString(debugger)));
             return sources;
         }
 

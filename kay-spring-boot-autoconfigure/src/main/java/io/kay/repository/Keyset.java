@@ -30,6 +30,8 @@ final class Keyset {
     /** Without this key, a position for {@code price desc} would silently fit {@code price asc} too. */
     private static final String ORDER = "#order";
 
+    private static final String PRESENCE = ".#present";
+
     private final QuerySchema schema;
     private final MethodNames names;
     private final List<Ordering<?>> order;
@@ -59,6 +61,10 @@ final class Keyset {
     }
 
     private static boolean isIn(Collection<String> shown, FieldPath field) {
+        if (field.name().endsWith(PRESENCE)) { // an order that puts null first or last has such a key
+            String subject = field.name().substring(0, field.name().length() - PRESENCE.length());
+            return shown.stream().anyMatch(name -> name.equals(subject) || name.startsWith(subject + "."));
+        }
         return shown.contains(field.name())
                 || (field.part() == FieldPath.Part.SIZE && shown.contains(field.stored().name()));
     }

@@ -142,12 +142,15 @@ class JdbcStoreTests {
         assertDelivery(pod, 2);
     }
 
+    /** The suspended transaction keeps its connection. Within it, kay would refuse the change. */
     private void deliverAndRollBack(ApplicationContext context) {
-        new TransactionTemplate(new DataSourceTransactionManager(context.getBean(DataSource.class)))
-                .executeWithoutResult(transaction -> {
-                    deliver(context);
-                    transaction.setRollbackOnly();
-                });
+        var manager = new DataSourceTransactionManager(context.getBean(DataSource.class));
+        var byItself = new TransactionTemplate(manager);
+        byItself.setPropagationBehavior(TransactionTemplate.PROPAGATION_NOT_SUPPORTED);
+        new TransactionTemplate(manager).executeWithoutResult(transaction -> {
+            byItself.executeWithoutResult(_ -> deliver(context));
+            transaction.setRollbackOnly();
+        });
     }
 
     @Test

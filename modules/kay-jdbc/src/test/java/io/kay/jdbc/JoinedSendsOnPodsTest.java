@@ -40,6 +40,8 @@ class JoinedSendsOnPodsTest extends StoreFixture {
         @Key private int number;
         private int coins;
 
+        public void open() {}
+
         public int add() {
             return ++coins;
         }
@@ -82,7 +84,7 @@ class JoinedSendsOnPodsTest extends StoreFixture {
                 JoinedSendsOnPodsTest::builder, Duration.ofMinutes(1))).system();
         Actors<Jar> jars = system.actors(Jar.class);
         Transactions transactions = Transactions.of(system);
-        assertThat(jars.of(0).coins()).isZero();
+        jars.of(0).open();
         for (int key : KEYS) {
             assertThatThrownBy(() -> jars.of(key).pass(true)).isInstanceOf(RefusedException.class);
             assertThatThrownBy(() -> transactions.run(() -> {

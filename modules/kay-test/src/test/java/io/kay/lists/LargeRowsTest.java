@@ -3,6 +3,7 @@ package io.kay.lists;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -132,7 +133,7 @@ class LargeRowsTest {
 
             List<Shown> within = kit.transactions().get(() -> {
                 essays.of(38).withdraw();
-                return page.list(Shown.class).join();
+                return page.mayBeStale(Duration.ofSeconds(1)).list(Shown.class).join();
             });
 
             assertThat(within).isEqualTo(before);

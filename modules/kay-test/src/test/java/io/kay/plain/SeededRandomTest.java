@@ -215,7 +215,7 @@ class SeededRandomTest {
     @Test
     @FromTier(Tier.CI)
     void aMigrationSeedsANewFieldAndReadsAFormerOne(@TempDir Path directory) throws Exception {
-        List<String> versions = List.of("public long getAsLong() { return 0; }", """
+        List<String> versions = List.of("public long getAsLong() { return uses++; }", """
                 private SeededRandom first;
                 @Migration(1) void seed() { first = new SeededRandom(key); }
                 public long getAsLong() { return first.nextLong(); }
@@ -231,7 +231,7 @@ class SeededRandomTest {
             Path classes = directory.resolve("version" + drawn.size());
             assertThat(Compiler.JAVAC.compile(classes, List.of(), """
                     import io.kay.migration.Migration; import io.kay.sim.SeededRandom;
-                    @ActorType public class Die implements LongSupplier { @Key private long key; %s }
+                    @ActorType public class Die implements LongSupplier { @Key private long key; private int uses; %s }
                     """.formatted(members))).isEmpty();
             Class<?> type = Compiler.load("Die", classes);
             try (Engine system = builder(type).snapshots(SnapshotSettings.in(directory.resolve("state"))).start()) {

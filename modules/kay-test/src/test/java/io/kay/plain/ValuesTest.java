@@ -291,6 +291,8 @@ class ValuesTest {
             var note = orders.question(Order::note);
             ReactiveActorSystem reactive = new ReactiveActorSystem(system);
 
+            orders.of("1").set(null, null, null, null, null);
+            orders.of("2").set(null, null, null, null, null);
             assertThat(orders.of("1").note()).isNull();
             assertThat(orders.of("1").best()).isNull();
             assertThat(orders.of("2").noteOf("1")).isNull();

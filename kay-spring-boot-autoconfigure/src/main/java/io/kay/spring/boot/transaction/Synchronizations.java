@@ -53,7 +53,6 @@ final class Synchronizations implements OpenTransaction.Listener {
     final @Nullable Entities entities;
     final StandIns standIns = new StandIns();
 
-    private final OpenTransaction attempt;
     private final String origin;
     private final String name;
     private final boolean readOnly;
@@ -94,7 +93,6 @@ final class Synchronizations implements OpenTransaction.Listener {
     }
 
     private Synchronizations(OpenTransaction attempt, String origin, Inputs inputs) {
-        this.attempt = attempt;
         this.origin = origin;
         this.name = PREFIX + origin;
         this.readOnly = attempt.isReadOnly();

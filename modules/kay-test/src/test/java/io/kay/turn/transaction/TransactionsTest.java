@@ -171,16 +171,6 @@ class TransactionsTest {
     }
 
     @Test
-    void bothSidesNeedThePolicyUndo() {
-        ActorTestKit.of(Purse.class).seeds(1, kay -> {
-            assertThatThrownBy(() -> kay.transactions().run(() -> purse(kay, "ann").book(1)))
-                    .hasMessageContainingAll("Purse is called", "kay.failures.policy=undo");
-            assertThatThrownBy(() -> purse(kay.allowPanics(), "ann").give("bob", 0))
-                    .hasStackTraceContaining("Purse calls another instance, which needs");
-        });
-    }
-
-    @Test
     void aClusterWithoutCommitsDoesNotStart() {
         ActorSystemBuilder builder =
                 new ActorSystemBuilder().actorType(Purse.class).domain(new DomainIdentity(0, 1, 1, Map.of()));

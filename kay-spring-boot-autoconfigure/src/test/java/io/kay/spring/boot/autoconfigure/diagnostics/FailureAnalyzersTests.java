@@ -81,6 +81,7 @@ class FailureAnalyzersTests {
 
                 enum Status { OPEN, CANCELLED, PAID }
 
+                @io.kay.dispatch.GeneratedVersion(io.kay.dispatch.GeneratedVersion.CURRENT)
                 @CompiledAgainst(@CompiledAgainst.Type(name = "shop.Status", role = CompiledAgainst.Role.VALUE,
                         parts = {"OPEN", "PAID"}))
                 class Order__ActorType {}

@@ -8,7 +8,5 @@ public class Pass {
 
     @Key private String holder;
 
-    public String holder() {
-        return holder;
-    }
+    public void issue() {}
 }

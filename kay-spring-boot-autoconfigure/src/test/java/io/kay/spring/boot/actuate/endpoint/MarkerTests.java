@@ -173,7 +173,7 @@ class MarkerTests {
         String storage = "kay.storage=file:" + directory;
         try (RunningCity city = new RunningCity("kay.packages=org.example.badges.before", storage,
                 "spring.main.web-application-type=none")) {
-            assertThat(city.system().actors(Pass.class).of(TEXT).holder()).isEqualTo(TEXT);
+            city.system().actors(Pass.class).of(TEXT).issue();
         }
         try (RunningCity city = new RunningCity("kay.packages=org.example.badges.after", storage,
                 "management.endpoint.kay.show-values=" + (shown ? "always" : "never"))) {

@@ -1,6 +1,5 @@
 package io.kay.dispatch;
 
-import java.lang.reflect.Modifier;
 import java.util.Optional;
 
 import io.kay.annotation.ActorType;
@@ -104,26 +103,11 @@ public final class ActorTypeDefinitions {
 
     private static void requireVersion(Class<?> type, Class<?> definition) {
         GeneratedVersion marked = definition.getAnnotation(GeneratedVersion.class);
-        int version = marked != null ? marked.value() : unmarkedVersion(definition);
-        if (version < GeneratedVersion.OLDEST || version > GeneratedVersion.CURRENT) {
+        int version = marked != null ? marked.value() : 0;
+        if (version != GeneratedVersion.CURRENT) {
             throw new IllegalStateException(type.getName() + " was compiled with "
-                    + (version < GeneratedVersion.OLDEST ? "an older" : "a newer") + " kay-processor, whose code has"
-                    + " version " + version + " and cannot run on this engine; compile it again, with the kay-processor"
-                    + " of the same version as kay-engine");
-        }
-    }
-
-    /** Code without the annotation has version 1 or 2. The dispatchers of version 1 lack {@link Dispatcher#id}. */
-    private static int unmarkedVersion(Class<?> definition) {
-        try {
-            for (Class<?> nested : definition.getDeclaredClasses()) {
-                if (nested.getSuperclass() == Dispatcher.class && !Modifier.isAbstract(nested.getModifiers())) {
-                    var _ = nested.getDeclaredMethod("id");
-                }
-            }
-            return 2;
-        } catch (NoSuchMethodException _) {
-            return 1;
+                    + (version < GeneratedVersion.CURRENT ? "an older" : "a newer") + " kay-processor; compile it"
+                    + " again, with the kay-processor of the same version as kay-engine");
         }
     }
 

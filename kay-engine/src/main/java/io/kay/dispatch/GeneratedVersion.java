@@ -10,16 +10,14 @@ import java.lang.annotation.Target;
  * annotation so that the engine can read it before any of that code runs.
  *
  * <p>Raise {@link #CURRENT}, and {@code Names.GENERATED_VERSION} in the processor, when generated code needs something
- * new of the engine. Raise {@link #OLDEST} only if the engine cannot run older code any longer.
+ * new of the engine, or when the processor begins to refuse code that would do harm. The engine runs no other version.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface GeneratedVersion {
 
-    /** The oldest version that this engine runs. */
-    int OLDEST = 2;
-    /** The newest version that this engine's processor writes. */
-    int CURRENT = 9;
+    /** The version that this engine's processor writes. */
+    int CURRENT = 10;
 
     /** The version of the code. */
     int value();

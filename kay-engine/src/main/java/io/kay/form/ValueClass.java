@@ -26,8 +26,6 @@ public final class ValueClass {
             return new ValueClass(type);
         }
     };
-    /** How many objects of classes that can contain themselves enclose the one that this thread measures. */
-    private static final ThreadLocal<int[]> DEPTH = ThreadLocal.withInitial(() -> new int[1]);
 
     private final Class<?> type;
     private final Map<String, Field> fields = new HashMap<>();
@@ -112,23 +110,6 @@ public final class ValueClass {
                     + "; pass an object of exactly that class, or give it a converter by @ConvertedBy");
         }
         return (T) Reflection.<@Nullable Object>call(() -> OF_CLASSES.get(type).field(field).get(value));
-    }
-
-    /**
-     * For code that was generated up to Fir: begins to measure an object that may contain itself. Unless this throws,
-     * {@link #leave} must follow.
-     */
-    public static void enter(Class<?> type, int maxDepth) {
-        int[] depth = DEPTH.get();
-        if (depth[0] >= maxDepth) {
-            throw new IllegalArgumentException("A " + type.getSimpleName() + " refers back to itself, or has more than "
-                    + maxDepth + " levels, so it cannot be copied; make the field that points back transient");
-        }
-        depth[0]++;
-    }
-
-    public static void leave() {
-        DEPTH.get()[0]--;
     }
 
     private Field field(@Nullable Object name) {

@@ -33,11 +33,6 @@ public final class SetView<E> extends AbstractSet<E> {
     /** How many elements this call has appended, of which it may have removed some. */
     private int appended;
 
-    /** For code that Elm has generated. */
-    public SetView(ListView<E> elements) {
-        this(elements, Object.class);
-    }
-
     public SetView(ListView<E> elements, Class<?> type) {
         this.elements = elements;
         this.type = type;

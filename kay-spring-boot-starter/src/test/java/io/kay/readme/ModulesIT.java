@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,9 +37,6 @@ import io.kay.fixtures.Tier;
 @Guards({"main", "kay-spring-boot-autoconfigure"})
 class ModulesIT {
 
-    /** Compiled by the processor of that release. */
-    private static final Path LIBRARY =
-            Documentation.root().resolve("kay-engine/src/test/resources/generated/135ccb18.jar");
     private static final String ENGINE = Programs.path(Programs.engine());
     private static final String LOGGING = Programs.path(Programs.artifacts("logback-(classic|core)"));
 
@@ -142,7 +140,17 @@ class ModulesIT {
 
     private String others() throws IOException {
         return Programs.path(Programs.artifacts("kay-(cluster|test)|jgroups|microraft|reactor-core|reactive-streams"),
-                Files.createDirectory(folder.resolve("tour")), Files.copy(LIBRARY, folder.resolve("library.jar")));
+                Files.createDirectory(folder.resolve("tour")), library());
+    }
+
+    private Path library() throws IOException {
+        Path classes = Files.createDirectory(folder.resolve("library"));
+        Documentation.compile(List.of(Files.readString(Path.of("src/test/resources/modules/Tally.java"))), classes);
+        Path jar = folder.resolve("library.jar");
+        assertThat(ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(System.out, System.err, "cf", jar.toString(), "-C", classes.toString(), "library")).isZero();
+        return jar;
     }
 
     private static String join(String... paths) {

@@ -75,7 +75,7 @@ final class Names {
     static final ClassName ACTOR_TYPE_DEFINITION = ClassName.get("io.kay.dispatch", "ActorTypeDefinition");
     static final ClassName DEPENDENCIES = ClassName.get("io.kay.dispatch", "Dependencies");
     /** The same as {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
-    private static final int GENERATED_VERSION = 9;
+    private static final int GENERATED_VERSION = 10;
     /** On each definition, so that an engine can refuse code that it cannot run. */
     static final AnnotationSpec VERSION = AnnotationSpec.builder(ClassName.get("io.kay.dispatch", "GeneratedVersion"))
             .addMember("value", "$L", GENERATED_VERSION)

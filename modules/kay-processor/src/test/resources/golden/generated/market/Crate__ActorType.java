@@ -35,7 +35,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(9)
+@GeneratedVersion(10)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Crate", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorType(layout=COLUMNS) Crate",

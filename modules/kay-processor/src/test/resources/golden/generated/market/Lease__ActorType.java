@@ -36,7 +36,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(9)
+@GeneratedVersion(10)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Lease", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorType Lease",

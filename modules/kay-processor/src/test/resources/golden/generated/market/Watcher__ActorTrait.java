@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(9)
+@GeneratedVersion(10)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Watcher", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorTrait Watcher",

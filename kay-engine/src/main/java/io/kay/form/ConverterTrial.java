@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-
 /**
  * Finds a user's converter that stores one value in several ways, as encryption with a random salt does. kay compares
  * what is stored, so it would take equal values for different ones. Such a converter may store, but nothing that

@@ -62,6 +62,8 @@ class SlowCorrectionTests {
             balance += cents;
         }
 
+        public void open() {}
+
         public long deposit(long cents) {
             balance += cents;
             return balance;
@@ -74,7 +76,7 @@ class SlowCorrectionTests {
         try (var context = start("management.endpoint.kay.corrections.enabled=true",
                 "management.endpoint.kay.access=unrestricted", "management.endpoint.kay.show-values=always")) {
             Purse ann = context.getBean(ActorSystem.class).actors(Purse.class).of("ann");
-            await().ignoreException(AskTimeoutException.class).until(() -> ann.deposit(0) == 0);
+            await().ignoreException(AskTimeoutException.class).untilAsserted(ann::open);
             String correct = "types/Purse/correct?handler=adjust&name=INC-1&reason=rounded&key=ann&value=cents=7";
             send(context, HttpMethod.POST, correct + "&dryRun=true");
             assertThat(past(context)).isEqualTo("{runs:[]}");

@@ -163,7 +163,9 @@ final class UniquePlacement {
 
     private void refuseUnassigned(Element field, TypeElement actor, String why) {
         TypeMirror type = typeOf(field);
-        String boxed = type instanceof PrimitiveType primitive ? mirrors.types().boxedClass(primitive).getSimpleName()
+        String boxed = type instanceof PrimitiveType primitive ? mirrors.types()
+                .boxedClass(primitive)
+                .getSimpleName()
                 .toString() : mirrors.display(type);
         String declared = "@Nullable " + boxed + " " + field.getSimpleName();
         findings.refuse(field, actor, Members.path(field) + " is unique, but " + why + ". All instances would begin"

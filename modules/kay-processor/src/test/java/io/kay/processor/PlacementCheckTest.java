@@ -62,42 +62,43 @@ class PlacementCheckTest {
 
     @Test
     void aUniqueFieldThatABirthLeavesUnassignedMustBeNullable() {
-        assertAsCommented(new Compiler(temp), """
-                @interface Nullable {}
-                @ActorType class Player {
-                    enum Color { RED, BLUE }
-                    @Unique private Color color = Color.RED;         // ERROR no @Spawn method … @Nullable Player.Color color
-                    @Unique @Nullable private Color second;
-                    @Unique @SuppressWarnings("kay") private Color third = Color.RED;
-                    @Unique private int number;                      // ERROR private @Nullable Integer number;
-                    @Unique private java.util.Optional<String> nick;
-                }
-                @UniqueTogether(fields = {"row", "seat"}) @UniqueTogether(fields = {"floor", "guest"})
-                @UniqueTogether(fields = {"code.show", "floor"})
-                @ActorType class Ticket {
-                    record Code(String show, int serial) {}
-                    @Key private Code code;
-                    private int row;
-                    private int seat;
-                    private int floor;                               // ERROR Ticket.floor is unique
-                    private @Nullable String guest;
-                    @Unique private long serial;
-                    @Unique private String badge = "";               // ERROR Ticket.sell may return without assigning it
-                    @Spawn public void sell(int row, long serial, String badge) {
-                        this.row = row;
-                        number(serial);
-                        if (!badge.isEmpty()) { this.badge = badge; }
-                    }
-                    private void number(long value) { serial = value; }
-                }
-                @ActorType abstract class Bin implements Actor<Bin> {
-                    record Open(int slot) implements Spawning<Bin> {}
-                    @Unique abstract int slot();
-                    abstract void slot(int slot);
-                    @Unique abstract long tag();                     // ERROR abstract @Nullable Long tag();
-                    abstract void tag(long tag);
-                    @Spawn void open(Open open) { slot(open.slot()); }
-                }
-                """);
+        assertAsCommented(new Compiler(temp),
+                """
+                        @interface Nullable {}
+                        @ActorType class Player {
+                            enum Color { RED, BLUE }
+                            @Unique private Color color = Color.RED;         // ERROR no @Spawn method … @Nullable Player.Color color
+                            @Unique @Nullable private Color second;
+                            @Unique @SuppressWarnings("kay") private Color third = Color.RED;
+                            @Unique private int number;                      // ERROR private @Nullable Integer number;
+                            @Unique private java.util.Optional<String> nick;
+                        }
+                        @UniqueTogether(fields = {"row", "seat"}) @UniqueTogether(fields = {"floor", "guest"})
+                        @UniqueTogether(fields = {"code.show", "floor"})
+                        @ActorType class Ticket {
+                            record Code(String show, int serial) {}
+                            @Key private Code code;
+                            private int row;
+                            private int seat;
+                            private int floor;                               // ERROR Ticket.floor is unique
+                            private @Nullable String guest;
+                            @Unique private long serial;
+                            @Unique private String badge = "";               // ERROR Ticket.sell may return without assigning it
+                            @Spawn public void sell(int row, long serial, String badge) {
+                                this.row = row;
+                                number(serial);
+                                if (!badge.isEmpty()) { this.badge = badge; }
+                            }
+                            private void number(long value) { serial = value; }
+                        }
+                        @ActorType abstract class Bin implements Actor<Bin> {
+                            record Open(int slot) implements Spawning<Bin> {}
+                            @Unique abstract int slot();
+                            abstract void slot(int slot);
+                            @Unique abstract long tag();                     // ERROR abstract @Nullable Long tag();
+                            abstract void tag(long tag);
+                            @Spawn void open(Open open) { slot(open.slot()); }
+                        }
+                        """);
     }
 }

@@ -71,22 +71,23 @@ class RepeatedEffectCheckTest {
 
     @Test
     void aFileOrAClientThatTheHandlerMakesItselfIsRefused() {
-        assertFindings(List.of(PARTS, """
-                import java.io.*; import java.net.http.*; import java.nio.file.*;
-                @ActorType class Order {
-                    private World world; @Key private long key; private long size;
-                    private void sell() { world.of(Product.class, 1L).sell(); }
-                    private static void attempt(Callable<?> work) {}
-                    public void logs() { sell(); attempt(() -> Files.writeString(Path.of("a"), "b")); } // uses Files
-                    public void writes() { sell(); attempt(() -> new FileWriter("a", true)); } // uses FileWriter
-                    public void posts() { sell(); HttpClient.newHttpClient().sendAsync(null, null); } // uses HttpClient
-                    public void builds() { sell(); HttpClient.newBuilder().build().sendAsync(null, null); } // Order.builds
+        assertFindings(List.of(PARTS,
+                """
+                        import java.io.*; import java.net.http.*; import java.nio.file.*;
+                        @ActorType class Order {
+                            private World world; @Key private long key; private long size;
+                            private void sell() { world.of(Product.class, 1L).sell(); }
+                            private static void attempt(Callable<?> work) {}
+                            public void logs() { sell(); attempt(() -> Files.writeString(Path.of("a"), "b")); } // uses Files
+                            public void writes() { sell(); attempt(() -> new FileWriter("a", true)); } // uses FileWriter
+                            public void posts() { sell(); HttpClient.newHttpClient().sendAsync(null, null); } // uses HttpClient
+                            public void builds() { sell(); HttpClient.newBuilder().build().sendAsync(null, null); } // Order.builds
 
-                    public void reads() { sell(); attempt(() -> size = Files.size(Path.of("a"))); }
-                    public void alone() { attempt(() -> Files.writeString(Path.of("a"), "b")); }
-                    public void offloads() { sell(); world.offload(() -> HttpClient.newHttpClient().version()); }
-                    @SuppressWarnings("kay") public void waived() { sell(); HttpClient.newHttpClient().close(); }
-                }"""));
+                            public void reads() { sell(); attempt(() -> size = Files.size(Path.of("a"))); }
+                            public void alone() { attempt(() -> Files.writeString(Path.of("a"), "b")); }
+                            public void offloads() { sell(); world.offload(() -> HttpClient.newHttpClient().version()); }
+                            @SuppressWarnings("kay") public void waived() { sell(); HttpClient.newHttpClient().close(); }
+                        }"""));
     }
 
     @Test

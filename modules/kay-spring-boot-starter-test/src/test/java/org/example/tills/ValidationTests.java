@@ -166,9 +166,21 @@ class ValidationTests {
         }
     }
 
+    /** Unlike a till, it needs no undo, which the journal would refuse first. */
+    @ActorType
+    static class Tally {
+
+        private long sum;
+
+        public long add(@Positive long amount) {
+            sum += amount;
+            return sum;
+        }
+    }
+
     @Test
     void aSystemWithAJournalDoesNotStart(@TempDir Path folder) {
-        assertThatThrownBy(new ActorSystemBuilder().actorType(Till.class)
+        assertThatThrownBy(new ActorSystemBuilder().actorType(Tally.class)
                 .snapshots(SnapshotSettings.in(folder))
                 .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 20))
                 .failurePolicy(FailurePolicy.PANIC)::start)

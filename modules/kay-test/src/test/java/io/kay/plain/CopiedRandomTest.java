@@ -61,65 +61,67 @@ class CopiedRandomTest {
 
     @Test
     void aValueThatIsDrawnOnceForManyInstances() throws IOException {
-        MarkedLines.assertFindings(directory, """
-                import io.kay.sim.SeededRandom;
-                @ActorType public class Walker {
-                    private double x;
-                    @Spawn public void born(double x) { this.x = x; }
-                    public void move(double by) { x += by; }
-                    public void invite(UUID token) {}
-                    public boolean beats(long other) { return x > other; }
-                }
-                class Model {
-                    Actors<Walker> all;
-                    ActorSystem system;
-                    Random dice;
-                    double noise() { return 2 * dice.nextGaussian(); }
-                    double twice(double x) { return 2 * x; }
-                    void a() { all.step(it -> it.move(dice.nextInt(3))).join(); }           // `var drawn = dice.nextInt(3);`
-                    void b() { all.send(all.all(), it -> it.invite(UUID.randomUUID())); }   // the same value of UUID.randomUUID()
-                    void c() { all.step(it -> it.move(noise())).join(); }                   // the same value of noise()
-                    void d() { all.step(it -> { if (Math.random() < .1) it.move(1); else it.move(0); }).join(); } // Math.random()
-                    Object e(SeededRandom e) {
-                        var question = all.question(it -> it.beats(e.nextLong()));          // e.nextLong()
-                        return system.collect(all.all(), question, Collectors.counting());
-                    }
-                    void f() {
-                        var birth = all.birth(it -> it.born(dice.nextDouble()));            // make the birth inside the loop
-                        for (int i = 0; i < 9; i++) all.spawn(birth);
-                    }
+        MarkedLines.assertFindings(directory,
+                """
+                        import io.kay.sim.SeededRandom;
+                        @ActorType public class Walker {
+                            private double x;
+                            @Spawn public void born(double x) { this.x = x; }
+                            public void move(double by) { x += by; }
+                            public void invite(UUID token) {}
+                            public boolean beats(long other) { return x > other; }
+                        }
+                        class Model {
+                            Actors<Walker> all;
+                            ActorSystem system;
+                            Random dice;
+                            double noise() { return 2 * dice.nextGaussian(); }
+                            double twice(double x) { return 2 * x; }
+                            void a() { all.step(it -> it.move(dice.nextInt(3))).join(); }           // `var drawn = dice.nextInt(3);`
+                            void b() { all.send(all.all(), it -> it.invite(UUID.randomUUID())); }   // the same value of UUID.randomUUID()
+                            void c() { all.step(it -> it.move(noise())).join(); }                   // the same value of noise()
+                            void d() { all.step(it -> { if (Math.random() < .1) it.move(1); else it.move(0); }).join(); } // Math.random()
+                            Object e(SeededRandom e) {
+                                var question = all.question(it -> it.beats(e.nextLong()));          // e.nextLong()
+                                return system.collect(all.all(), question, Collectors.counting());
+                            }
+                            void f() {
+                                var birth = all.birth(it -> it.born(dice.nextDouble()));            // make the birth inside the loop
+                                for (int i = 0; i < 9; i++) all.spawn(birth);
+                            }
 
-                    void forAll() { var drawn = dice.nextInt(3); all.step(it -> it.move(twice(drawn))).join(); }
-                    void forOne(Id<Walker> id) { all.send(id, it -> it.move(noise())); }
-                    void forEach() { while (true) { var birth = all.birth(it -> it.born(noise())); all.spawn(birth); } }
-                    void clock() { all.step(it -> it.move(System.nanoTime())).join(); }
-                }
-                """);
+                            void forAll() { var drawn = dice.nextInt(3); all.step(it -> it.move(twice(drawn))).join(); }
+                            void forOne(Id<Walker> id) { all.send(id, it -> it.move(noise())); }
+                            void forEach() { while (true) { var birth = all.birth(it -> it.born(noise())); all.spawn(birth); } }
+                            void clock() { all.step(it -> it.move(System.nanoTime())).join(); }
+                        }
+                        """);
     }
 
     @Test
     void aGeneratorThatAHelperOrOneBirthCopies() throws IOException {
-        MarkedLines.assertFindings(directory, """
-                import io.kay.sim.SeededRandom;
-                @ActorType public class Walker {
-                    private SeededRandom random;
-                    @Spawn public void born(SeededRandom random) { this.random = random; }
-                }
-                class Model {
-                    Actors<Walker> all;
-                    void add(int place, SeededRandom given) { all.create(it -> it.born(given)); }
-                    void addFirst(SeededRandom passed) { add(0, passed); }
-                    void a(SeededRandom a) { for (int i = 0; i < 9; i++) add(i, a); }       // `a.split()`
-                    void b(SeededRandom b) { for (int i = 0; i < 9; i++) addFirst(b); }     // `b.split()`
-                    void c(SeededRandom c) {
-                        var birth = all.birth(it -> it.born(c.split()));                    // make the birth inside the loop
-                        for (int i = 0; i < 9; i++) all.spawn(birth);
-                    }
+        MarkedLines.assertFindings(directory,
+                """
+                        import io.kay.sim.SeededRandom;
+                        @ActorType public class Walker {
+                            private SeededRandom random;
+                            @Spawn public void born(SeededRandom random) { this.random = random; }
+                        }
+                        class Model {
+                            Actors<Walker> all;
+                            void add(int place, SeededRandom given) { all.create(it -> it.born(given)); }
+                            void addFirst(SeededRandom passed) { add(0, passed); }
+                            void a(SeededRandom a) { for (int i = 0; i < 9; i++) add(i, a); }       // `a.split()`
+                            void b(SeededRandom b) { for (int i = 0; i < 9; i++) addFirst(b); }     // `b.split()`
+                            void c(SeededRandom c) {
+                                var birth = all.birth(it -> it.born(c.split()));                    // make the birth inside the loop
+                                for (int i = 0; i < 9; i++) all.spawn(birth);
+                            }
 
-                    void split(SeededRandom random) { for (int i = 0; i < 9; i++) add(i, random.split()); }
-                    void own(SeededRandom random) { while (true) { var own = random.split(); addFirst(own); } }
-                }
-                """);
+                            void split(SeededRandom random) { for (int i = 0; i < 9; i++) add(i, random.split()); }
+                            void own(SeededRandom random) { while (true) { var own = random.split(); addFirst(own); } }
+                        }
+                        """);
     }
 
     @Test

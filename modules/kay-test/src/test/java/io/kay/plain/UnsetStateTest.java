@@ -81,21 +81,22 @@ class UnsetStateTest {
 
     @Test
     void oneOfTheFunctionsOfIfPresentOrElseRuns() throws IOException {
-        MarkedLines.assertFindings(directory, """
-                @ActorType public class User {
-                    private String both, orRefused, byReference;
-                    private String onlyFirst;       // User.open may return without
-                    private String afterReturn;     // User.open may return without
-                    @Spawn public void open(Optional<String> name) {
-                        name.ifPresentOrElse(it -> both = it, () -> both = "");
-                        name.ifPresentOrElse(it -> orRefused = it, () -> { throw new RefusedException("No name"); });
-                        name.ifPresentOrElse(this::keep, () -> keep(""));
-                        name.ifPresentOrElse(it -> onlyFirst = it, () -> {});
-                        name.ifPresentOrElse(it -> { if (it.isEmpty()) return; afterReturn = it; }, () -> afterReturn = "");
-                    }
-                    private void keep(String name) { byReference = name; }
-                }
-                """);
+        MarkedLines.assertFindings(directory,
+                """
+                        @ActorType public class User {
+                            private String both, orRefused, byReference;
+                            private String onlyFirst;       // User.open may return without
+                            private String afterReturn;     // User.open may return without
+                            @Spawn public void open(Optional<String> name) {
+                                name.ifPresentOrElse(it -> both = it, () -> both = "");
+                                name.ifPresentOrElse(it -> orRefused = it, () -> { throw new RefusedException("No name"); });
+                                name.ifPresentOrElse(this::keep, () -> keep(""));
+                                name.ifPresentOrElse(it -> onlyFirst = it, () -> {});
+                                name.ifPresentOrElse(it -> { if (it.isEmpty()) return; afterReturn = it; }, () -> afterReturn = "");
+                            }
+                            private void keep(String name) { byReference = name; }
+                        }
+                        """);
     }
 
     @Test

@@ -32,7 +32,7 @@ class StoredHistoryTests {
         new JdbcTemplate(source).execute(new ClassPathResource("stored/history-fir.sql").getContentAsString(UTF_8)
                 .replace("jsonb", "varchar(65536)"));
         HistoryTable table = new HistoryTable(source, new JdbcTransactionManager(source), "kay");
-        table.schema().prepare(List.of("Purse"));
+        table.schema().prepare();
 
         assertThat(table.read("Purse", "fir", Long.MAX_VALUE, 9)).singleElement().satisfies(call -> {
             assertThat(call.version()).isEqualTo("1.4.0");

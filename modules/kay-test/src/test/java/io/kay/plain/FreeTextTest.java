@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,7 @@ class FreeTextTest {
     }
 
     @TempDir private Path directory;
+    private Set<String> discarded = Set.of();
 
     @Test
     void queriesCompareEachComponent() {
@@ -96,7 +98,10 @@ class FreeTextTest {
         run("int n", "i", "fill", 5, 70_000);
         run("long n, @io.kay.upgrade.Backfill(\"new\") String text", "i, \"new\"", "intact", 5, 70_000);
         run("long n, String text", "i, " + TEXT, "fill", 5, 70_000);
-        run("String by, @Formerly(\"text\") String words, long n", "\"\", " + TEXT + ", i", "intact", 5, 70_000);
+        run("@io.kay.upgrade.Backfill(\"\") String by, @Formerly(\"text\") String words, long n",
+                "\"\", " + TEXT + ", i", "intact", 5, 70_000);
+        discarded = Set.of("Book.list.by", "Book.list.words", "Book.byNumber.by", "Book.byNumber.words",
+                "Book.byName.by", "Book.byName.words");
         run("long n", "i", "intact", 5, 70_000);
     }
 
@@ -119,6 +124,7 @@ class FreeTextTest {
         Class<?> book = Compiler.load("Book", classes);
         try (Engine kay = new ActorSystemBuilder().actorType(book)
                 .askTimeout(Duration.ofMinutes(2))
+                .discardFields(discarded)
                 .snapshots(SnapshotSettings.in(directory.resolve("data")))
                 .start()) {
             for (int size : sizes) {

@@ -23,6 +23,8 @@ final class KayBank implements Bank {
         @SuppressWarnings("UnusedVariable") @Key private int number;
         private long balance;
 
+        public void open() {}
+
         public long deposit(int cents) {
             balance += cents;
             return balance;
@@ -35,6 +37,8 @@ final class KayBank implements Bank {
 
         @SuppressWarnings("UnusedVariable") @Key private int number;
         private long balance;
+
+        public void open() {}
 
         public long deposit(int cents) {
             balance += cents;
@@ -58,8 +62,8 @@ final class KayBank implements Bank {
 
     @Override
     public void open(int account) {
-        without.of(account).deposit(0);
-        with.of(account).deposit(0);
+        without.of(account).open();
+        with.of(account).open();
     }
 
     @Override

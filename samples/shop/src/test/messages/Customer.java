@@ -14,7 +14,7 @@ public abstract class Customer implements Claimant {
 
     private World world;
     @Key @MaxLength(40) private String name;
-    private String email;
+    private String email = "";
 
     @Spawn public void register(String email) { claimOrDie(EMAIL, email, world); }
 

@@ -58,6 +58,8 @@ public class Club implements Release {
 
         public List<String> lines() { return lines; }
 
+        public void join() {}
+
         public int domain() { return Id.domain(id.bits()); }
     }
 
@@ -103,6 +105,8 @@ public class Club implements Release {
 
     @Override
     public int domain(Engine system, int number) {
-        return system.actors(Member.class).of(number).domain();
+        Member member = system.actors(Member.class).of(number);
+        member.join();
+        return member.domain();
     }
 }

@@ -66,6 +66,8 @@ public class Club implements Release {
 
         public List<String> lines() { return lines; }
 
+        public void join() {}
+
         public int domain() { return Id.domain(id.bits()); }
     }
 
@@ -114,6 +116,8 @@ public class Club implements Release {
 
     @Override
     public int domain(Engine system, int number) {
-        return system.actors(Member.class).of(number).domain();
+        Member member = system.actors(Member.class).of(number);
+        member.join();
+        return member.domain();
     }
 }

@@ -173,6 +173,7 @@ class TestStateTests {
                 kay.commits.enabled=true
                 kay.failures.policy=undo
                 kay.snapshot.directory=%s
+                kay.cluster.enabled=false
                 kay.cluster.port=%d
                 """.formatted(DATABASE.getJdbcUrl(), folder.resolve("data"), FreePorts.two())
                 + settings.replace(' ', '\n')));

@@ -3,6 +3,7 @@ package io.kay.events.changes;
 import java.time.Instant;
 
 import io.kay.events.history.Change;
+import io.kay.upgrade.Backfill;
 
 /**
  * The event of one change. Waiting events are stored under the name of this class. An empty text stands for none.
@@ -14,4 +15,4 @@ import io.kay.events.history.Change;
  * @param arguments JSON, as {@link Arguments} writes it
  */
 public record Changed(String type, String instance, String id, Instant time, Change.Kind kind, String message,
-        String requestId, String traceId, String fields, String version, String arguments) {}
+        String requestId, String traceId, String fields, @Backfill("") String version, @Backfill("") String arguments) {}

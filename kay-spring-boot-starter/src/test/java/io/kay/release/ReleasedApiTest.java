@@ -117,11 +117,18 @@ class ReleasedApiTest {
         type.getFields().forEach(field -> note(name + "." + field.getName(), field));
         type.getMethods()
                 .stream()
-                .filter(this::isForUsers)
+                .filter(method -> isForUsers(method) && !isNewElementWithDefault(method))
                 .forEach(method -> note(name + "." + method.getName() + "()", method));
         if (!name.matches(".*Properties(\\$.*)?")) { // Spring calls these, and each new property changes one
             type.getConstructors().stream().filter(this::isForUsers).forEach(made -> note("new " + name + "()", made));
         }
+    }
+
+    /** japicmp takes such an element of an annotation for an abstract method, but each use of it stays valid. */
+    private static boolean isNewElementWithDefault(JApiMethod method) {
+        return method.getOldMethod().isEmpty() && method.getNewMethod()
+                .filter(added -> added.getMethodInfo2().getAttribute("AnnotationDefault") != null)
+                .isPresent();
     }
 
     private boolean isForUsers(JApiBehavior member) {

@@ -84,6 +84,7 @@ module io.kay.engine {
     exports io.kay.timer to io.kay.test;
     exports io.kay.turn.run to io.kay.test;
     exports io.kay.turn.transaction to io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.turn.transaction.lambda to io.kay.spring.boot.autoconfigure;
     exports io.kay.turn.transaction.migration to io.kay.spring.boot.autoconfigure;
     exports io.kay.worker to io.kay.cluster, io.kay.test;
 

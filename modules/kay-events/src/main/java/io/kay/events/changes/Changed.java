@@ -15,4 +15,5 @@ import io.kay.upgrade.Backfill;
  * @param arguments JSON, as {@link Arguments} writes it
  */
 public record Changed(String type, String instance, String id, Instant time, Change.Kind kind, String message,
-        String requestId, String traceId, String fields, @Backfill("") String version, @Backfill("") String arguments) {}
+        String requestId, String traceId, String fields, @Backfill("") String version,
+        @Backfill("") String arguments) {}

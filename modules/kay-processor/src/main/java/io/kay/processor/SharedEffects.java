@@ -16,6 +16,7 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.ElementFilter;
+import javax.tools.JavaFileObject;
 
 import com.sun.source.tree.ArrayAccessTree;
 import com.sun.source.tree.CompoundAssignmentTree;
@@ -161,11 +162,18 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
                         || element.getRecordComponents().stream().allMatch(part -> isHarmless(part.asType(), seen)));
     }
 
+    /** Leaves libraries out, as loading what they keep to themselves can make javac warn of missing classes. */
     private boolean holdsOutside(TypeMirror type) {
         return type.getKind() == TypeKind.DECLARED && mirrors.hierarchy(mirrors.element(type))
                 .stream()
+                .filter(this::hasSource)
                 .flatMap(each -> ElementFilter.fieldsIn(each.getEnclosedElements()).stream())
                 .anyMatch(field -> isA(field.asType(), OUTSIDE));
+    }
+
+    private boolean hasSource(TypeElement type) {
+        JavaFileObject file = mirrors.elements().getFileObjectOf(type);
+        return file != null && file.getKind() == JavaFileObject.Kind.SOURCE;
     }
 
     boolean isA(TypeMirror type, Pattern names) {

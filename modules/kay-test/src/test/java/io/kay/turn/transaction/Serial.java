@@ -97,7 +97,7 @@ final class Serial {
     private String play(Root root) {
         try {
             return undoing(() -> root.key.equals(LAMBDA)
-                    ? root.script.playCalls((way, key, script) -> call(way, key, script, false))
+                    ? root.script.playCalls(caller(false))
                     : handle(root.way, root.key, root.script));
         } catch (RuntimeException e) {
             return "refused " + e.getMessage();
@@ -112,6 +112,18 @@ final class Serial {
             state = before;
             throw e;
         }
+    }
+
+    /** The calls of one handler or lambda, which may get an answer for each request id only once. */
+    private Script.Caller caller(boolean byHandler) {
+        Set<String> answered = new HashSet<>();
+        return (way, key, script) -> {
+            String seen = call(way, key, script, byHandler);
+            if (way == Script.Way.ONCE && !answered.add(key + " " + script.seed())) {
+                throw new IllegalStateException("twice");
+            }
+            return seen;
+        };
     }
 
     private String call(Script.Way way, String key, Script script, boolean byHandler) {
@@ -174,6 +186,7 @@ final class Serial {
     private final class View implements Script.Self {
 
         private final String key;
+        private final Script.Caller calls = caller(true);
 
         View(String key) {
             this.key = key;
@@ -185,7 +198,7 @@ final class Serial {
 
         @Override
         public String call(Script.Way way, String to, Script script) {
-            return Serial.this.call(way, to, script, true);
+            return calls.call(way, to, script);
         }
 
         @Override

@@ -26,6 +26,9 @@ server:
     mime-types: application/json,text/html,text/css,text/javascript
 
 kay:
+  failures:
+    # a crashed car pauses the city, so that the page can show the evidence
+    policy: panic
   browser:
     enabled: true
     # this city has no users who sign in

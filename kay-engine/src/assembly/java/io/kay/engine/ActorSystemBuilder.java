@@ -685,8 +685,8 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * What happens when a handler throws, for the actor types without {@link io.kay.failure.OnFailure}; by default a
-     * panic.
+     * What happens when a handler throws, for the actor types without {@link io.kay.failure.OnFailure}; by default
+     * {@link FailurePolicy#UNDO}. A {@linkplain #journal journal} has only panics.
      *
      * @param value the new value
      * @return this
@@ -934,7 +934,7 @@ public final class ActorSystemBuilder {
         int spread =
                 partitions > 0 ? partitions : Integer.highestOneBit(2 * (this.workers > 0 ? this.workers : cores) - 1);
         int workers = this.workers > 0 ? this.workers : defaultWorkers;
-        FailurePolicies policies = failures.of(types.keySet());
+        FailurePolicies policies = failures.of(types.keySet(), journal != null);
         publishing.requireUndo(types.keySet(), policies);
         int chunk = chunkBytes > 0 ? chunkBytes : ChunkStorage.chunkBytesFor(MemoryLimit.of(memoryLimit));
         return new Settings(name, new Place(domain, identity, guestTypes, dryRun ? null : pod),

@@ -35,7 +35,7 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
     /** The settings as users write them. One thread. */
     static final class Builder {
 
-        private FailurePolicy ofAll = FailurePolicy.PANIC;
+        private @Nullable FailurePolicy ofAll;
         private final SequencedMap<String, FailurePolicy> policies = new LinkedHashMap<>();
         private final SequencedMap<String, Boolean> orders = new LinkedHashMap<>();
         private PanicScope scopeOfAll = PanicScope.SYSTEM;
@@ -66,9 +66,11 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
          * The policies of the types. A setting for one type overrides its annotation, and that the setting for all,
          * which does not apply to a type that needs undo.
          *
+         * @param journaled whether the system has a journal, which cannot replay an undone call and so defaults to panic
          * @throws UnknownActorTypeException if a setting names another type
          */
-        FailurePolicies of(Collection<ActorTypeDefinition<?>> types) {
+        FailurePolicies of(Collection<ActorTypeDefinition<?>> types, boolean journaled) {
+            FailurePolicy usual = Objects.requireNonNullElse(ofAll, journaled ? FailurePolicy.PANIC : FailurePolicy.UNDO);
             List<String> names = types.stream().map(ActorTypeDefinition::name).sorted().toList();
             Map<String, FailurePolicy> policyOf = byExactName("A failure policy", policies, names);
             Map<String, Boolean> orderOf = byExactName("keepOrder", orders, names);
@@ -81,7 +83,7 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
                 String name = type.name();
                 Optional<String> need = UndoNeeds.of(type, types);
                 if (policyOf.getOrDefault(name,
-                        declared != null ? declared.value() : need.isPresent() ? FailurePolicy.UNDO : ofAll)
+                        declared != null ? declared.value() : need.isPresent() ? FailurePolicy.UNDO : usual)
                         == FailurePolicy.UNDO) {
                     found.undoing.add(name);
                     if (orderOf.getOrDefault(name, declared != null && declared.keepOrder())) {

@@ -37,7 +37,7 @@ public final class ActorTestKitBuilder {
     private final Map<Class<?>, Object> dependencies = new LinkedHashMap<>();
     private Consumer<? super ActorSystemBuilder> settings = _ -> {
     };
-    private FailurePolicy policy = FailurePolicy.PANIC;
+    private FailurePolicy policy = FailurePolicy.UNDO;
     private int machines = 1;
     private boolean commits;
     private @Nullable SavedState saved;
@@ -90,7 +90,7 @@ public final class ActorTestKitBuilder {
      * Sets what happens when a handler throws, as {@code kay.failures.policy} does. A handler that throws still fails the
      * test, unless that calls {@link ActorTestKit#allowFailures}.
      *
-     * @param value for the actor types without {@link io.kay.failure.OnFailure}; a panic by default
+     * @param value for the actor types without {@link io.kay.failure.OnFailure}; {@link FailurePolicy#UNDO} by default
      * @return this
      */
     public ActorTestKitBuilder failurePolicy(FailurePolicy value) {

@@ -17,9 +17,9 @@ import io.kay.failure.FailurePolicy;
 /**
  * What happens when a handler throws.
  *
- * @param policy What happens when a handler throws, in types without the annotation OnFailure: panic, or undo, which
- *     rolls the call back.
- * @param types Overrides the annotation OnFailure for one type, as in kay.failures.types.Wallet.policy=undo. With
+ * @param policy What happens when a handler throws, in types without the annotation OnFailure: undo, which rolls the
+ *     call back, or panic, which pauses. Defaults to undo, and with the journal to panic.
+ * @param types Overrides the annotation OnFailure for one type, as in kay.failures.types.Wallet.policy=panic. With
  *     kay.failures.types.Wallet.keep-order=true, no message overtakes a failed one.
  * @param park Message classes that are parked without calling their handlers, such as Report.Render. With @ and an id
  *     behind it, an entry applies to one instance.
@@ -27,7 +27,7 @@ import io.kay.failure.FailurePolicy;
  *     message. At least 1s. Needs commits. Defaults to off.
  */
 @ConfigurationProperties(KayFailureProperties.PREFIX)
-record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @DefaultValue Map<String, OfType> types,
+record KayFailureProperties(@Nullable FailurePolicy policy, @DefaultValue Map<String, OfType> types,
         @DefaultValue Set<String> park, @Nullable Duration stuck) {
 
     static final String PREFIX = "kay.failures";
@@ -43,7 +43,10 @@ record KayFailureProperties(@DefaultValue("panic") FailurePolicy policy, @Defaul
     /** Binds the properties, and gives them to a builder. */
     static void apply(Environment environment, ActorSystemBuilder builder) {
         KayFailureProperties bound = Binder.get(environment).bindOrCreate(PREFIX, KayFailureProperties.class);
-        builder.failurePolicy(bound.policy()).park(bound.park());
+        builder.park(bound.park());
+        if (bound.policy() != null) {
+            builder.failurePolicy(bound.policy());
+        }
         if (bound.stuck() != null) {
             builder.stuck(bound.stuck());
         }

@@ -28,8 +28,7 @@ final class StorageDefaults implements EnvironmentPostProcessor {
     }
 
     private static Map<String, Object> defaults(Environment environment) {
-        Map<String, Object> defaults =
-                new HashMap<>(Map.of("kay.commits.enabled", "true", "kay.failures.policy", "undo"));
+        Map<String, Object> defaults = new HashMap<>(Map.of("kay.commits.enabled", "true"));
         if (GivenSettings.text(environment, NAME).equalsIgnoreCase("jdbc")) {
             defaults.put("kay.store.type", "jdbc");
         } else if (!directory(environment).isEmpty()) {

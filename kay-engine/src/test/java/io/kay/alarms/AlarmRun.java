@@ -25,6 +25,7 @@ import io.kay.alarms.Sleeper.InRows;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.failure.FailurePolicy;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
@@ -103,6 +104,7 @@ final class AlarmRun {
                 .partitions(partitions)
                 .chunkBytes(4096)
                 .turnMessages(1 << random.nextInt(3, 10))
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(scope)
                 .deadLetters(_ -> {
                 });

@@ -37,6 +37,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -101,7 +102,9 @@ class OutageTest {
     private Id<Cart> cart;
 
     private void start() {
-        ActorSystemBuilder builder = clock.drive(new ActorSystemBuilder().actorType(Cart.class).actorType(Report.class))
+        ActorSystemBuilder builder = clock.drive(new ActorSystemBuilder()
+                .failurePolicy(FailurePolicy.PANIC)
+                .actorType(Cart.class).actorType(Report.class))
                 .partitions(1)
                 .inboxLimit(1024)
                 .inboxWait(ZERO)

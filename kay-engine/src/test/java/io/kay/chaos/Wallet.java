@@ -27,6 +27,7 @@ import io.kay.annotation.Spawn;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
 
 /**
  * Pays random amounts to random others by random routes, and never overdraws. No handler would do the same twice. All
@@ -78,7 +79,9 @@ abstract class Wallet implements Actor<Wallet> {
     }
 
     static ActorSystemBuilder builder(Outside outside) {
-        return new ActorSystemBuilder().actorType(ActorTypeDefinitions.of(Wallet.class), new Dependencies() {
+        return new ActorSystemBuilder()
+                .failurePolicy(FailurePolicy.PANIC)
+                .actorType(ActorTypeDefinitions.of(Wallet.class), new Dependencies() {
             @Override
             public <T> T get(int index, Class<T> type) {
                 return type.cast(outside);

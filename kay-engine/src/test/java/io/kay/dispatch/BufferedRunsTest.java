@@ -28,6 +28,7 @@ import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -50,6 +51,7 @@ class BufferedRunsTest {
             Specimen.FAILING.set(-1);
             BlockingQueue<Panic> panics = new LinkedBlockingQueue<>();
             try (Engine system = new ActorSystemBuilder().actorType(Specimen.InRows.class)
+                    .failurePolicy(FailurePolicy.PANIC)
                     .actorType(Specimen.InColumns.class)
                     .actorType(Specimen.Wide.class)
                     .askTimeout(Duration.ofMinutes(1))

@@ -40,6 +40,7 @@ import io.kay.engine.Vault.Open;
 import io.kay.engine.Vault.Push;
 import io.kay.engine.Vault.State;
 import io.kay.engine.Vault.Write;
+import io.kay.failure.FailurePolicy;
 
 /**
  * One run in which one allocation outside the heap fails, and its oracle: what each instance must hold. Whoever notices the
@@ -106,6 +107,7 @@ final class AllocationRun {
 
     private Engine start() {
         return new ActorSystemBuilder().actorType(Vault.class)
+                .failurePolicy(FailurePolicy.PANIC)
                 .workers(1)
                 .partitions(2)
                 .blockBytes(1024)

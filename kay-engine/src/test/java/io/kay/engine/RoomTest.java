@@ -22,6 +22,7 @@ import io.kay.engine.Counter.Fail;
 import io.kay.engine.Counter.Start;
 import io.kay.engine.Counter.Total;
 import io.kay.engine.Counter.Vital;
+import io.kay.failure.FailurePolicy;
 
 /** Who finds room in a full inbox: one rule for all ways to send. */
 class RoomTest {
@@ -29,6 +30,7 @@ class RoomTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 
     private final Engine system = new ActorSystemBuilder().actorType(Counter.class)
+            .failurePolicy(FailurePolicy.PANIC)
             .workers(1)
             .partitions(1)
             .inboxLimit(4096)

@@ -17,6 +17,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.PanicScope;
+import io.kay.failure.FailurePolicy;
 import io.kay.link.DomainIdentity;
 
 /** A domain with one till, and a second domain from which it can be called. */
@@ -44,6 +45,7 @@ final class Tills implements AutoCloseable {
 
     static ActorSystemBuilder builder(PanicScope scope) {
         return new ActorSystemBuilder().actorType(Till.class)
+                .failurePolicy(FailurePolicy.PANIC)
                 .actorType(Till.Cashier.class)
                 .workers(2)
                 .partitions(1)

@@ -13,6 +13,7 @@ import io.kay.Panic;
 import io.kay.ResumeAction;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
+import io.kay.failure.FailurePolicy;
 import io.kay.panic.PanicCase;
 
 /** A panic whose resolution failed, as when there is no memory to set the instance back, is not lost. */
@@ -20,6 +21,7 @@ class UnresolvedPanicTest {
 
     private final Keeper.Script script = new Keeper.Script();
     private final Engine system = new ActorSystemBuilder().workers(1)
+            .failurePolicy(FailurePolicy.PANIC)
             .askTimeout(Duration.ofMinutes(1))
             .actorType(ActorTypeDefinitions.of(Keeper.class), new Dependencies() {
 

@@ -17,6 +17,7 @@ import io.kay.engine.Counter.Add;
 import io.kay.engine.Counter.Fail;
 import io.kay.engine.Counter.Start;
 import io.kay.engine.Counter.Total;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
@@ -37,6 +38,7 @@ class WaitingMemoryTest {
     private static final long LIMIT = 8 * MESSAGES * MESSAGE_BYTES;
 
     private final Engine system = new ActorSystemBuilder().actorType(Counter.class)
+            .failurePolicy(FailurePolicy.PANIC)
             .workers(2)
             .askTimeout(Duration.ofMinutes(1))
             .panicScope(PanicScope.INSTANCE)
@@ -118,6 +120,7 @@ class WaitingMemoryTest {
     @Test
     void whatWaitsForAPausedInstanceCountsAgainstTheLimit() {
         try (Engine small = new ActorSystemBuilder().actorType(Counter.class)
+                .failurePolicy(FailurePolicy.PANIC)
                 .workers(1)
                 .partitions(1)
                 .panicScope(PanicScope.INSTANCE)

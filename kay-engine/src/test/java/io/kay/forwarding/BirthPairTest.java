@@ -22,6 +22,7 @@ import io.kay.RefusedException;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.forwarding.Tab.Add;
 import io.kay.forwarding.Tab.Count;
 import io.kay.forwarding.Tab.How;
@@ -76,7 +77,9 @@ class BirthPairTest {
     @ParameterizedTest
     @EnumSource(PanicScope.class)
     void aBirthThatPanicsFailsTheAskAndItsRetryIsFollowedByTheQuestion(PanicScope scope) {
-        try (ActorTestKit kit = ActorTestKit.of(Tab.class).settings(it -> it.panicScope(scope)).inOrder()) {
+        try (ActorTestKit kit = ActorTestKit.of(Tab.class)
+                .failurePolicy(FailurePolicy.PANIC)
+                .settings(it -> it.panicScope(scope)).inOrder()) {
             kit.allowPanics().faults().panicAt(1);
             assertThatThrownBy(() -> kit.ask(ANN, TEA)).isInstanceOf(PanickedException.class);
 

@@ -16,6 +16,7 @@ import io.kay.Panic;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.forwarding.Tab.Count;
 import io.kay.forwarding.Tab.How;
 import io.kay.forwarding.Tab.Open;
@@ -67,7 +68,7 @@ class OperationsByKeyTest {
 
     @Test
     void aReplyRefusesAKeyOfAnotherTypeInTheHandler() {
-        try (ActorTestKit kit = ActorTestKit.of(Tab.class).inOrder().allowPanics()) {
+        try (ActorTestKit kit = ActorTestKit.of(Tab.class).failurePolicy(FailurePolicy.PANIC).inOrder().allowPanics()) {
             Treat wrong = new Treat("ann", How.WRONG_KEY);
             kit.send(SUM, wrong);
             kit.run();

@@ -26,6 +26,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.failure.FailurePolicy;
 
 /**
  * One seed of {@link GrowingRunsTest}. One thread sends single messages and broadcasts, so that what every instance must
@@ -68,6 +69,7 @@ final class GrowingRun implements AutoCloseable {
         this.first = first;
         this.steps = steps;
         ActorSystemBuilder builder = new ActorSystemBuilder().name("growing")
+                .failurePolicy(FailurePolicy.PANIC)
                 .workers(workers)
                 .partitions(partitions)
                 .turnMessages(1 + random.nextInt(50))

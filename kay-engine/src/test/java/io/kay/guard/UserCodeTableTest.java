@@ -49,6 +49,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -543,6 +544,7 @@ class UserCodeTableTest {
 
     private static Engine start(Place place, Scene scene) {
         ActorSystemBuilder builder = new ActorSystemBuilder().workers(2)
+                .failurePolicy(FailurePolicy.PANIC)
                 .partitions(PARTITIONS)
                 .slowHandler(Duration.ofMillis(200))
                 .askTimeout(Duration.ofMinutes(1))

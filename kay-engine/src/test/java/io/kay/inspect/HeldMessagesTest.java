@@ -42,7 +42,7 @@ class HeldMessagesTest {
 
     @Test
     void aMessageThatWasSentWithABirthCountsOnce() {
-        try (ActorTestKit kay = ActorTestKit.of(Door.class).inOrder()) {
+        try (ActorTestKit kay = ActorTestKit.of(Door.class).failurePolicy(FailurePolicy.PANIC).inOrder()) {
             kay.allowFailures().allowPanics();
             for (int i = 0; i < 6; i++) {
                 kay.system().send(new Door.Open(1), new Door.Knock());

@@ -19,6 +19,7 @@ import io.kay.PanicScope;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Chronicle.Founded;
 import io.kay.inspect.Chronicle.Note;
 import io.kay.inspect.Chronicle.Notes;
@@ -32,6 +33,7 @@ import io.kay.inspect.QueueView.TypeCount;
 class QueueViewTest {
 
     private final Engine system = new ActorSystemBuilder().actorType(Chronicle.class)
+            .failurePolicy(FailurePolicy.PANIC)
             .workers(1)
             .partitions(1)
             .askTimeout(Duration.ofMinutes(1))
@@ -179,6 +181,7 @@ class QueueViewTest {
     @Test
     void messagesForAnInstanceThatStandsStillAreCountedApart() {
         try (Engine patient = new ActorSystemBuilder().actorType(Chronicle.class)
+                .failurePolicy(FailurePolicy.PANIC)
                 .workers(1)
                 .partitions(1)
                 .panicScope(PanicScope.INSTANCE)

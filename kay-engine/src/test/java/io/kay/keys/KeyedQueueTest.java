@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.QueueView.Kind;
 import io.kay.inspect.QueueView.QueuedMessage;
 import io.kay.keys.Device.Install;
@@ -17,7 +18,9 @@ class KeyedQueueTest {
 
     @Test
     void aQueueShowsTheKeyThatNamesARecipient() {
-        try (Engine system = new ActorSystemBuilder().workers(1).partitions(1).actorType(Device.class).start()) {
+        try (Engine system = new ActorSystemBuilder()
+                .failurePolicy(FailurePolicy.PANIC)
+                .workers(1).partitions(1).actorType(Device.class).start()) {
             Id<Device> device = system.actors(Device.class).findOrSpawn(new Install("SN-1", 1)).join();
             system.send(device, new Device.Break());
             await().until(system::isPanicked);

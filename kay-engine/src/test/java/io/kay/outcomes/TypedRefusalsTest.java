@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.Id;
 import io.kay.RefusedException;
+import io.kay.failure.FailurePolicy;
 import io.kay.test.ActorTestKit;
 
 /** A record as the reason of a refusal reaches every kind of asker. */
@@ -74,7 +75,9 @@ class TypedRefusalsTest {
     @CsvSource({"true, Unmarked[number=1], annotate the record with @Refusal",
             "false, Unnamed[name=null], Unnamed.name is null"})
     void aRecordThatCannotBeEncodedLeavesItsTextOrFailsTheCallOfWorld(boolean unmarked, String text, String error) {
-        try (ActorTestKit kay = ActorTestKit.of(Gate.class).inOrder().allowPanics()) {
+        try (ActorTestKit kay = ActorTestKit.of(Gate.class)
+                .failurePolicy(FailurePolicy.PANIC)
+                .inOrder().allowPanics()) {
             Id<Gate> gate = kay.spawn(new Gate.Build(false));
             var _ = reason(() -> kay.ask(gate, new Gate.Botch("a", unmarked)));
 

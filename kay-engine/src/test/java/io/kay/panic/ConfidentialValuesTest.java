@@ -16,6 +16,7 @@ import io.kay.Id;
 import io.kay.PanicScope;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 
 /**
  * Exceptions and whatever prints itself name a message by its class. Its values are confidential: only the evidence
@@ -27,6 +28,7 @@ class ConfidentialValuesTest {
 
     private final List<DeadLetter> deadLetters = new CopyOnWriteArrayList<>();
     private final Engine system = new ActorSystemBuilder().workers(2)
+            .failurePolicy(FailurePolicy.PANIC)
             .askTimeout(Duration.ofMinutes(1))
             .panicScope(PanicScope.INSTANCE)
             .deadLetters(deadLetters::add)

@@ -22,11 +22,13 @@ import io.kay.PanickedException;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 
 /** Ten vaults hold a hundred each, one of them is paused by a panic: nobody is told that there are nine hundred. */
 class IncompleteAnswersTest {
 
     private final Engine system = new ActorSystemBuilder().workers(2)
+            .failurePolicy(FailurePolicy.PANIC)
             .askTimeout(Duration.ofMinutes(1))
             .partitions(4)
             .panicScope(PanicScope.INSTANCE)

@@ -30,6 +30,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.panic.Cabinet.Build;
 import io.kay.panic.Cabinet.Change;
 import io.kay.panic.Cabinet.Count;
@@ -56,6 +57,7 @@ class InstanceRollbackTest {
 
     private Engine start() {
         return new ActorSystemBuilder().workers(1)
+                .failurePolicy(FailurePolicy.PANIC)
                 .actorType(Cabinet.class)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                 .start();

@@ -20,6 +20,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -54,6 +55,7 @@ class LargeStateTest {
 
     private static ActorSystemBuilder builder() {
         return new ActorSystemBuilder().actorType(Hoard.class)
+                .failurePolicy(FailurePolicy.PANIC)
                 .workers(2)
                 .panicScope(PanicScope.INSTANCE)
                 .askTimeout(SOON);

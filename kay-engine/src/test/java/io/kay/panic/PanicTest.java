@@ -26,6 +26,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
@@ -43,6 +44,7 @@ class PanicTest {
 
     private void start(PanicScope scope) {
         system = new ActorSystemBuilder().workers(2)
+                .failurePolicy(FailurePolicy.PANIC)
                 .askTimeout(java.time.Duration.ofMinutes(1))
                 .partitions(2)
                 .panicScope(PanicScope.SYSTEM)

@@ -24,6 +24,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -43,6 +44,7 @@ class ResumeTest {
 
     private ActorSystemBuilder builder(PanicScope scope) {
         return new ActorSystemBuilder().workers(2)
+                .failurePolicy(FailurePolicy.PANIC)
                 .askTimeout(Duration.ofMinutes(1))
                 .partitions(2)
                 .panicScope(scope)

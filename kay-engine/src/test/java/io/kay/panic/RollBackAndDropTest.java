@@ -40,6 +40,7 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
@@ -132,7 +133,7 @@ class RollBackAndDropTest {
     }
 
     private void start(Consumer<ActorSystemBuilder> settings) {
-        start(ActorTestKit.of(Order.class), settings);
+        start(ActorTestKit.of(Order.class).failurePolicy(FailurePolicy.PANIC), settings);
     }
 
     private Consumer<ActorSystemBuilder> journal() {
@@ -220,7 +221,7 @@ class RollBackAndDropTest {
 
     @Test
     void commitsKeepThePanicBeforeAndTheResultAfterIt() {
-        start(ActorTestKit.of(Order.class).commits(), _ -> {});
+        start(ActorTestKit.of(Order.class).failurePolicy(FailurePolicy.PANIC).commits(), _ -> {});
         send(new Order.Pay(-1));
         send(new Order.Pay(7));
         kit.crash();
@@ -239,7 +240,7 @@ class RollBackAndDropTest {
         assertThat(kit.rollBackAndDrop()).isOne();
         kit.close();
 
-        kit = ActorTestKit.of(Order.class).settings(snapshots).inOrder();
+        kit = ActorTestKit.of(Order.class).failurePolicy(FailurePolicy.PANIC).settings(snapshots).inOrder();
 
         assertPayments(5L);
     }

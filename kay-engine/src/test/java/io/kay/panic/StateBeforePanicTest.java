@@ -24,6 +24,7 @@ import io.kay.PanickedException;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -39,6 +40,7 @@ class StateBeforePanicTest {
     private static final int ROUNDS = 200;
 
     private final Engine system = new ActorSystemBuilder().workers(1)
+            .failurePolicy(FailurePolicy.PANIC)
             .askTimeout(Duration.ofMinutes(1))
             .partitions(1)
             .panicScope(PanicScope.INSTANCE)

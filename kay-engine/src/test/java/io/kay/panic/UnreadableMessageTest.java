@@ -25,6 +25,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.journal.JournalRecords;
@@ -53,6 +54,7 @@ class UnreadableMessageTest {
 
     private void start(PanicScope scope, Path where) {
         system = new ActorSystemBuilder().workers(2)
+                .failurePolicy(FailurePolicy.PANIC)
                 .askTimeout(Duration.ofMinutes(1))
                 .partitions(1)
                 .panicScope(scope)

@@ -20,6 +20,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Inspector;
 import io.kay.test.ActorTestKit;
 
@@ -47,6 +48,7 @@ class WaitingAgeTest {
     }
 
     private final ActorTestKit kit = ActorTestKit.of(Customer.class)
+            .failurePolicy(FailurePolicy.PANIC)
             .commits()
             .settings(system -> system.panicScope(PanicScope.INSTANCE).partitions(1))
             .inOrder()

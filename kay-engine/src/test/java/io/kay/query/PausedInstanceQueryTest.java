@@ -28,6 +28,7 @@ import io.kay.annotation.Essential;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.failure.FailurePolicy;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
@@ -157,7 +158,7 @@ class PausedInstanceQueryTest {
     }
 
     private static ActorTestKitBuilder goods() {
-        return ActorTestKit.of(InRows.class, InColumns.class);
+        return ActorTestKit.of(InRows.class, InColumns.class).failurePolicy(FailurePolicy.PANIC);
     }
 
     @AfterEach

@@ -21,6 +21,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.failure.FailurePolicy;
 import io.kay.link.DomainIdentity;
 import io.kay.random.Cashier.Receipt;
 import io.kay.random.Cashier.Way;
@@ -66,7 +67,8 @@ final class RequestRun {
                     return type.cast(oracle);
                 }
             };
-            ActorSystemBuilder builder = FastDisk.use(simulation.drive(new ActorSystemBuilder()))
+            ActorSystemBuilder builder = FastDisk.use(simulation.drive(new ActorSystemBuilder()
+                    .failurePolicy(FailurePolicy.PANIC)))
                     .workers(2)
                     .partitions(partitions)
                     .panicScope(pick(List.of(PanicScope.values())))

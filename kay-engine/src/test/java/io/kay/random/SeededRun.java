@@ -19,6 +19,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
 import io.kay.engine.ReplicaCheck;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Inspector;
 import io.kay.random.ExternalSender.Awaited;
 import io.kay.random.PartitionBehaviour.PlannedPanic;
@@ -47,6 +48,7 @@ final class SeededRun {
         this.random = new SeededRandom(plan.seed() + 1);
         this.left = new CountDownLatch(plan.externalThreads());
         ActorSystemBuilder builder = new ActorSystemBuilder().name("seed-" + plan.seed())
+                .failurePolicy(FailurePolicy.PANIC)
                 .workers(plan.workers())
                 .partitions(plan.partitions())
                 .turnMessages(plan.turnMessages())

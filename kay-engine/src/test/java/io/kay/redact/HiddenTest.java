@@ -77,7 +77,9 @@ class HiddenTest {
 
     @Test
     void aPanicIsMaskedButKeepsTheApplicationsOwnObjects() {
-        try (ActorTestKit kay = ActorTestKit.of(Account.class).inOrder().allowPanics()) {
+        try (ActorTestKit kay = ActorTestKit.of(Account.class)
+                .failurePolicy(FailurePolicy.PANIC)
+                .inOrder().allowPanics()) {
             kay.send(kay.spawn(OPEN), CHANGE);
             kay.run();
             Panic panic = kay.panics().getFirst();
@@ -119,7 +121,9 @@ class HiddenTest {
 
     @Test
     void aLongValueIsBlankedToTheEndInThePanicOfAnAlarm() {
-        try (ActorTestKit kay = ActorTestKit.of(Account.class).inOrder().allowPanics()) {
+        try (ActorTestKit kay = ActorTestKit.of(Account.class)
+                .failurePolicy(FailurePolicy.PANIC)
+                .inOrder().allowPanics()) {
             kay.send(kay.spawn(new Account.Open("ada", "x".repeat(1200) + "SECRET".repeat(500))), new Account.Ring());
             kay.advance(Duration.ofSeconds(2));
 
@@ -165,6 +169,7 @@ class HiddenTest {
 
     private static ActorSystemBuilder stored(Path directory) {
         return new ActorSystemBuilder().workers(1)
+                .failurePolicy(FailurePolicy.PANIC)
                 .snapshots(SnapshotSettings.in(directory))
                 .commits(true)
                 .actorType(Account.class);

@@ -24,6 +24,7 @@ import io.kay.PanicScope;
 import io.kay.PanickedException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.query.Condition;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.Operator;
@@ -144,6 +145,7 @@ class ShortPassTest {
     @Test
     void aPanicThatPausesTheTypeFailsItAtOnce() {
         try (ActorTestKit kit = ActorTestKit.of(Member.class)
+                .failurePolicy(FailurePolicy.PANIC)
                 .settings(builder -> builder.panicScope(PanicScope.TYPE))
                 .inOrder()
                 .allowPanics()) {

@@ -35,6 +35,7 @@ import io.kay.annotation.Spawn;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -57,7 +58,7 @@ class ColumnsTest {
     private record Version<A extends Lorry.Fleet>(Class<A> type, Function<String, KeyedSpawning<A>> birth) {
 
         ActorSystemBuilder builder() {
-            return new ActorSystemBuilder().actorType(type).workers(1);
+            return new ActorSystemBuilder().failurePolicy(FailurePolicy.PANIC).actorType(type).workers(1);
         }
 
         /** Births, deaths, broadcasts and single messages. */

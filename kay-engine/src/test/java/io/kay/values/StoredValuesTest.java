@@ -21,6 +21,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.simulation.Simulation;
 import io.kay.storage.file.Copies;
 import io.kay.storage.file.SnapshotDirectory;
@@ -37,6 +38,7 @@ class StoredValuesTest {
     private Engine start(Path in, boolean commits) {
         simulation = Simulation.inOrder();
         return simulation.drive(new ActorSystemBuilder().actorType(Purse.class)
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(PanicScope.INSTANCE)
                 .snapshots(SnapshotSettings.in(in).keep(1))
                 .journal(commits ? null : JournalSettings.of(JournalSync.ALWAYS).fileBytes(64 << 10))

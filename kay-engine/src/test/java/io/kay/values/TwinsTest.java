@@ -20,6 +20,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.failure.FailurePolicy;
 import io.kay.simulation.Simulation;
 
 class TwinsTest {
@@ -48,7 +49,9 @@ class TwinsTest {
     @Test
     void valuesInTheRowAreShownCommittedAndRolledBackLikeThoseInTails() {
         Random random = new Random(1);
-        try (Engine system = ReplicaCheck.start(simulation.drive(new ActorSystemBuilder().actorType(Twins.class)), 1)) {
+        try (Engine system = ReplicaCheck.start(simulation.drive(new ActorSystemBuilder()
+                .failurePolicy(FailurePolicy.PANIC)
+                .actorType(Twins.class)), 1)) {
             List<Id<Twins>> ids =
                     new ArrayList<>(Stream.generate(() -> system.spawn(new Twins.Open())).limit(5).toList());
             for (int round = 0; round < 200; round++) {

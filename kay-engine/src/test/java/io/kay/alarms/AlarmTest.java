@@ -46,6 +46,7 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
@@ -103,7 +104,9 @@ class AlarmTest {
     }
 
     private ActorSystemBuilder sleepers() {
-        return Sleeper.builder(InRows.class, this::handle).panicScope(PanicScope.INSTANCE);
+        return Sleeper.builder(InRows.class, this::handle)
+                .failurePolicy(FailurePolicy.PANIC)
+                .panicScope(PanicScope.INSTANCE);
     }
 
     private Fate handle(Call call, Sleeper self, World world) {

@@ -49,6 +49,7 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
@@ -417,7 +418,7 @@ class IdleWorkTest {
 
     @Test
     void messagesThatWaitedForAPanicAreHandledBeforeTheInstanceExpires() {
-        startAnew(builder -> builder.panicScope(PanicScope.INSTANCE));
+        startAnew(builder -> builder.failurePolicy(FailurePolicy.PANIC).panicScope(PanicScope.INSTANCE));
         kay.allowPanics().send(booking, new Booking.Fail());
         kay.send(booking, new Booking.Done());
         kay.advance(ofMinutes(5));

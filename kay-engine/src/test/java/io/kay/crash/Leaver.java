@@ -15,6 +15,7 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 
 /**
  * A process in which {@link System#exit} is called somewhere, and a shutdown hook stops the system, as that of Spring
@@ -48,6 +49,7 @@ final class Leaver {
         Engine system = Clerk.in(directory.resolve("state"), office)
                 .workers(Integer.parseInt(args[2]))
                 .commits(commits)
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicListener(new PanicListener() {
 
                     @Override

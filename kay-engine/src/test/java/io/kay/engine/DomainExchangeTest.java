@@ -39,6 +39,7 @@ import io.kay.engine.Counter.Start;
 import io.kay.engine.Counter.Total;
 import io.kay.engine.Counter.Vital;
 import io.kay.engine.Counter.Words;
+import io.kay.failure.FailurePolicy;
 import io.kay.link.DomainIdentity;
 
 /** Two systems that reach each other behave as one. */
@@ -54,6 +55,7 @@ class DomainExchangeTest {
                 .actorType(Counter.class)
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(1))
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(PanicScope.INSTANCE)
                 .deadLetters(dead::add)
                 .start();

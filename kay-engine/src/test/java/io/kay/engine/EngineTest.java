@@ -45,16 +45,25 @@ import io.kay.engine.Counter.StartTicking;
 import io.kay.engine.Counter.Total;
 import io.kay.engine.Counter.Vital;
 import io.kay.engine.Counter.Words;
+import io.kay.failure.FailurePolicy;
 import io.kay.turn.run.Partition;
 
 class EngineTest {
 
     private final Queue<DeadLetter> dead = new ConcurrentLinkedQueue<>();
-    private final ActorSystem system = new ActorSystemBuilder().actorType(Counter.class)
-            .workers(2)
-            .askTimeout(Duration.ofMinutes(1))
-            .deadLetters(dead::add)
-            .start();
+    private ActorSystem system = builder().start();
+
+    private ActorSystemBuilder builder() {
+        return new ActorSystemBuilder().actorType(Counter.class)
+                .workers(2)
+                .askTimeout(Duration.ofMinutes(1))
+                .deadLetters(dead::add);
+    }
+
+    private void restartWithPanics() {
+        system.close();
+        system = builder().failurePolicy(FailurePolicy.PANIC).start();
+    }
 
     @AfterEach
     void stop() {
@@ -279,6 +288,7 @@ class EngineTest {
 
     @Test
     void aPanicFreezesUserMessagesAndResumeSkipsTheOneThatFailed() {
+        restartWithPanics();
         List<Id<Counter>> counters = spawn(2_000);
         assertThat(sum()).isEqualTo(1_999L * 2_000 / 2);
 
@@ -301,6 +311,7 @@ class EngineTest {
 
     @Test
     void anInstanceWhoseBirthFailedIsGoneAfterResume() {
+        restartWithPanics();
         Id<Counter> failing = system.spawn(new Start(Start.FAILING));
         await().until(system::isPanicked);
 

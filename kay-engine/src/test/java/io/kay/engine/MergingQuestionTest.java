@@ -16,6 +16,7 @@ import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.engine.Voter.Count;
 import io.kay.engine.Voter.Register;
+import io.kay.failure.FailurePolicy;
 import io.kay.link.DomainIdentity;
 
 /** Two domains with two partitions each merge their answers. */
@@ -30,6 +31,7 @@ class MergingQuestionTest {
 
     private static Engine domain(int number) {
         return new ActorSystemBuilder().domain(new DomainIdentity(number, 1, number, Map.of()))
+                .failurePolicy(FailurePolicy.PANIC)
                 .actorType(Voter.class)
                 .workers(PARTITIONS)
                 .partitions(PARTITIONS)

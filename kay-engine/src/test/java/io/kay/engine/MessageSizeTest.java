@@ -23,6 +23,7 @@ import io.kay.engine.Parcel.PassOn;
 import io.kay.engine.Parcel.Received;
 import io.kay.engine.Parcel.Text;
 import io.kay.engine.Parcel.Texts;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -36,6 +37,7 @@ class MessageSizeTest {
 
     private final Engine system = new ActorSystemBuilder().actorType(Parcel.class)
             .workers(2)
+            .failurePolicy(FailurePolicy.PANIC)
             .panicScope(PanicScope.INSTANCE)
             .askTimeout(Duration.ofSeconds(60))
             .start();

@@ -50,6 +50,7 @@ import io.kay.engine.Purse.Effect;
 import io.kay.engine.Purse.Open;
 import io.kay.engine.Purse.Put;
 import io.kay.engine.Purse.Take;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.reactive.ReactiveActorSystem;
@@ -75,6 +76,7 @@ class OutputGateTest {
         })
                 .workers(1)
                 .partitions(1)
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(PanicScope.TYPE)
                 .askTimeout(LONG)
                 .inboxWait(LONG)

@@ -15,6 +15,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
+import io.kay.failure.FailurePolicy;
 
 class ReplyTest {
 
@@ -24,6 +25,7 @@ class ReplyTest {
     @BeforeEach
     void start() {
         system = new ActorSystemBuilder().workers(2)
+                .failurePolicy(FailurePolicy.PANIC)
                 .partitions(2)
                 .askTimeout(Duration.ofMinutes(1))
                 .actorType(ActorTypeDefinitions.of(Curious.class), new Dependencies() {

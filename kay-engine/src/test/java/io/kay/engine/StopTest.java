@@ -37,6 +37,7 @@ import io.kay.engine.Clerk.Office;
 import io.kay.engine.Clerk.Perform;
 import io.kay.engine.Clerk.Take;
 import io.kay.engine.Clerk.Total;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
@@ -200,7 +201,8 @@ class StopTest {
     void aPanicListenerMayStopTheSystem() {
         CompletableFuture<Engine> known = new CompletableFuture<>();
         CompletableFuture<Long> stopped = new CompletableFuture<>();
-        Engine system = Clerk.in(directory, office).panicListener(new PanicListener() {
+        ActorSystemBuilder builder = Clerk.in(directory, office).failurePolicy(FailurePolicy.PANIC);
+        Engine system = builder.panicListener(new PanicListener() {
 
             @Override
             public void onPanic(Panic panic) {

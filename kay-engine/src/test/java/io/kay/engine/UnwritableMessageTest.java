@@ -19,6 +19,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Scribe.AskText;
 import io.kay.engine.Scribe.LaterNothing;
 import io.kay.engine.Scribe.Text;
+import io.kay.failure.FailurePolicy;
 
 /** What cannot become bytes is refused where it is said, however much later it would have been sent. */
 @SuppressWarnings("NullAway") // on purpose
@@ -34,6 +35,7 @@ class UnwritableMessageTest {
     @BeforeEach
     void start() {
         system = new ActorSystemBuilder().workers(2)
+                .failurePolicy(FailurePolicy.PANIC)
                 .partitions(2)
                 .askTimeout(Duration.ofMinutes(1))
                 .actorType(Scribe.class)

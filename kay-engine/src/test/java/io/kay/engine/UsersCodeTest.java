@@ -36,6 +36,7 @@ import io.kay.engine.Unruly.Begin;
 import io.kay.engine.Unruly.Deeds;
 import io.kay.engine.Unruly.End;
 import io.kay.engine.Unruly.Sum;
+import io.kay.failure.FailurePolicy;
 import io.kay.lifecycle.LifeCycle;
 
 class UsersCodeTest {
@@ -106,7 +107,9 @@ class UsersCodeTest {
     @Test
     void aReplyFunctionThatReturnsNullIsToldWhatToReturn() {
         deeds.add("offload", (self, world) -> world.offload(() -> 1).thenSend(self, UsersCodeTest::nothing));
-        try (Engine system = start(builder -> builder.panicScope(PanicScope.INSTANCE))) {
+        try (Engine system = start(builder -> builder
+                .failurePolicy(FailurePolicy.PANIC)
+                .panicScope(PanicScope.INSTANCE))) {
             Id<Unruly> id = system.spawn(new Begin());
 
             system.send(id, new Act("offload"));
@@ -241,7 +244,9 @@ class UsersCodeTest {
     /** What a reply function throws stops the instance that asked, is shown as its panic, and stops nobody else. */
     @Test
     void aReplyFunctionThatThrowsConcernsTheInstanceThatAsked() {
-        try (Engine system = start(builder -> builder.panicScope(PanicScope.INSTANCE))) {
+        try (Engine system = start(builder -> builder
+                .failurePolicy(FailurePolicy.PANIC)
+                .panicScope(PanicScope.INSTANCE))) {
             Id<Unruly> asker = system.spawn(new Begin());
             Id<Unruly> asked = system.spawn(new Begin());
             deeds.add("ask", (_, world) -> world.ask(asked, new Sum()).thenSend(asked, _ -> {
@@ -267,7 +272,9 @@ class UsersCodeTest {
 
     @Test
     void aFailureFunctionThatThrowsConcernsTheInstanceThatAsked() {
-        try (Engine system = start(builder -> builder.panicScope(PanicScope.INSTANCE))) {
+        try (Engine system = start(builder -> builder
+                .failurePolicy(FailurePolicy.PANIC)
+                .panicScope(PanicScope.INSTANCE))) {
             Id<Unruly> asker = system.spawn(new Begin());
             deeds.add("offload", (self, world) -> world.offload(() -> {
                 throw new IllegalStateException();

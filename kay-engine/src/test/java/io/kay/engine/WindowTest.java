@@ -28,6 +28,7 @@ import io.kay.engine.Keeper.Act;
 import io.kay.engine.Keeper.Done;
 import io.kay.engine.Keeper.Elsewhere;
 import io.kay.engine.Keeper.Number;
+import io.kay.failure.FailurePolicy;
 
 /** An actor object, its lists and its World belong to one handler call; whoever keeps one is told so by name. */
 class WindowTest {
@@ -43,6 +44,7 @@ class WindowTest {
     @BeforeEach
     void start() {
         system = new ActorSystemBuilder().workers(2)
+                .failurePolicy(FailurePolicy.PANIC)
                 .partitions(1)
                 .askTimeout(Duration.ofMinutes(1))
                 .actorType(ActorTypeDefinitions.of(Keeper.class), new Dependencies() {

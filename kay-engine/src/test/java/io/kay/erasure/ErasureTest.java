@@ -31,6 +31,7 @@ import io.kay.SnapshotSettings;
 import io.kay.Timer;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
@@ -66,6 +67,10 @@ class ErasureTest {
 
     private Engine start(Way way) {
         return builder(way, SnapshotSettings.in(directory)).start();
+    }
+
+    private Engine startWithPanics(Way way) {
+        return builder(way, SnapshotSettings.in(directory)).failurePolicy(FailurePolicy.PANIC).start();
     }
 
     static KeyAddress<Patient> patient(String key) {
@@ -286,7 +291,7 @@ class ErasureTest {
     @ParameterizedTest
     @EnumSource
     void evidenceAndWaitingMessagesLeaveWhenThePanicIsResolved(Way way) {
-        try (Engine system = start(way)) {
+        try (Engine system = startWithPanics(way)) {
             KeyAddress<Patient> failing = admit(system, "fails", true);
             KeyAddress<Patient> other = admit(system, "stays", true);
             system.send(failing, new Patient.Fail(Mark.EVIDENCE.text(60)));
@@ -306,14 +311,14 @@ class ErasureTest {
     @EnumSource
     void aRollbackBringsBackWhatWasCleared(Way way) {
         List<String> before;
-        try (Engine system = start(way)) {
+        try (Engine system = startWithPanics(way)) {
             KeyAddress<Patient> patient = admit(system, "first", false);
             admit(system, "second", true);
             before = read(system, patient);
             var _ = system.ask(patient, new Patient.Shorten(true));
             await().until(system::isPanicked);
         }
-        try (Engine again = start(way)) {
+        try (Engine again = startWithPanics(way)) {
             await().until(again::isPanicked);
             again.resume(_ -> true, ResumeAction.RETRY_MESSAGE).join();
             await().until(again::isPanicked);

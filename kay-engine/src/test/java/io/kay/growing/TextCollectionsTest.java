@@ -41,6 +41,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -126,7 +127,9 @@ class TextCollectionsTest {
     }
 
     private final Script script = new Script();
-    @AutoClose private final ActorTestKit kit = ActorTestKit.of(Desk.class).dependency(Script.class, script).inOrder();
+    @AutoClose private final ActorTestKit kit = ActorTestKit.of(Desk.class)
+            .failurePolicy(FailurePolicy.PANIC)
+            .dependency(Script.class, script).inOrder();
     private Id<Desk> id = kit.spawn(new Desk.Open());
 
     private Content run(Consumer<Desk> handler) {

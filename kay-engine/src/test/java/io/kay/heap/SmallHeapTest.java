@@ -37,6 +37,7 @@ import io.kay.commit.Section;
 import io.kay.commit.StoredCommits;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -190,6 +191,9 @@ class SmallHeapTest {
         }
         Archives.broken = Set.of(Step.FILL_INBOX, Step.SEND_TEXTS, Step.FILL_BOOK, Step.START).contains(step);
         ActorSystemBuilder builder = builder(Path.of(args[0]), way).panicScope(PanicScope.valueOf(args[4]));
+        if (Archives.broken) {
+            builder.failurePolicy(FailurePolicy.PANIC); // messages pile up behind a panic
+        }
         if (step == Step.SEND_AWAY || step == Step.COUNT_SENT) {
             builder.domain(new DomainIdentity(0, 1, 1, Map.of()));
         }

@@ -21,6 +21,7 @@ import io.kay.KeyAddress;
 import io.kay.PanicScope;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Article.Break;
 import io.kay.inspect.Article.Fill;
 import io.kay.inspect.Article.Offer;
@@ -47,6 +48,7 @@ class RankingsTest {
                 .domain(new DomainIdentity(number, 1, 1, Map.of()))
                 .workers(2)
                 .partitions(PARTITIONS)
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(scope)
                 .actorType(Article.class)
                 .start();

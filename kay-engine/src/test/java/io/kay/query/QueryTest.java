@@ -37,6 +37,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -181,7 +182,7 @@ class QueryTest {
     void aPausedTypeOnAnyMachineFailsAQueryButNoInspection(PanicScope scope) {
         try (ActorTestKit kit = ActorTestKit.of(Crate.class)
                 .machines(2)
-                .settings(builder -> builder.panicScope(scope))
+                .settings(builder -> builder.failurePolicy(FailurePolicy.PANIC).panicScope(scope))
                 .inOrder()
                 .allowPanics()) {
             ActorSystem far = kit.machine(1).system();

@@ -22,6 +22,7 @@ import io.kay.Fate;
 import io.kay.Id;
 import io.kay.PanicScope;
 import io.kay.World;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.queues.Courier.Carry;
@@ -106,7 +107,7 @@ class CommittedQueuesTest {
     @EnumSource
     @FromTier(Tier.CI)
     void messagesBehindAPanicAreWrittenOnce(PanicScope scope) {
-        station.settings = builder -> builder.panicScope(scope);
+        station.settings = builder -> builder.failurePolicy(FailurePolicy.PANIC).panicScope(scope);
         station.crash();
         station.script = (_, _, _) -> {
             throw new IllegalStateException("planned");

@@ -24,6 +24,7 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
+import io.kay.failure.FailurePolicy;
 import io.kay.queues.Courier.Carry;
 import io.kay.queues.Courier.Hire;
 import io.kay.queues.Courier.Rush;
@@ -37,7 +38,8 @@ class OpenPanicsTest {
 
     @BeforeEach
     void start() {
-        station = new Station(directory.resolve("first"), builder -> builder.turnMessages(10));
+        station = new Station(directory.resolve("first"),
+                builder -> builder.turnMessages(10).failurePolicy(FailurePolicy.PANIC));
         courier = station.system.spawn(new Hire(0));
         station.settle();
     }
@@ -84,7 +86,7 @@ class OpenPanicsTest {
     @ParameterizedTest
     @EnumSource
     void stateEvidenceAndPauseSurviveTwoCrashes(PanicScope scope) {
-        station.settings = builder -> builder.panicScope(scope);
+        station.settings = builder -> builder.failurePolicy(FailurePolicy.PANIC).panicScope(scope);
         station.crash();
         Panic panic = panic();
         for (int i = 0; i < 2; i++) {

@@ -22,6 +22,7 @@ import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -72,7 +73,9 @@ class RestoredCutTest {
             random = new Random(KeyFormat.mixed(seed));
             PanicScope scope = random.nextInt(3) == 0 ? PanicScope.TYPE : PanicScope.INSTANCE;
             int turn = 1 + random.nextInt(8);
-            settings = builder -> builder.partitions(2).blockBytes(1024).turnMessages(turn).panicScope(scope);
+            settings = builder -> builder.partitions(2).blockBytes(1024).turnMessages(turn)
+                    .failurePolicy(FailurePolicy.PANIC)
+                    .panicScope(scope);
         }
 
         void run(Path directory) {

@@ -23,6 +23,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.replay.Till.Bank;
@@ -56,6 +57,7 @@ class EqualCallsTest {
                 .actorType(Till.class)
                 .partitions(1)
                 .turnMessages(4)
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(scope)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                 .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES))

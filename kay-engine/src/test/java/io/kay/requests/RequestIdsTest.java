@@ -27,6 +27,7 @@ import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
@@ -37,7 +38,9 @@ class RequestIdsTest {
     private static final UUID ID = new UUID(1, 2);
 
     private final ActorTestKit kay =
-            ActorTestKit.of(Purse.class, Clerk.class).settings(it -> it.panicScope(PanicScope.INSTANCE)).inOrder();
+            ActorTestKit.of(Purse.class, Clerk.class).settings(it -> it
+                    .failurePolicy(FailurePolicy.PANIC)
+                    .panicScope(PanicScope.INSTANCE)).inOrder();
     private final Id<Purse> purse = kay.findOrSpawn(new Purse.Open("ann"));
 
     @AfterEach

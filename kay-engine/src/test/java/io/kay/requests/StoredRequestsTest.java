@@ -24,6 +24,7 @@ import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 
 class StoredRequestsTest {
 
@@ -37,6 +38,7 @@ class StoredRequestsTest {
                 .actorType(Clerk.class)
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(1))
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(PanicScope.TYPE)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(!journal))
                 .journal(journal ? JournalSettings.of(JournalSync.ALWAYS) : null)

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.PanicScope;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.index.Explanation;
@@ -42,7 +43,9 @@ class IndexedQueryTest {
     private static final int MEMBERS = 1200;
 
     @AutoClose private final ActorTestKit kit =
-            ActorTestKit.of(Member.class).settings(system -> system.panicScope(PanicScope.INSTANCE)).inOrder();
+            ActorTestKit.of(Member.class).settings(system -> system
+                    .failurePolicy(FailurePolicy.PANIC)
+                    .panicScope(PanicScope.INSTANCE)).inOrder();
     private final Query<Member> all = Query.from(kit.system().actors(Member.class));
     private final Id<Member> everybody = kit.system().actors(Member.class).all();
     private final List<Id<Member>> ids =

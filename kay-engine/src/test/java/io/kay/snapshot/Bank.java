@@ -11,6 +11,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 
 /** Systems of accounts. */
 final class Bank {
@@ -38,6 +39,10 @@ final class Bank {
 
     static Engine start(Path directory, Account.Teller teller) {
         return builder(directory, teller).start();
+    }
+
+    static Engine startWithPanics(Path directory, Account.Teller teller) {
+        return builder(directory, teller).failurePolicy(FailurePolicy.PANIC).start();
     }
 
     static List<Long> payments(Engine system, Id<Account> account) {

@@ -24,6 +24,7 @@ import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -63,7 +64,8 @@ class DamageTest {
     @BeforeEach
     void takeSnapshot() {
         Account.Teller teller = new Account.Teller();
-        try (Engine system = Bank.builder(directory, teller).chunkBytes(4096).start()) {
+        try (Engine system =
+                Bank.builder(directory, teller).failurePolicy(FailurePolicy.PANIC).chunkBytes(4096).start()) {
             List<Id<Account>> all = new ArrayList<>();
             for (long i = 0; i < 400; i++) {
                 Id<Account> id = system.spawn(new Open("owner " + i, i));

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.snapshot.Account.Close;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
@@ -95,7 +96,8 @@ class FirstFormatTest {
     void writeOne() throws IOException {
         Path directory = Path.of(Objects.requireNonNull(System.getProperty("kay.snapshot.write")));
         Account.Teller teller = new Account.Teller();
-        try (Engine system = Bank.builder(directory, teller).chunkBytes(4096).start()) {
+        try (Engine system =
+                Bank.builder(directory, teller).failurePolicy(FailurePolicy.PANIC).chunkBytes(4096).start()) {
             for (int i = 0; i < ACCOUNTS; i++) {
                 Id<Account> id = system.spawn(new Open("owner " + i, i));
                 assertThat(id).isEqualTo(id(system, i));

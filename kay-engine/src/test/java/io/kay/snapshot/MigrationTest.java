@@ -207,7 +207,7 @@ class MigrationTest {
     void messagesThatNobodyCanReadAnyMoreAreRefused() throws IOException {
         Account.Teller teller = new Account.Teller();
         Path bank = directory.resolve("bank");
-        try (Engine system = Bank.start(bank, teller)) {
+        try (Engine system = Bank.startWithPanics(bank, teller)) {
             Id<Account> ann = system.spawn(new Account.Open("Ann", 1));
             Bank.payments(system, ann);
             teller.good = false;

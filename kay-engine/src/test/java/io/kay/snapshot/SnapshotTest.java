@@ -29,6 +29,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.snapshot.Account.Close;
@@ -80,7 +81,7 @@ class SnapshotTest {
     void whatWasSentBeforeTheCutIsHandledAfterTheRestartInItsOrder() throws Exception {
         Teller teller = new Teller();
         Id<Account> ann;
-        try (Engine system = Bank.start(directory, teller)) {
+        try (Engine system = Bank.startWithPanics(directory, teller)) {
             ann = system.spawn(new Open("Ann", 0));
             payments(system, ann);
             Id<Account> other = otherPartition(system, ann);
@@ -150,7 +151,9 @@ class SnapshotTest {
         Teller teller = new Teller();
         Id<Account> ann;
         Id<Account> bob;
-        try (Engine system = Bank.builder(directory, teller).panicScope(scope).start()) {
+        try (Engine system = Bank.builder(directory, teller)
+                .failurePolicy(FailurePolicy.PANIC)
+                .panicScope(scope).start()) {
             ann = system.spawn(new Open("Ann", 1));
             bob = system.spawn(new Open("Bob", 1));
             payments(system, ann);
@@ -191,7 +194,7 @@ class SnapshotTest {
     void askersLearnThatTheSystemWasRestarted() {
         Teller teller = new Teller();
         Id<Account> ann;
-        try (Engine system = Bank.start(directory, teller)) {
+        try (Engine system = Bank.startWithPanics(directory, teller)) {
             ann = system.spawn(new Open("Ann", 0));
             Id<Account> bob = otherPartition(system, ann);
             teller.good = false;

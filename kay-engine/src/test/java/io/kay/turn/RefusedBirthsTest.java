@@ -17,6 +17,7 @@ import io.kay.PanicScope;
 import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.ResumeAction;
+import io.kay.failure.FailurePolicy;
 import io.kay.test.ActorTestKit;
 import io.kay.turn.Account.Limit;
 import io.kay.turn.Account.Open;
@@ -26,7 +27,7 @@ class RefusedBirthsTest {
     private static final String REASON = "The limit of an account is negative: -1";
 
     private final ActorTestKit kit = ActorTestKit.of(Account.class, Bank.class)
-            .settings(system -> system.panicScope(PanicScope.TYPE))
+            .settings(system -> system.failurePolicy(FailurePolicy.PANIC).panicScope(PanicScope.TYPE))
             .seed(1);
 
     @AfterEach

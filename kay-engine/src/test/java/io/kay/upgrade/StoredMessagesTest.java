@@ -37,6 +37,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.upgrade.Parcels.First;
@@ -97,6 +98,7 @@ class StoredMessagesTest {
         boolean journaled = place.name().startsWith("JOURNAL");
         Engine system =
                 depot.start(builder(First.class).snapshots(SnapshotSettings.in(directory).onShutdown(!journaled))
+                        .failurePolicy(FailurePolicy.PANIC)
                         .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM));
         fill(system, place, journaled);
     }
@@ -197,6 +199,7 @@ class StoredMessagesTest {
     void aCommittedMessageIsRefusedOrConverted(Place place) {
         Engine first = depot.start(depot.builder(First.class, directory)
                 .commits(true)
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM));
         fill(first, place, false);
 

@@ -963,7 +963,9 @@ public final class ActorSystemBuilder {
         requireUsableCommits();
         requireMigratable();
         Settings settings = settings(dryRun);
-        Assembly.requireSupported(settings, journal);
+        // A dry run writes no journal, but it reads an earlier one, and has the failure policies of the start.
+        JournalSettings written = dryRun ? null : journal;
+        Assembly.requireSupported(settings, written);
         if (identity != null && !commits && !execution.isVirtual()
                 && (types.keySet().stream().anyMatch(CallingTypes::calls)
                         || types.containsKey(KeyEntry.TYPE))) {
@@ -983,7 +985,7 @@ public final class ActorSystemBuilder {
             return new Engine(remote.resume(settings, store.claim(domain, 0)));
         }
         if (snapshots == null) {
-            if (journal != null) {
+            if (written != null) {
                 throw new IllegalArgumentException(
                         "A journal needs a snapshot directory: set kay.snapshot.directory (builder: snapshots)");
             }
@@ -996,7 +998,7 @@ public final class ActorSystemBuilder {
             boolean ofDomain = identity != null || (dryRun && StateLocation.isLabelled(snapshots.directory()));
             // With commits, the start takes a snapshot. That must not give damaged bytes a new checksum.
             SnapshotSettings stored = commits ? snapshots.verification(SnapshotSettings.Verification.START) : snapshots;
-            persistence = Persistence.open(ofDomain ? stored : StateLocation.ofSingleSystem(stored), journal,
+            persistence = Persistence.open(ofDomain ? stored : StateLocation.ofSingleSystem(stored), written,
                     opening, identity == null ? Set.of() : identity.read());
             // A cluster knows whether a domain is new, and refuses one that lacks its state. A simulated disk is new.
             if (identity == null && execution.disk().equals(Disk.REAL)) {
@@ -1027,16 +1029,12 @@ public final class ActorSystemBuilder {
     public List<String> dryRun() {
         requireUsableCommits();
         requireMigratable();
-        JournalSettings wanted = journal;
-        journal = null; // an earlier process's journal is read all the same
         try (Engine engine = Interrupts.setAside(() -> buildWhole(true))) {
             publishing.dryRun(engine.parts().partitions);
             return engine.restored().isPresent()
                     ? Stream.concat(Stream.concat(engine.restoreReport().stream(), engine.parts().examples.stream()),
                             engine.parts().transactionsIfMade().stream().flatMap(TransactionParts::duplicates)).toList()
                     : Stream.concat(Stream.of("There is no snapshot"), engine.restoreReport().stream()).toList();
-        } finally {
-            journal = wanted;
         }
     }
 

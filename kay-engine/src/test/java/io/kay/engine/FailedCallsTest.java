@@ -25,6 +25,7 @@ import io.kay.PanicScope;
 import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.SnapshotException;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -93,7 +94,9 @@ class FailedCallsTest {
 
     @Test
     void aLookAtAnInstanceWhoseBirthIsQueuedBehindAPanicEnds() {
-        try (Engine system = new ActorSystemBuilder().actorType(Counter.class).workers(1).partitions(1).build()) {
+        try (Engine system = new ActorSystemBuilder()
+                .failurePolicy(FailurePolicy.PANIC)
+                .actorType(Counter.class).workers(1).partitions(1).build()) {
             system.send(system.spawn(new Counter.Start(5)), new Counter.Fail(5));
             var look = system.actors(Counter.class).inspect(system.spawn(new Counter.Start(1)));
 

@@ -2,6 +2,7 @@ package io.kay.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,6 @@ import io.kay.KeyedSpawning;
 import io.kay.LimitExceededException;
 import io.kay.Message;
 import io.kay.MessageTooLargeException;
-import io.kay.PanickedException;
 import io.kay.Question;
 import io.kay.RecordList;
 import io.kay.RefusedException;
@@ -32,6 +32,8 @@ import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.failure.FailurePolicy;
+import io.kay.failure.HandlerFailedException;
 
 class MessageLimitsTest {
 
@@ -166,13 +168,16 @@ class MessageLimitsTest {
     }
 
     private final List<DeadLetter> dead = new CopyOnWriteArrayList<>();
-    @AutoClose private final Engine system = new ActorSystemBuilder().actorType(Plaque.class)
-            .actorType(Poster.class)
-            .workers(1)
-            .maxMessageBytes(1024)
-            .deadLetters(dead::add)
-            .start();
+    @AutoClose private final Engine system = builder().start();
     private final Id<Plaque> plaque = system.trySpawn(new Plaque.Cast("12345678")).join();
+
+    private ActorSystemBuilder builder() {
+        return new ActorSystemBuilder().actorType(Plaque.class)
+                .actorType(Poster.class)
+                .workers(1)
+                .maxMessageBytes(1024)
+                .deadLetters(dead::add);
+    }
 
     @Test
     void eachCallRefusesATextThatItsHandlerCouldNotStore() {
@@ -215,13 +220,27 @@ class MessageLimitsTest {
     }
 
     @Test
-    void aMessageWhoseTextFailsInTheHandlerIsRolledBackAndADeadLetter() {
+    void aMessageWhoseTextFailsInTheHandlerIsRolledBackAndParked() {
         system.send(plaque, new Plaque.Append("a"));
         system.send(system.all(Plaque.class), new Plaque.Append("b"));
 
         assertThat(system.ask(plaque, new Plaque.Read()).join()).isEqualTo("12345678 0");
-        assertThat(dead).containsExactly(new DeadLetter("Plaque", plaque, new Plaque.Append("a")),
-                new DeadLetter("Plaque", plaque, new Plaque.Append("b")));
+        await().untilAsserted(() -> assertThat(system.parked().list(10).join()).hasSize(2)
+                .allMatch(parked -> parked.is(Plaque.Append.class)));
+        assertThat(dead).isEmpty();
+    }
+
+    @Test
+    void underThePolicyPanicItIsADeadLetterAndPausesNothing() {
+        try (Engine other = builder().failurePolicy(FailurePolicy.PANIC).start()) {
+            Id<Plaque> id = other.trySpawn(new Plaque.Cast("12345678")).join();
+            other.send(id, new Plaque.Append("a"));
+            other.send(other.all(Plaque.class), new Plaque.Append("b"));
+
+            assertThat(other.ask(id, new Plaque.Read()).join()).isEqualTo("12345678 0");
+            assertThat(dead).containsExactly(new DeadLetter("Plaque", id, new Plaque.Append("a")),
+                    new DeadLetter("Plaque", id, new Plaque.Append("b")));
+        }
     }
 
     @Test
@@ -239,8 +258,9 @@ class MessageLimitsTest {
     }
 
     @Test
-    void aTextThatNoMessageBroughtIsAPanic() {
-        assertThatThrownBy(system.ask(plaque, new Plaque.Overflow())::join).hasCauseInstanceOf(PanickedException.class);
+    void aTextThatNoMessageBroughtFailsTheHandler() {
+        assertThatThrownBy(system.ask(plaque, new Plaque.Overflow())::join)
+                .hasCauseInstanceOf(HandlerFailedException.class);
     }
 
     @Test

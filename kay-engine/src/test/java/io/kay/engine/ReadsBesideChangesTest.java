@@ -66,7 +66,10 @@ class ReadsBesideChangesTest {
                 .commits(true)
                 .start();
         signs = system.actors(Sign.class);
-        List.of(FIRST, OTHER, LAST).forEach(number -> signs.of(number).read());
+        for (int number : List.of(FIRST, OTHER, LAST)) {
+            signs.of(number).write("new"); // only a change makes an instance
+            signs.of(number).write("aaaa");
+        }
     }
 
     @AfterEach
@@ -99,7 +102,7 @@ class ReadsBesideChangesTest {
 
     @Test
     void aBirth() {
-        assertOnlyItsOwnReadWaits(7, key -> signs.ask(key, Sign::read).isDone(), "aaaa[0]");
+        assertOnlyItsOwnReadWaits(7, key -> signs.ask(key, Sign::mark).isDone(), "aaaa[1]");
     }
 
     @Test

@@ -28,6 +28,7 @@ import io.kay.KeyAddress;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.RefusedException;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
@@ -107,7 +108,10 @@ class ReportsTest {
     }
 
     private static void refuseRows() {
-        try (ActorTestKit kit = ActorTestKit.of(Till.class).settings(system -> system.partitions(1)).seed(1)) {
+        try (ActorTestKit kit = ActorTestKit.of(Till.class)
+                .failurePolicy(FailurePolicy.PANIC) // undo would park what is refused
+                .settings(system -> system.partitions(1))
+                .seed(1)) {
             IntStream.range(0, REFUSED_ROWS).forEach(row -> kit.system().send(new Till.OpenBadly(MARKER + row), PAY));
             kit.run();
             kit.advance(Duration.ofSeconds(1));

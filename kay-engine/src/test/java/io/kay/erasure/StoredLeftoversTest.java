@@ -24,6 +24,7 @@ import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.erasure.ErasureTest.Way;
+import io.kay.failure.FailurePolicy;
 import io.kay.storage.file.Copies;
 
 /** State that 72ba3d1d stored has the remains of what was erased. Its first snapshots after the upgrade have none. */
@@ -36,6 +37,7 @@ class StoredLeftoversTest {
     /** Has written the stored directory. All that has a mark is erased, and a panic is open. */
     public static void main(String[] arguments) {
         try (Engine system = ErasureTest.builder(Way.COMMITS, SnapshotSettings.in(Path.of(arguments[0])).keep(1))
+                .failurePolicy(FailurePolicy.PANIC)
                 .start()) {
             KeyAddress<Patient> dying = admit(system, Mark.KEY.text(9), false);
             system.ask(admit(system, "shortened", false), new Patient.Shorten(false)).join();
@@ -64,7 +66,7 @@ class StoredLeftoversTest {
     }
 
     private Engine start(Way way) {
-        return ErasureTest.builder(way, SnapshotSettings.in(directory)).start();
+        return ErasureTest.builder(way, SnapshotSettings.in(directory)).failurePolicy(FailurePolicy.PANIC).start();
     }
 
     @ParameterizedTest

@@ -255,7 +255,7 @@ class PublishTest {
 
     @Test
     void aTypeThatDeclaresNoEventsAndDoesNotUndoCannotPublish() {
-        restartWith(ActorTestKit.of(Source.class).dependency(Sink.class, sink));
+        restartWith(ActorTestKit.of(Source.class).failurePolicy(FailurePolicy.PANIC).dependency(Sink.class, sink));
         kay.send(A, new Change());
 
         assertThatThrownBy(kay::run)

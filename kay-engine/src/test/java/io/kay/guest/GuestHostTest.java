@@ -18,17 +18,21 @@ import io.kay.NoSuchInstanceException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.guest.Guest.Outcome;
 import io.kay.message.Envelope;
 import io.kay.route.GuestType;
 
 class GuestHostTest {
 
-    private final Engine system = new ActorSystemBuilder().actorType(Board.class)
-            .askTimeout(Duration.ofMinutes(1))
-            .guests(List.of(GuestType.of(Watcher.class)))
-            .start();
-    private final Id<Board> board = system.spawn(new Board.Open());
+    private Engine system = builder().start();
+    private Id<Board> board = system.spawn(new Board.Open());
+
+    private static ActorSystemBuilder builder() {
+        return new ActorSystemBuilder().actorType(Board.class)
+                .askTimeout(Duration.ofMinutes(1))
+                .guests(List.of(GuestType.of(Watcher.class)));
+    }
 
     @AfterEach
     void stop() {
@@ -166,6 +170,9 @@ class GuestHostTest {
 
     @Test
     void noPageCanPauseTheSystem() {
+        stop();
+        system = builder().failurePolicy(FailurePolicy.PANIC).start();
+        board = system.spawn(new Board.Open());
         Page page = new Page(system);
         page.send(board, new Board.Post(5));
 

@@ -190,9 +190,9 @@ class SmallHeapTest {
             return;
         }
         Archives.broken = Set.of(Step.FILL_INBOX, Step.SEND_TEXTS, Step.FILL_BOOK, Step.START).contains(step);
-        ActorSystemBuilder builder = builder(Path.of(args[0]), way).panicScope(PanicScope.valueOf(args[4]));
-        if (Archives.broken) {
-            builder.failurePolicy(FailurePolicy.PANIC); // messages pile up behind a panic
+        ActorSystemBuilder builder = builder(Path.of(args[0]), way);
+        if (Archives.broken) { // messages pile up behind a panic
+            builder.failurePolicy(FailurePolicy.PANIC).panicScope(PanicScope.valueOf(args[4]));
         }
         if (step == Step.SEND_AWAY || step == Step.COUNT_SENT) {
             builder.domain(new DomainIdentity(0, 1, 1, Map.of()));

@@ -23,6 +23,7 @@ import io.kay.InspectionException;
 import io.kay.Instance;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.FieldStatistics.Bucket;
@@ -38,11 +39,12 @@ class FieldScanTest {
 
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    private final Engine system = new ActorSystemBuilder().actorType(Sensor.class)
-            .workers(2)
-            .askTimeout(Duration.ofMinutes(1))
-            .start();
-    private final Inspector inspector = system.inspector();
+    private Engine system = builder().start();
+    private Inspector inspector = system.inspector();
+
+    private static ActorSystemBuilder builder() {
+        return new ActorSystemBuilder().actorType(Sensor.class).workers(2).askTimeout(Duration.ofMinutes(1));
+    }
 
     @AfterEach
     void stop() {
@@ -247,6 +249,9 @@ class FieldScanTest {
 
     @Test
     void aPanickedSystemCanBeScanned() {
+        system.close();
+        system = builder().failurePolicy(FailurePolicy.PANIC).start();
+        inspector = system.inspector();
         List<Id<Sensor>> sensors = install(1, 2, 3);
         system.send(sensors.get(0), new BreakDown());
         await().until(system::isPanicked);

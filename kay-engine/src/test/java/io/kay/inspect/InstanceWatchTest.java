@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.kay.AnswerPage;
@@ -20,6 +21,7 @@ import io.kay.InspectionException;
 import io.kay.NoSuchInstanceException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Sensor.Alive;
 import io.kay.inspect.Sensor.BreakDown;
 import io.kay.inspect.Sensor.Install;
@@ -35,16 +37,34 @@ class InstanceWatchTest {
 
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    private final Engine system = new ActorSystemBuilder().actorType(Sensor.class)
-            .actorType(Chronicle.class)
-            .workers(2)
-            .partitions(1)
-            .askTimeout(LONG)
-            .start();
-    private final Inspector inspector = system.inspector();
-    private final Id<Sensor> before = system.spawn(new Install(1, 0));
-    private final Id<Sensor> sensor = system.spawn(new Install(2, 0));
-    private final Id<Sensor> after = system.spawn(new Install(3, 0));
+    private Engine system;
+    private Inspector inspector;
+    private Id<Sensor> before;
+    private Id<Sensor> sensor;
+    private Id<Sensor> after;
+
+    @BeforeEach
+    void start() {
+        start(new ActorSystemBuilder());
+    }
+
+    private void start(ActorSystemBuilder builder) {
+        system = builder.actorType(Sensor.class)
+                .actorType(Chronicle.class)
+                .workers(2)
+                .partitions(1)
+                .askTimeout(LONG)
+                .start();
+        inspector = system.inspector();
+        before = system.spawn(new Install(1, 0));
+        sensor = system.spawn(new Install(2, 0));
+        after = system.spawn(new Install(3, 0));
+    }
+
+    private void restartWithPanics() {
+        stop();
+        start(new ActorSystemBuilder().failurePolicy(FailurePolicy.PANIC));
+    }
 
     @AfterEach
     void stop() {
@@ -187,6 +207,7 @@ class InstanceWatchTest {
 
     @Test
     void aPanicIsSeenAndWhatFollowsIt() {
+        restartWithPanics();
         InstanceWatch watch = watch(sensor);
 
         system.send(sensor, new BreakDown());
@@ -203,6 +224,7 @@ class InstanceWatchTest {
 
     @Test
     void aPanickedSystemCanBeWatchedAndResumed() {
+        restartWithPanics();
         system.send(before, new BreakDown());
         await().until(system::isPanicked);
         InstanceWatch watch = watch(sensor);

@@ -291,7 +291,7 @@ class SamplerTest {
     }
 
     @Test
-    void aWatchCountsManyBlocksOfMessagesBeforeAPanicAndKeepsTheFirst() {
+    void aWatchCountsManyBlocksOfMessagesBeforeAFailureAndKeepsTheFirst() {
         script.action = world -> {
             IntStream.range(0, 10_000).forEach(i -> world.send(other, new Note("n" + i)));
             throw new IllegalStateException("planned");

@@ -26,6 +26,7 @@ import io.kay.RefusedException;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.keys.Device.Install;
 import io.kay.keys.Device.Reading;
 import io.kay.keys.Device.Sum;
@@ -34,8 +35,18 @@ class KeysTest {
 
     static final Semaphore HELD = new Semaphore(0);
 
-    private final Engine system = new ActorSystemBuilder().workers(2).partitions(4).actorType(Device.class).start();
-    private final Actors<Device> devices = system.actors(Device.class);
+    private Engine system = builder().start();
+    private Actors<Device> devices = system.actors(Device.class);
+
+    private static ActorSystemBuilder builder() {
+        return new ActorSystemBuilder().workers(2).partitions(4).actorType(Device.class);
+    }
+
+    private void restartWithPanics() {
+        system.close();
+        system = builder().failurePolicy(FailurePolicy.PANIC).start();
+        devices = system.actors(Device.class);
+    }
 
     @AfterEach
     void stop() {
@@ -138,6 +149,7 @@ class KeysTest {
 
     @Test
     void aBirthThatPanickedGetsItsKeyWhenItIsRepeated() {
+        restartWithPanics();
         Device.FAILURES.clear();
         var birth = devices.findOrSpawn(new Device.Unstable("SN-1", 2));
         assertThatThrownBy(birth::join).hasCauseInstanceOf(PanickedException.class);
@@ -163,6 +175,7 @@ class KeysTest {
 
     @Test
     void anInstanceIsFoundWhileAPanicPausesIt() {
+        restartWithPanics();
         Id<Device> id = devices.findOrSpawn(new Install("SN-1", 1)).join();
         system.send(devices.key("SN-1"), new Device.Break());
 

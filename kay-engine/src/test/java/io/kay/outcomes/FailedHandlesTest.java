@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -16,16 +17,27 @@ import io.kay.Answer;
 import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.ResumeAction;
+import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.outcomes.Desk.Way;
 import io.kay.test.ActorTestKit;
 
 /** An asker learns at once that the message with its handle has ended unhandled. */
+@ParameterizedClass
+@EnumSource(FailurePolicy.class)
 class FailedHandlesTest {
 
-    private final ActorTestKit kay = ActorTestKit.of(Desk.class, Depot.class).commits().inOrder();
-    private final Id<Desk> desk = kay.spawn(new Desk.Open());
-    private final Id<Depot> depot = kay.findOrSpawn(new Depot.Build("main", Answer.none()));
+    private final FailurePolicy policy;
+    private final ActorTestKit kay;
+    private final Id<Desk> desk;
+    private final Id<Depot> depot;
+
+    FailedHandlesTest(FailurePolicy policy) {
+        this.policy = policy;
+        kay = ActorTestKit.of(Desk.class, Depot.class).failurePolicy(policy).commits().inOrder().allowFailures();
+        desk = kay.spawn(new Desk.Open());
+        depot = kay.findOrSpawn(new Depot.Build("main", Answer.none()));
+    }
 
     @AfterEach
     void stop() {
@@ -106,7 +118,8 @@ class FailedHandlesTest {
 
     @Test
     void askersOnAllMachinesLearnIt() {
-        ActorTestKit.of(Desk.class, Depot.class).machines(3).seeds(3, cluster -> {
+        ActorTestKit.of(Desk.class, Depot.class).failurePolicy(policy).machines(3).seeds(3, cluster -> {
+            cluster.allowFailures();
             Id<Desk> asked = cluster.spawn(new Desk.Open());
             List<CompletableFuture<Long>> answers = new ArrayList<>();
             List<Id<Desk>> relays = new ArrayList<>();

@@ -21,6 +21,7 @@ import io.kay.Spawning;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -71,6 +72,7 @@ class SetAsideTest {
 
     @Test
     void messagesBroadcastsAndTimersAreParkedAndOutliveTheSetting() {
+        test.failurePolicy(FailurePolicy.PANIC); // so that only the setting and the stored messages need the lot
         try (ActorTestKit kay = parking("Purse.Credit")) {
             kay.send(new Open("ann"), new Credit(1));
             kay.findOrSpawn(new Open("bob"));
@@ -123,6 +125,7 @@ class SetAsideTest {
 
     @Test
     void anOpenPanicIsRolledBackAndItsMessageParked() {
+        test.failurePolicy(FailurePolicy.PANIC);
         try (ActorTestKit kay = parking().allowPanics()) {
             broken.set(true);
             kay.send(new Open("ann"), new Credit(5));

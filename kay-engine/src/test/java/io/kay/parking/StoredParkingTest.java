@@ -42,6 +42,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -193,7 +194,8 @@ class StoredParkingTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void oneThatWasStillOnItsWayToBeParkedIsConvertedToo(boolean commits) {
-        try (Engine kay = builder(First.class, commits).park(Set.of("Hurry")).start()) {
+        ActorSystemBuilder panicking = builder(First.class, commits).failurePolicy(FailurePolicy.PANIC);
+        try (Engine kay = panicking.park(Set.of("Hurry")).start()) {
             Id<First> till = kay.findOrSpawn(new First.Open("a")).join();
             Id<Bell> bell = kay.trySpawn(new Bell.Cast()).join();
             assertThatThrownBy(kay.ask(bell, new Bell.Strike(true))::join).hasCauseInstanceOf(PanickedException.class);

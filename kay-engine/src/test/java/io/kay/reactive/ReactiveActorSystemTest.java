@@ -25,6 +25,7 @@ import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.reactive.Car.Block;
 import io.kay.reactive.Car.Crash;
 import io.kay.reactive.Car.Drive;
@@ -166,15 +167,18 @@ class ReactiveActorSystemTest {
     }
 
     @Test
-    void signalsAPanic() throws Exception {
-        Id<Car> car = engine.spawn(new Enter(0));
-        engine.send(car, new Explode());
-        await().until(engine::isPanicked);
+    void signalsAPanic() {
+        try (Engine panicking = builder().failurePolicy(FailurePolicy.PANIC).start()) {
+            ReactiveActorSystem reactive = new ReactiveActorSystem(panicking);
+            Id<Car> car = panicking.spawn(new Enter(0));
+            panicking.send(car, new Explode());
+            await().until(panicking::isPanicked);
 
-        StepVerifier.create(system.askEach(engine.all(Car.class), new Where()))
-                .expectError(PanickedException.class)
-                .verify(TIMEOUT);
-        StepVerifier.create(system.ask(car, new Where())).expectError(PanickedException.class).verify(TIMEOUT);
+            StepVerifier.create(reactive.askEach(panicking.all(Car.class), new Where()))
+                    .expectError(PanickedException.class)
+                    .verify(TIMEOUT);
+            StepVerifier.create(reactive.ask(car, new Where())).expectError(PanickedException.class).verify(TIMEOUT);
+        }
     }
 
     @Test

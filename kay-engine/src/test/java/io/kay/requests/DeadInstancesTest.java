@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.DeadLetter;
 import io.kay.DomainLostException;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
@@ -93,14 +92,14 @@ class DeadInstancesTest {
 
     @Test
     void aMessageThatEndsItsInstanceIsHandledOnce() {
-        try (ActorTestKit kay = sales().inOrder()) {
+        try (ActorTestKit kay = sales().inOrder().allowFailures()) {
             kay.send(OPEN, new Order.Cancel("cancel"));
             kay.send(OPEN, new Order.Cancel("cancel"));
             kay.send(Order.of("one"), new Order.Cancel("cancel"));
             kay.send(Order.of("one"), new Order.Tip("cancel", 1));
 
             assertThat(total(kay)).isEqualTo(new Ledger.Book(1, -1));
-            assertThat(kay.deadLetters()).extracting(DeadLetter::message).containsExactly(new Order.Tip("cancel", 1));
+            assertThat(kay.parked()).singleElement().matches(parked -> parked.is(Order.Tip.class));
         }
     }
 
@@ -226,7 +225,8 @@ class DeadInstancesTest {
 
             assertThat(((Engine) kay.system()).snapshot().join().instances()).isOne();
         }
-        assertThat(newestManifest().filter(line -> line.matches("store 10\\d\\d .*"))).hasSize(3)
+        assertThat(newestManifest().filter(line -> line.matches("store 10(?!23)\\d\\d .*"))) // 1023 is the parking lot
+                .hasSize(3)
                 .allMatch(line -> line.matches("store \\d+ \\d 0 .*"));
     }
 

@@ -18,6 +18,7 @@ import io.kay.NamedTimer;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.test.ActorTestKit;
 import io.kay.timer.Clockwork.Alert;
 import io.kay.timer.Clockwork.Forget;
@@ -34,9 +35,9 @@ class TimersTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final ActorTestKit kit = ActorTestKit.of(Clockwork.class).inOrder();
-    private final ActorSystem system = kit.system();
-    private final Id<Clockwork> one = kit.findOrSpawn(new Make("one"));
+    private ActorTestKit kit = ActorTestKit.of(Clockwork.class).inOrder();
+    private ActorSystem system = kit.system();
+    private Id<Clockwork> one = kit.findOrSpawn(new Make("one"));
 
     @AfterEach
     void close() {
@@ -125,7 +126,10 @@ class TimersTest {
 
     @Test
     void aPanicSkipsRepetitionsAndHoldsUpOnlyUserMessages() {
-        kit.allowPanics();
+        kit.close();
+        kit = ActorTestKit.of(Clockwork.class).failurePolicy(FailurePolicy.PANIC).inOrder().allowPanics();
+        system = kit.system();
+        one = kit.findOrSpawn(new Make("one"));
         system.sendAtFixedRate(ofHours(1), one, new Hear(3));
         system.sendAfter(ofHours(1), one, new Hear(1));
         system.sendAfter(ofHours(2), one, new Alert());

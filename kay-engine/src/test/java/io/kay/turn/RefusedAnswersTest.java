@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.RefusedException;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.test.ActorTestKit;
@@ -71,11 +72,11 @@ class RefusedAnswersTest {
     }
 
     @Test
-    void whatTheHandlerHadSentIsDelivered() {
+    void whatTheHandlerHadSentIsWithdrawn() {
         Id<Till> witness = kit.spawn(new Open(0));
         assertThatThrownBy(() -> kit.ask(till, new PayOut(6, witness))).hasMessage(REASON);
 
-        kit.expect(new Note("asked for 6")).from(till).to(witness);
+        assertThatThrownBy(() -> kit.expect(new Note("asked for 6"))).hasMessageContaining("nothing is left to do");
     }
 
     @Test
@@ -101,6 +102,7 @@ class RefusedAnswersTest {
     @Test
     void refusedAndAnsweredQuestionsMix() {
         ActorTestKit.of(Till.class).machines(2).seeds(200, kay -> {
+            kay.allowFailures(); // those that are only sent are parked
             Id<Till> asked = kay.spawn(new Open(5));
             List<Id<Till>> askers = List.of(kay.spawn(new Open(0)), kay.machine(1).spawn(new Open(0)));
             for (int i = 0; i < 6; i++) {
@@ -121,11 +123,25 @@ class RefusedAnswersTest {
     }
 
     @Test
-    void aQuestionThatWasOnlySentIsRefusedInSilence() {
+    void aQuestionThatWasOnlySentIsParked() {
+        kit.allowFailures();
         kit.send(till, new PayOut(6));
         kit.send(kit.system().all(Till.class), new PayOut(6));
         kit.run();
 
         assertUntouched();
+        assertThat(kit.parked()).hasSize(2).allMatch(parked -> parked.is(PayOut.class));
+    }
+
+    @Test
+    void underThePolicyPanicItIsRefusedInSilence() {
+        try (ActorTestKit kay = ActorTestKit.of(Till.class).failurePolicy(FailurePolicy.PANIC).inOrder()) {
+            Id<Till> own = kay.spawn(new Open(5));
+            kay.send(own, new PayOut(6));
+            kay.send(kay.system().all(Till.class), new PayOut(6));
+
+            assertThat(kay.ask(own, new PayOut(1))).isEqualTo(4);
+            assertThat(kay.panics()).isEmpty();
+        }
     }
 }

@@ -68,9 +68,11 @@ class FailurePolicyTest {
 
     @Test
     void aSettingForTheTypeOverridesItsAnnotationAndThatTheSettingForAll() {
-        assertThat(undoes(builder(), PlainDivider.class)).isFalse();
-        assertThat(undoes(builder().failurePolicy(FailurePolicy.UNDO), PlainDivider.class)).isTrue();
-        assertThat(undoes(builder().failurePolicy("plain-divider", FailurePolicy.UNDO), PlainDivider.class)).isTrue();
+        assertThat(undoes(builder(), PlainDivider.class)).isTrue();
+        assertThat(undoes(builder().failurePolicy(FailurePolicy.PANIC), PlainDivider.class)).isFalse();
+        assertThat(undoes(builder().failurePolicy("plain-divider", FailurePolicy.PANIC), PlainDivider.class)).isFalse();
+        assertThat(undoes(builder().failurePolicy(FailurePolicy.PANIC).failurePolicy("PlainDivider", FailurePolicy.UNDO),
+                PlainDivider.class)).isTrue();
         assertThat(undoes(builder().failurePolicy(FailurePolicy.PANIC), Doer.class)).isTrue();
         assertThat(undoes(builder().failurePolicy("Doer", FailurePolicy.PANIC), Doer.class)).isFalse();
     }

@@ -98,6 +98,7 @@ class RestoredQuestionsTest {
 
     private static ActorSystemBuilder builder(Path directory) {
         return new ActorSystemBuilder().actorType(Share.class)
+                .failurePolicy(FailurePolicy.PANIC)
                 .actorType(Broker.class)
                 .askTimeout(Duration.ofMinutes(1))
                 .snapshots(SnapshotSettings.in(directory));

@@ -23,6 +23,7 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.upgrade.Wallets.Annotated;
@@ -154,7 +155,7 @@ class DroppedValuesTest {
     @ParameterizedTest
     @ValueSource(strings = {"timer", "panic", "inbox"})
     void aRenamedComponentOfAStoredMessageIsRefused(String place) {
-        Engine system = depot.start(committing(Till.class));
+        Engine system = depot.start(committing(Till.class).failurePolicy(FailurePolicy.PANIC));
         Id<Till> till = system.findOrSpawn(new Till.Open("a")).join();
         if (place.equals("timer")) {
             system.timer("sale").sendAfter(Duration.ofDays(1), till, SELL);
@@ -209,7 +210,7 @@ class DroppedValuesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRemovedTypeWhoseInstancesAreNotBornYetIsRefused(boolean inSnapshot) {
-        Engine system = depot.start(committing(Old.class).actorType(Till.class));
+        Engine system = depot.start(committing(Old.class).actorType(Till.class).failurePolicy(FailurePolicy.PANIC));
         system.send(new Till.Open("a"), SELL);
         depot.settle(); // the panic pauses the system
         system.send(new Old.Open("ann", 500), new Old.Close());

@@ -17,6 +17,7 @@ import io.kay.KeyAddress;
 import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.upgrade.Parcels.First;
 import io.kay.upgrade.Parcels.Second;
 import io.kay.upgrade.Parcels.Third;
@@ -30,7 +31,7 @@ class KeptAnswersTest {
     @AutoClose private final Depot depot = new Depot();
 
     private Engine asked() {
-        Engine system = depot.start(depot.builder(First.class, directory));
+        Engine system = depot.start(depot.builder(First.class, directory).failurePolicy(FailurePolicy.PANIC));
         Id<First> box = system.findOrSpawn(new First.Pack("A", 10)).join();
         var _ = system.ask(box, new First.Price(5));
         depot.settle();

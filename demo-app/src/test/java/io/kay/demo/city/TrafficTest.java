@@ -26,6 +26,7 @@ import io.kay.demo.map.Routes;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -42,7 +43,8 @@ class TrafficTest {
 
     @BeforeEach
     void openRoads() {
-        system = new ActorSystemBuilder().panicScope(PanicScope.INSTANCE)
+        system = new ActorSystemBuilder().failurePolicy(FailurePolicy.PANIC)
+                .panicScope(PanicScope.INSTANCE)
                 .askTimeout(Patience.LONG)
                 .actorType(ActorTypeDefinitions.of(Car.class), beans())
                 .actorType(ActorTypeDefinitions.of(Bus.class), beans())

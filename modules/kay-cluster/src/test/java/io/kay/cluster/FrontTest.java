@@ -33,6 +33,7 @@ import io.kay.cluster.Clerk.Notes;
 import io.kay.cluster.Clerk.Ring;
 import io.kay.commits.CommitException;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -201,7 +202,9 @@ class FrontTest {
 
     @Test
     void panicsOfAllDomainsOfThePodHaveNumbersOfTheirOwn() {
-        ActorSystem system = pods.start(3).system();
+        ClusteredSystem pod = pods.join(3, () -> Pods.builder().failurePolicy(FailurePolicy.PANIC));
+        pod.start();
+        ActorSystem system = pod.system();
         hire(system, 3).forEach(clerk -> system.send(clerk, new Errand(-1)));
         eventually(() -> assertThat(system.panics()).map(Panic::number).containsOnly(1L, 1_000_001L, 2_000_001L));
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.KeyAddress;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -32,7 +33,11 @@ class ErasedRowsTest extends MarkFixture {
 
     @Test
     void erasedValuesLeaveTheTablesWithOneSnapshotAndTheCacheWithTwo() throws IOException {
-        Engine system = startDiaries(store());
+        Engine system = closing(tallies().actorType(Diary.class)
+                .failurePolicy(FailurePolicy.PANIC) // the evidence of a panic holds values, too
+                .commits(true)
+                .store(store())
+                .start());
         KeyAddress<Diary> dying = begin(system, "<key>", "<title>", "<entry>");
         KeyAddress<Diary> blanked = begin(system, "other", "<replaced>", "<removed>");
         KeyAddress<Diary> staying = begin(system, "<stays>", "", "a text");

@@ -7,6 +7,7 @@ import java.util.function.BiFunction;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
@@ -27,8 +28,10 @@ class ConformanceTest {
 
     private static List<String> onServer(BiFunction<Machine, Trouble, List<String>> program) {
         Trouble trouble = new Trouble();
-        try (ActorTestKit kay =
-                ActorTestKit.of(Probe.class, Echo.class, Kettle.class).dependency(Trouble.class, trouble).inOrder()) {
+        try (ActorTestKit kay = ActorTestKit.of(Probe.class, Echo.class, Kettle.class)
+                .failurePolicy(FailurePolicy.PANIC)
+                .dependency(Trouble.class, trouble)
+                .inOrder()) {
             return program.apply(new ServerMachine(kay), trouble);
         }
     }

@@ -23,6 +23,7 @@ import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.NamedTimer;
 import io.kay.Panic;
+import io.kay.PanicScope;
 import io.kay.RefusedException;
 import io.kay.ResumeAction;
 import io.kay.Timer;
@@ -202,7 +203,8 @@ class FrontTest {
 
     @Test
     void panicsOfAllDomainsOfThePodHaveNumbersOfTheirOwn() {
-        ClusteredSystem pod = pods.join(3, () -> Pods.builder().failurePolicy(FailurePolicy.PANIC));
+        ClusteredSystem pod =
+                pods.join(3, () -> Pods.builder().failurePolicy(FailurePolicy.PANIC).panicScope(PanicScope.INSTANCE));
         pod.start();
         ActorSystem system = pod.system();
         hire(system, 3).forEach(clerk -> system.send(clerk, new Errand(-1)));

@@ -13,7 +13,6 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.kay.PanicScope;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
 import io.kay.route.GuestType;
@@ -40,7 +39,6 @@ final class Pods implements AutoCloseable {
         return new ActorSystemBuilder().workers(1)
                 .askTimeout(TIMEOUT)
                 .inboxWait(TIMEOUT)
-                .panicScope(PanicScope.INSTANCE)
                 .actorType(Passbook.class)
                 .guests(PAGES)
                 .commits(true);

@@ -152,7 +152,7 @@ class TablesTest extends StoreFixture {
     }
 
     private static ActorSystemBuilder orders() {
-        return tallies().actorType(Order.class).partitions(2).panicScope(PanicScope.INSTANCE);
+        return tallies().actorType(Order.class).partitions(2);
     }
 
     private Actors<Order> run(ActorSystemBuilder builder) {
@@ -228,7 +228,7 @@ class TablesTest extends StoreFixture {
     @ParameterizedTest
     @EnumSource(FailurePolicy.class)
     void aFailedMessageAndThoseBehindItAreUnderWay(FailurePolicy policy) {
-        Actors<Order> orders = run(orders().failurePolicy(policy));
+        Actors<Order> orders = run(orders().failurePolicy(policy).panicScope(PanicScope.INSTANCE));
         orders.of("ann").add(100, "");
         orders.of("bob").add(100, "");
         orders.send("ann", order -> order.add(13, MARKER));

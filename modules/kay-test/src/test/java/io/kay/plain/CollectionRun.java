@@ -198,8 +198,10 @@ final class CollectionRun implements AutoCloseable {
         }
     }
 
+    /** Only an edit that succeeds creates an instance, and each counts as a version. */
     private Stream<Collection<?>> collections(int field) {
         return models.stream()
+                .filter(model -> model.version() > 0)
                 .map(model -> model.fields().get(field))
                 .map(value -> value instanceof Map<?, ?> map ? map.keySet() : (Collection<?>) value);
     }
@@ -224,8 +226,9 @@ final class CollectionRun implements AutoCloseable {
                         .isEqualTo(collections(field).filter(each -> each.contains(element)).count());
             }
         }
-        int size = collections(field).mapToInt(Collection::size).max().orElseThrow();
-        assertThat(count(hoards(), "size(" + path + ")", Operator.IN, size)).as("the size of %s", path).isPositive();
+        int size = collections(field).mapToInt(Collection::size).max().orElse(0);
+        assertThat(count(hoards(), "size(" + path + ")", Operator.IN, size)).as("the size of %s", path)
+                .isEqualTo(collections(field).filter(each -> each.size() == size).count());
     }
 
     private <A> long count(Actors<A> actors, String path, Operator operator, Object value) {

@@ -338,7 +338,9 @@ class StartMigrationsTest {
         try (Engine system = builder(First.class).commits(false).journal(journal).start()) {
             system.actors(First.class).of("ann").set("Ann Lee", 350);
         }
-        assertThatThrownBy(builder(Doubled.class)::start).hasMessageContaining("does not work with a journal");
+        assertThatThrownBy(builder(Doubled.class).failurePolicy(FailurePolicy.PANIC)::start)
+                .hasMessageContaining("does not work with a journal");
+        builder(First.class).failurePolicy(FailurePolicy.PANIC).start().close(); // only this policy replays a journal
         assertAnn(First.class, "Ann Lee 350");
         assertThatThrownBy(builder(Doubled.class).commits(false).journal(journal)::start)
                 .hasMessageContaining("does not work with a journal");

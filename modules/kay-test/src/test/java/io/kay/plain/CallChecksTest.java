@@ -19,6 +19,7 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
 
 class CallChecksTest {
 
@@ -41,6 +42,7 @@ class CallChecksTest {
         ActorSystemBuilder builder = new ActorSystemBuilder().actorType(Relay.class)
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(1))
+                .failurePolicy(FailurePolicy.PANIC) // also for the start that replays the journal without keeping one
                 .snapshots(SnapshotSettings.in(folder).onShutdown(false))
                 .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 20));
         try (ActorSystem system = builder.start()) {

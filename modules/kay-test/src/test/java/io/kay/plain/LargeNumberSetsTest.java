@@ -21,6 +21,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.query.Condition;
@@ -67,6 +68,7 @@ class LargeNumberSetsTest {
     @AutoClose private final Engine system = new ActorSystemBuilder().actorType(Poll.class)
             .workers(1)
             .partitions(1)
+            .failurePolicy(FailurePolicy.PANIC)
             .panicScope(PanicScope.INSTANCE)
             .askTimeout(Duration.ofMinutes(1))
             .start();

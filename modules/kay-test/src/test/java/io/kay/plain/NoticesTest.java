@@ -67,8 +67,8 @@ class NoticesTest {
 
     @Test
     void itsFateCounts() {
-        assertThat(kay.actors(Room.class).of("lobby").gone()).isEmpty();
-        assertThat(kay.actors(Room.class).of("attic").gone()).isEmpty();
+        kay.actors(Room.class).of("lobby").forget(new DomainGone(1, 1, 0, 1));
+        kay.actors(Room.class).of("attic").forget(new DomainGone(1, 1, 0, 1));
 
         kay.send(kay.system().all(Tenant.class), new Tenant.Evicted("attic"));
         kay.run();

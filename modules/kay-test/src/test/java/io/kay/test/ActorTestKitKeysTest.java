@@ -9,6 +9,7 @@ import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
+import io.kay.failure.FailurePolicy;
 import io.kay.test.Member.Credit;
 import io.kay.test.Member.Give;
 import io.kay.test.Member.Join;
@@ -66,8 +67,16 @@ class ActorTestKitKeysTest {
     }
 
     @Test
-    void aMessageToAKeyThatNobodyHasIsADeadLetter() {
-        club.seeds(SEEDS, kay -> {
+    void aMessageToAKeyThatNobodyHasIsParkedAndFailsTheTest() {
+        assertThatThrownBy(() -> club.seeds(1, kay -> {
+            kay.send(card(9), new Credit(1));
+            kay.run();
+        })).hasMessageContainingAll("Credit[points=1] to Member is parked", "No Member has the key", "allowFailures()");
+    }
+
+    @Test
+    void underThePolicyPanicAMessageToAKeyThatNobodyHasIsADeadLetter() {
+        club.failurePolicy(FailurePolicy.PANIC).seeds(SEEDS, kay -> {
             kay.send(card(9), new Credit(1));
             kay.run();
 

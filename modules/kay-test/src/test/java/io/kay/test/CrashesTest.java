@@ -20,6 +20,7 @@ import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.Timer;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -110,7 +111,7 @@ class CrashesTest {
 
     @Test
     void aPlannedPanicStaysOpenAndFailsNoTest() {
-        try (ActorTestKit kay = tills.inOrder()) {
+        try (ActorTestKit kay = tills.failurePolicy(FailurePolicy.PANIC).inOrder()) {
             Id<Till> till = kay.trySpawn(new Till.Open());
             kay.faults().panicAt(1);
             assertThatThrownBy(() -> kay.ask(till, SELL)).isInstanceOf(PanickedException.class);

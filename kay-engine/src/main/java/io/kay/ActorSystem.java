@@ -417,10 +417,15 @@ public interface ActorSystem extends AutoCloseable {
      * caused, in all domains. With commits, their changes are durable then. An instance that is born in the step does
      * not get the broadcast. The step does not wait for timers, alarms, offloaded work, listeners or other traffic.
      *
+     * <p>If handlers of the step throw or are given up, and no caller or {@code orElseSend} takes the exception, the
+     * rest of the step goes on. Then the future fails with an {@link io.kay.failure.HandlerFailedException}, which has
+     * their number and the first cause; or with a {@link PanickedException} if one of the instances is paused. kay does
+     * not retry such a message by itself. A message to an instance that has died is no failure.
+     *
      * <p>The future fails with an {@link AskTimeoutException} after the limit, as for an endless chain of messages;
-     * with a {@link PanickedException} if the step meets a panic; with a {@link DomainLostException} if a domain moves
-     * or is lost; and with an {@link ActorSystemStoppedException}. The broadcast may then have reached only some
-     * instances. After an {@link UnknownMessageException}, as from a machine with an earlier release, it has reached none.
+     * with a {@link PanickedException} if the step meets a paused type; with a {@link DomainLostException} if a domain
+     * moves or is lost; and with an {@link ActorSystemStoppedException}. The broadcast may then have reached only some
+     * instances. After an {@link UnknownMessageException}, as from a machine with another release, it has reached none.
      *
      * @param <A> an actor type or a trait
      * @param all its instances, from {@link #all}

@@ -4,13 +4,13 @@ import io.kay.Panic;
 import io.kay.PanickedException;
 
 /**
- * The work for a question or an awaited birth has failed. Unlike other {@link PanickedException}s, this does not mean that
- * anything is paused. {@link #mayTakeEffect} tells two cases apart:
+ * The work for a question, an awaited birth or a step has failed. Unlike other {@link PanickedException}s, this does not
+ * mean that anything is paused. {@link #mayTakeEffect} tells two cases apart:
  *
  * <ul>
  * <li>False: the handler threw, and its call is undone. A request id does not remember it, so the call can be repeated.
- * <li>True: other handlers have run, and their changes stay. Either the question was one to many instances, or its
- * {@link io.kay.Answer} was passed on in a message that failed.
+ * <li>True: other handlers have run, and their changes stay. Either it was a step or a question to many instances, or
+ * the question's {@link io.kay.Answer} was passed on in a message that failed.
  * </ul>
  *
  * <p>The text holds nothing of the cause but its class. The cause itself reaches only external code in the domain of the

@@ -1,5 +1,7 @@
 package io.kay.message;
 
+import io.kay.PanickedException;
+
 /**
  * A step as one domain sees it: a broadcast with all that it causes. Blocks carry it to the handlers, and on with what
  * these send. Each block and each partition with work of the step holds it, so the domain has done its share when
@@ -17,6 +19,9 @@ public interface Step {
 
     /** Ends the step with a reason, unless it is over. */
     void fail(RuntimeException reason);
+
+    /** One of its messages was not handled. The step goes on, and fails at its end. The caller holds it. */
+    void noteFailure(PanickedException failure);
 
     /** One of its blocks is about to be put into the inbox of a lane. */
     void publishes(Block block, int lane);

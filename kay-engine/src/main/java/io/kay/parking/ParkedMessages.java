@@ -35,6 +35,7 @@ import java.util.function.Predicate;
  * <li>those that a later call has overtaken, unless the type has {@link io.kay.failure.OnFailure#retryOvertaken}. Each
  *     call, birth or alarm that changes the instance overtakes, and so does a handler that may have set a value again;
  * <li>those to a key that nobody has, with the same exception;
+ * <li>those of a step, as the retry would fall into a later step;
  * <li>those that were refused, or met a full list or request table;
  * <li>those that {@code kay.failures.park} or {@code kay.failures.stuck} has set aside;
  * <li>those whose type does not have the policy {@code undo} any more. If such a message throws again, that is a panic.

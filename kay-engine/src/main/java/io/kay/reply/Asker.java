@@ -42,6 +42,9 @@ public interface Asker {
     /** The function of a reply's {@code thenSend} has thrown. Returns whether its {@code orElseSend} is to get the exception. */
     boolean thenSendThrew(Throwable thrown, long instance, String reply);
 
+    /** A reply has failed that has no {@code orElseSend}. */
+    void unheard(Throwable reason, long instance, String question);
+
     /** The function of a reply's {@code orElseSend} has thrown. */
     void orElseSendThrew(Throwable thrown, long instance, String reply);
 }

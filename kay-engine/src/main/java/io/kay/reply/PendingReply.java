@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.Message;
+import io.kay.NoSuchInstanceException;
 import io.kay.Reply;
 import io.kay.World;
 import io.kay.guard.StoredName;
@@ -20,6 +21,7 @@ import io.kay.message.Envelope;
 import io.kay.message.Step;
 import io.kay.message.TraceContext;
 import io.kay.route.EncodedMessage;
+import io.kay.route.KeySuffix;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.Registry;
 
@@ -268,9 +270,12 @@ public final class PendingReply<R> implements Reply<R> {
                 send(valueRecipient, message(function, value), world);
             }
         } catch (Throwable thrown) { // any of them: JVM errors are failures too
-            if (partition.thenSendThrew(thrown, asker, "reply to " + what()) && otherwise != null) {
+            boolean goesOn = partition.thenSendThrew(thrown, asker, "reply to " + what());
+            if (goesOn && otherwise != null) {
                 onFailure = otherwise;
                 fail(thrown, world);
+            } else if (goesOn) {
+                partition.unheard(thrown, asker, what());
             }
         }
     }
@@ -288,6 +293,9 @@ public final class PendingReply<R> implements Reply<R> {
     private void sendFailure(Throwable reason, World world) {
         Function<? super Throwable, ?> function = onFailure;
         Consumer<Throwable> otherwise = unheard;
+        if (function == null && step != null && !hasDied(reason)) {
+            partition.unheard(reason, asker, what());
+        }
         forget();
         if (function != null && failureKey != null) {
             sendByKey(failureKey, message(function, reason), world);
@@ -300,6 +308,11 @@ public final class PendingReply<R> implements Reply<R> {
                 otherwise.accept(reason);
             }
         }
+    }
+
+    /** Agents die at any time, so that is no failure of a step. A missing key may be a mistake. */
+    private boolean hasDied(Throwable reason) {
+        return reason instanceof NoSuchInstanceException && !KeySuffix.isNamedBy(askedOf);
     }
 
     void forget() {

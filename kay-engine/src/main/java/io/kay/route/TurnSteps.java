@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.PanickedException;
 import io.kay.message.Step;
 
 /**
@@ -107,11 +108,16 @@ public final class TurnSteps {
         beforeBirth.accept(step);
     }
 
-    /** Fails the step of the running handler, if it has one. */
-    public void fail(@Nullable RuntimeException reason) {
-        if (current != null && reason != null) {
-            current.fail(reason);
+    /** Lets the step of the running handler fail at its end, if it has one. */
+    public void noteFailure(PanickedException failure) {
+        if (current != null) {
+            current.noteFailure(failure);
         }
+    }
+
+    /** Ends each step that has had work in this turn, or has some waiting. */
+    public void failAll(RuntimeException reason) {
+        held.forEach(each -> each.step.fail(reason));
     }
 
     /** Publishes what steps have sent, and releases those of which nothing waits here. */

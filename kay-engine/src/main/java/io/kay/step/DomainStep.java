@@ -55,6 +55,8 @@ final class DomainStep implements Step {
     private final AtomicReference<@Nullable OpenPoll> poll = new AtomicReference<>();
     /** Volatile: set before {@link #poll} is read, like {@link #holds}. */
     private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+    /** Volatile updates, which only a holder makes. So they are complete when the step has ended. */
+    private final AtomicReference<@Nullable Failures> failures = new AtomicReference<>();
     /** Volatile: set by requests and failures, read by workers. */
     private volatile boolean over;
     private volatile boolean begun;
@@ -155,7 +157,12 @@ final class DomainStep implements Step {
     private Report report() {
         long state = holds.get(); // first, so that the next report shows if the other numbers were changing
         return new Report((int) state == 0, state >>> Integer.SIZE, received.get(),
-                IntStream.range(0, sent.length()).mapToObj(sent::get).toList(), failure.get());
+                IntStream.range(0, sent.length()).mapToObj(sent::get).toList(), failure.get(), null);
+    }
+
+    @Nullable
+    Failures failures() {
+        return failures.get();
     }
 
     /** Returns why the step has failed here, if it has. */
@@ -241,6 +248,12 @@ final class DomainStep implements Step {
             over = true;
             respond(true);
         }
+    }
+
+    @Override
+    public void noteFailure(PanickedException noted) {
+        Failures one = new Failures(1, noted);
+        failures.updateAndGet(earlier -> Failures.sum(earlier, one));
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +15,15 @@ import io.kay.DomainLostException;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.UnknownMessageException;
+import io.kay.failure.HandlerFailedException;
 import io.kay.panic.PanicSummary;
+import io.kay.reply.FailureSummary;
 import io.kay.turn.Bytes;
 
 /** What the leader of a step and its domains tell each other. A change of these bytes needs a new name for the service. */
 final class StepProtocol {
 
-    static final String SERVICE = "steps/1";
+    static final String SERVICE = "steps/2";
 
     private static final int ANNOUNCE = 0;
     private static final int BEGIN = 1;
@@ -57,21 +60,26 @@ final class StepProtocol {
     /** Asks for a report when the domain has received so many messages of the step, and has handled them. */
     record Poll(String step, long expected) implements Request {}
 
-    /** Lets the domain forget the step. If that has succeeded, the response waits until its changes are durable. */
-    record End(String step, boolean succeeded) implements Request {}
+    /** Lets the domain forget the step. Unless that was cut short, the response waits until its changes are durable. */
+    record End(String step, boolean whole) implements Request {}
 
     /**
      * What a domain has done of a step.
      *
      * @param holds how often the step was held there, which changes with any work
      * @param sent the numbers of messages to each of {@link Announce#domains}
+     * @param failure what cuts the step short
+     * @param unhandled only in the response to {@link End}
      */
-    record Report(boolean idle, long holds, long received, List<Long> sent, @Nullable RuntimeException failure) {
+    record Report(boolean idle, long holds, long received, List<Long> sent, @Nullable RuntimeException failure,
+            @Nullable Failures unhandled) {
 
-        static final Report ENDED = new Report(true, 0, 0, List.of(), null);
+        static Report ended(@Nullable Failures unhandled) {
+            return new Report(true, 0, 0, List.of(), null, unhandled);
+        }
 
         static Report of(RuntimeException failure) {
-            return new Report(false, 0, 0, List.of(), failure);
+            return new Report(false, 0, 0, List.of(), failure, null);
         }
     }
 
@@ -87,7 +95,7 @@ final class StepProtocol {
                 }
                 case End end -> {
                     out.writeByte(END);
-                    out.writeBoolean(end.succeeded);
+                    out.writeBoolean(end.whole);
                 }
             }
         });
@@ -138,12 +146,29 @@ final class StepProtocol {
             } else if (failure != null) {
                 writeText(String.valueOf(failure.getMessage()), out);
             }
+            write(report.unhandled, out);
         });
     }
 
+    private static void write(@Nullable Failures failures, DataOutputStream out) throws IOException {
+        out.writeLong(failures == null ? 0 : failures.count());
+        if (failures != null) {
+            out.writeBoolean(failures.pauses());
+            Bytes.write(out, failures.first() instanceof HandlerFailedException undone ? FailureSummary.of(undone)
+                    : PanicSummary.of(failures.first().panic()));
+        }
+    }
+
     static Report readReport(int domain, byte[] bytes) {
-        return Bytes.parse(bytes,
-                in -> new Report(in.readBoolean(), in.readLong(), in.readLong(), readNumbers(in), failure(domain, in)));
+        return Bytes.parse(bytes, in -> new Report(in.readBoolean(), in.readLong(), in.readLong(), readNumbers(in),
+                failure(domain, in), unhandled(domain, in)));
+    }
+
+    private static @Nullable Failures unhandled(int domain, DataInputStream in) throws IOException {
+        long count = in.readLong();
+        return count == 0 ? null
+                : new Failures(count, in.readBoolean() ? PanicSummary.read(domain, Bytes.read(in))
+                        : Objects.requireNonNull(FailureSummary.read(Bytes.read(in))));
     }
 
     private static @Nullable RuntimeException failure(int domain, DataInputStream in) throws IOException {

@@ -2,6 +2,7 @@ package io.kay.step;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
@@ -94,11 +95,20 @@ final class StepRun {
     private void pollAfter(List<Report> before) {
         round(index -> new Poll(id, sentTo(index, before)), reports -> {
             if (hasEnded(before, reports)) {
-                round(_ -> new End(id, true), _ -> host.callbacks().run(() -> result.complete(null)));
+                round(_ -> new End(id, true), this::conclude);
             } else if (goesOn()) {
                 pollAfter(reports);
             }
         });
+    }
+
+    private void conclude(List<Report> last) {
+        last.stream()
+                .map(Report::unhandled)
+                .filter(Objects::nonNull)
+                .reduce(Failures::sum)
+                .ifPresentOrElse(failures -> host.callbacks().fail(result, failures.ofStep(name(message))),
+                        () -> host.callbacks().run(() -> result.complete(null)));
     }
 
     private boolean hasEnded(List<Report> before, List<Report> reports) {
@@ -170,7 +180,7 @@ final class StepRun {
         }
         if (request instanceof Announce && cause instanceof DomainCallException known
                 && known.reason() == DomainCallException.Reason.UNSUPPORTED) {
-            return new UnknownMessageException("Domain " + domain + " runs a release of kay that has no steps, so "
+            return new UnknownMessageException("Domain " + domain + " runs another release of kay, so "
                     + name(message) + " was not sent. Try again when all machines have this release");
         }
         return StepProtocol.lost(domain, cause.getMessage());

@@ -159,8 +159,9 @@ public final class Steps {
         DomainStep share = share(end);
         forget(end.step(), share);
         RuntimeException failure = share.end();
-        return !end.succeeded() ? CompletableFuture.completedFuture(Report.ENDED)
-                : failure != null ? CompletableFuture.completedFuture(Report.of(failure)) : whenDurable(Report.ENDED);
+        Report ended = Report.ended(share.failures());
+        return !end.whole() ? CompletableFuture.completedFuture(ended)
+                : failure != null ? CompletableFuture.completedFuture(Report.of(failure)) : whenDurable(ended);
     }
 
     private void forget(String id, DomainStep share) {

@@ -23,7 +23,6 @@ import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.message.Step;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.TurnSteps;
@@ -58,7 +57,9 @@ public final class DeferredMessages {
 
     /** Keeps a copy of a message from a block. It keeps its age. */
     public void add(long recipient, Block block, int offset) {
-        failStep(steps.current(), recipient);
+        if (steps.current() != null) { // the copy leaves the step, which does not wait until somebody resolves a panic
+            steps.noteFailure(Objects.requireNonNull(paused.reason(recipient)));
+        }
         long since = InboxReader.earlier(block.filledSince(), time.nanoTime());
         int span = BirthPair.span(block, offset);
         if (!BirthPair.isFollower(Envelope.kind(block, offset), Envelope.recipient(block, offset))) {
@@ -68,14 +69,6 @@ public final class DeferredMessages {
         waiting(recipient).add(block, offset, since);
         user.inbox.handled(-1, -Envelope.length(block, offset));
         countIfPaired(recipient, block, offset);
-    }
-
-    /** A step does not wait until somebody resolves a panic. */
-    private void failStep(@Nullable Step step, long recipient) {
-        if (step != null) {
-            step.fail(Objects.requireNonNullElseGet(paused.reason(recipient),
-                    () -> new IllegalStateException("A message of a step has met a paused instance")));
-        }
     }
 
     private void countIfPaired(long recipient, Block block, int offset) {
@@ -136,7 +129,6 @@ public final class DeferredMessages {
     void addFirst(long recipient, List<Block> blocks) {
         PackedMessages waiting = waiting(recipient);
         for (Block block : blocks.reversed()) {
-            failStep(block.step(), recipient);
             waiting.addFirst(block);
         }
     }

@@ -20,7 +20,8 @@ public interface Parking {
      * @param letter the message with its envelope, whose flags count the earlier attempts: see {@link #letter}. For one
      *     instance of a broadcast it is {@code message.letter(Envelope.MESSAGE, id)}. A birth gets a new id when it is
      *     retried, so nobody may know its present one
-     * @param automatic whether it is retried after a backoff, and at each start
+     * @param automatic whether it is retried after a backoff, and at each start. A message of a step never is, as its
+     *     retry would fall into a later step
      * @param before the state before the call, null if there is no instance. Take both views before the rollback
      * @param after the state as the call left it
      * @return false if too many messages of the type are parked, or memory is short. The caller must then panic

@@ -252,6 +252,9 @@ public final class FailedCalls {
                 log.exceeded(call.cause, call.instance, call.messageClass());
             }
         }
+        if (call.subject != Subject.ASKED) {
+            StepFailures.dropped(turn, call.instance, call.message.type(), refusal);
+        }
         if (call.subject != Subject.ASKED && call.route != Route.BROADCAST) {
             log.unheard(refusal, call.message.type());
             handles.refused(call.instance, call.message, refusal);
@@ -280,6 +283,7 @@ public final class FailedCalls {
             if (letter != null && parking.park(turn, letter, call.cause, call.thrown.isRetried(), states.before(),
                     states.after())) {
                 turn.counters().handled++;
+                StepFailures.parked(turn, call.instance, call.message.type(), call.cause);
                 return null;
             }
             // The evidence has no state to go back to, as the instance is rolled back already.
@@ -287,7 +291,8 @@ public final class FailedCalls {
                     new PanicEvidence(call.cause, new Id<>(call.instance), call.message.shown(blocks), call.message,
                             call.kind(), null, states.before(), states.after()),
                     letter == null ? PanicScope.INSTANCE : PanicScope.TYPE);
-            if (letter == null ? call.thrown.isRetried() : NoRoom.is(call.cause)) {
+            boolean ofStep = turn.steps().current() != null; // its retry would fall into a later step
+            if (letter == null ? call.thrown.isRetried() && !ofStep : NoRoom.is(call.cause)) {
                 held.retryLater(paused.panic());
             }
             return paused;
@@ -299,6 +304,7 @@ public final class FailedCalls {
     private void deadLetter(Call call) {
         rollBack(call.instance);
         turn.counters().dead++;
+        StepFailures.dropped(turn, call.instance, call.message.type(), call.cause);
         deadLetters.dead(turn.type().name(), call.instance, null, call.message.type(),
                 EncodedMessage.open(call.message.letter(Envelope.MESSAGE, call.instance)), 0);
         handles.refused(call.instance, call.message, call.cause);

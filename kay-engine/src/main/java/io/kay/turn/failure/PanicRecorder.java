@@ -146,9 +146,11 @@ public final class PanicRecorder {
         PanickedException reason = KayException.inDoubt(new PanickedException(panic));
         if (panic.scope() == PanicScope.INSTANCE) {
             turn.paused().add(panic.id().bits(), reason);
+            turn.steps().noteFailure(reason);
+        } else {
+            turn.steps().failAll(reason);
         }
         completions.afterTurn(() -> expiry.failConcerned(panic));
-        turn.steps().fail(reason);
         return reason;
     }
 

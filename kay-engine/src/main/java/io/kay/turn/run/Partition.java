@@ -55,6 +55,7 @@ import io.kay.turn.TurnState;
 import io.kay.turn.failure.ExitDetector;
 import io.kay.turn.failure.FailedCalls;
 import io.kay.turn.failure.PanicRecorder;
+import io.kay.turn.failure.StepFailures;
 import io.kay.turn.request.OwedAnswers;
 import io.kay.turn.request.Requests;
 
@@ -487,6 +488,11 @@ public final class Partition implements Asker {
     @Override
     public boolean thenSendThrew(Throwable thrown, long instance, String reply) {
         return failures.reply(thrown, instance, reply, Ending.Subject.THEN_SEND);
+    }
+
+    @Override
+    public void unheard(Throwable reason, long instance, String question) {
+        StepFailures.unheard(turn, instance, question, reason);
     }
 
     @Override

@@ -31,6 +31,7 @@ import io.kay.store.NoRoom;
 import io.kay.turn.Parking;
 import io.kay.turn.TurnState;
 import io.kay.turn.WaitingRetries;
+import io.kay.turn.failure.StepFailures;
 import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
@@ -67,8 +68,9 @@ final class Intake implements Parking {
     }
 
     @Override
-    public boolean park(TurnState turn, byte[] letter, Throwable cause, boolean automatic, @Nullable RowView before,
+    public boolean park(TurnState turn, byte[] letter, Throwable cause, boolean retried, @Nullable RowView before,
             @Nullable RowView after) {
+        boolean automatic = retried && turn.steps().current() == null;
         UserCode.Outcome<Letter> parked = UserCode.call(() -> spawn(turn, letter, cause, automatic, before, after));
         Letter taken = parked.value();
         if (taken != null) {
@@ -137,6 +139,7 @@ final class Intake implements Parking {
             turn.run().savepoint(); // so that it counts as a failed call, which pauses only its type
             throw missing;
         }
+        StepFailures.parked(turn, Id.none().bits(), registry.messages().of(Envelope.tag(block, offset)), missing);
         turn.counters().handled++;
         return true;
     }
@@ -189,7 +192,7 @@ final class Intake implements Parking {
 
     private static String prospect(RegisteredType<?> type, Throwable cause, boolean automatic) {
         String unless = RetryTickets.areNeeded(type) ? ", unless a later call changes the instance first" : "";
-        if (NoRoom.is(cause)) {
+        if (automatic && NoRoom.is(cause)) {
             return "kay retries it until there is room" + unless + ". You can also drop it";
         }
         return automatic && type.undoes()

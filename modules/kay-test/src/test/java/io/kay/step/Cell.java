@@ -19,6 +19,8 @@ public class Cell {
 
         void handles(int step, String what);
 
+        boolean letsFail(int step, long seed);
+
         void reachesNewborn(int step);
 
         boolean keepsChatting();
@@ -71,7 +73,10 @@ public class Cell {
 
     public void act(int step, long seed, int fuel, String what) {
         witness.handles(step, what);
-        if (fuel == 0) {
+        if (fuel == 0) { // these make no call, and so run once
+            if (witness.letsFail(step, seed)) {
+                throw new IllegalStateException("Planned");
+            }
             return;
         }
         SplittableRandom random = new SplittableRandom(seed);

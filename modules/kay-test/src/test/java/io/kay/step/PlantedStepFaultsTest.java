@@ -15,7 +15,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
 
-/** Shows that {@link SeededSteps} would notice a step that ends too early, or reaches its newborns. */
+/** Shows that {@link SeededSteps} would notice a step that ends too early, reaches its newborns, or hides a failure. */
 @FromTier(Tier.SOAK)
 @Guards({"main", "transactions", "links"})
 class PlantedStepFaultsTest {
@@ -23,6 +23,7 @@ class PlantedStepFaultsTest {
     private static final int SEEDS = Integer.getInteger("test.planted.seeds", 500);
     private static final String EARLY = "after its end";
     private static final String NEWBORN = "reached their newborns";
+    private static final String MISCOUNTED = "handlers have thrown";
     private static final String MISSED = "has got once";
 
     /** The search for each begins at the seed that found it last. */
@@ -37,7 +38,9 @@ class PlantedStepFaultsTest {
         MESSAGE_OVERTAKES_BROADCAST(7, NEWBORN, "turn.run.MessageLoop#awaitsBroadcast", "begin", "never"),
         CALL_BEARS_BEFORE_BROADCAST(0, NEWBORN, "turn.transaction.Installer", "precedeBirth", ""),
         STEP_OVERTAKES_EARLIER_SENDS(1, MISSED, "step.StepRun#announceAfter", "allMatch", ""),
-        END_BEFORE_COMMIT(3, "", "step.Steps#end", "whenDurable", "atOnce");
+        END_BEFORE_COMMIT(3, "", "step.Steps#end", "whenDurable", "atOnce"),
+        FAILURES_NOT_REPORTED(0, MISCOUNTED, "step.Steps#end", "failures", "noFailures"),
+        FAILURE_IS_RETRIED(0, EARLY, "parking.run.Intake#park", "current", "none");
 
         private final long seed;
         private final String symptom;
@@ -64,7 +67,7 @@ class PlantedStepFaultsTest {
                         .isInstanceOf(AssertionError.class)
                         .message()
                         .contains(fault.symptom)
-                        .containsAnyOf(EARLY, NEWBORN, MISSED);
+                        .containsAnyOf(EARLY, NEWBORN, MISSED, MISCOUNTED);
                 var _ = SeededSteps.run(seed); // only the fault fails it
                 System.out.println(fault + " is found by seed " + seed);
                 return;

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -18,6 +20,7 @@ import io.kay.DomainLostException;
 import io.kay.commits.CommitException;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.failure.HandlerFailedException;
 import io.kay.guard.UserCode;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.CrashingDomains.Domain;
@@ -26,8 +29,8 @@ import io.kay.simulation.Simulation;
 
 /**
  * One seeded run of steps on up to three domains with commits, beside endless other traffic, and through crashes, moves
- * and lost calls. No handler of a step may run after its success, no newborn may get its broadcast, and no crash may undo
- * it. Without faults, each step must succeed.
+ * and lost calls. No handler of a step may run after its end, no newborn may get its broadcast, and no crash may undo it.
+ * Without faults, each step must end, and tell how many of its handlers have thrown.
  */
 final class SeededSteps implements Cell.Witness, AutoCloseable {
 
@@ -43,7 +46,10 @@ final class SeededSteps implements Cell.Witness, AutoCloseable {
     private final boolean calm;
 
     private final List<CompletableFuture<Void>> steps = new ArrayList<>();
+    /** The steps that were not cut short, and those of them without a failed handler. */
+    private final Set<Integer> ended = new HashSet<>();
     private final Set<Integer> succeeded = new HashSet<>();
+    private final Map<Integer, Integer> thrownByStep = new HashMap<>();
     private final Set<Integer> reachedNewborns = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
     private boolean chatting;
@@ -77,9 +83,18 @@ final class SeededSteps implements Cell.Witness, AutoCloseable {
     @Override
     public void handles(int step, String what) {
         seen.add(what);
-        if (succeeded.contains(step)) {
+        if (ended.contains(step)) {
             violations.add("A " + what + " of step " + step + " is handled after its end");
         }
+    }
+
+    @Override
+    public boolean letsFail(int step, long seed) {
+        boolean fails = step % 4 == 3 && seed % 3 == 0;
+        if (fails) {
+            thrownByStep.merge(step, 1, Integer::sum);
+        }
+        return fails;
     }
 
     @Override
@@ -147,13 +162,19 @@ final class SeededSteps implements Cell.Witness, AutoCloseable {
         CompletableFuture<Void> future = system.actors(Cell.class).step(cell -> cell.tick(step, seed));
         steps.add(future);
         UserCode.whenDone(future, (_, failure) -> {
-            if (failure == null) {
+            int thrown = thrownByStep.getOrDefault(step, 0);
+            if (failure == null && thrown == 0) {
+                ended.add(step);
                 succeeded.add(step);
+            } else if (failure instanceof HandlerFailedException
+                    && failure.getMessage().contains(" with " + thrown + " failure")) {
+                ended.add(step);
+                seen.add("failed handler");
             } else if (!calm && (failure instanceof DomainLostException || failure instanceof CommitException
                     || failure instanceof ActorSystemStoppedException)) {
                 seen.add("failure");
             } else {
-                violations.add("Step " + step + " has failed: " + failure);
+                violations.add("Step " + step + ", in which " + thrown + " handlers have thrown, ends with " + failure);
             }
         });
     }
@@ -185,8 +206,8 @@ final class SeededSteps implements Cell.Witness, AutoCloseable {
 
     /** Returns whether nothing was left to do, or a step has ended. */
     private boolean advance(int moves) {
-        int before = succeeded.size();
-        for (int i = 0; i < moves && succeeded.size() == before; i++) {
+        int before = ended.size();
+        for (int i = 0; i < moves && ended.size() == before; i++) {
             if (!simulation.step()) {
                 return true;
             }
@@ -222,7 +243,7 @@ final class SeededSteps implements Cell.Witness, AutoCloseable {
 
     private void audit() {
         assertThat(violations).isEmpty();
-        assertThat(reachedNewborns).as("steps that have reached their newborns").doesNotContainAnyElementsOf(succeeded);
+        assertThat(reachedNewborns).as("steps that have reached their newborns").doesNotContainAnyElementsOf(ended);
         long expected = succeeded.stream().mapToLong(step -> 1L << step).sum();
         Actors<Cell> cells = domains.all().getFirst().engine().actors(Cell.class);
         for (int number = 0; number < Cell.FOUNDERS; number++) {

@@ -53,7 +53,7 @@ class SimulatedStepsTest {
 
             assertThatThrownBy(system.actors(Node.class).step(Node::count)::join).cause()
                     .isInstanceOf(UnknownMessageException.class)
-                    .hasMessageContaining("Domain 1 runs a release of kay that has no steps");
+                    .hasMessageContaining("Domain 1 runs another release of kay");
             rest();
             assertThat(outside.handled).hasValue(0);
         });

@@ -35,6 +35,10 @@ public final class StepFaults {
         block.step(null);
     }
 
+    static Failures noFailures(DomainStep step) {
+        return null;
+    }
+
     static CompletableFuture<Report> atOnce(Steps steps, Report report) {
         return CompletableFuture.completedFuture(report);
     }

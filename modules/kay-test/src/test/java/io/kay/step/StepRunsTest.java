@@ -30,6 +30,6 @@ class StepRunsTest {
             seen.addAll(SeededSteps.run(seed));
         }
         assertThat(seen).contains("send", "birth", "message to a newborn", "message of a newborn", "reply", "collect",
-                "nested broadcast", "send of a callee", "crash", "move", "failure");
+                "nested broadcast", "send of a callee", "crash", "move", "failure", "failed handler");
     }
 }

@@ -22,6 +22,7 @@ import io.kay.annotation.*;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.plain.Calls;
@@ -283,12 +284,15 @@ class StepsTest {
     }
 
     @Test
-    void aFailedHandlerIsParkedAndTheStepSucceeds() {
+    void aFailedHandlerFailsItsStepButNotTheNextOne() {
         start();
 
-        nodes.step(node -> node.fail(7)).join();
+        assertThatThrownBy(nodes.step(node -> node.fail(7))::join).cause()
+                .isInstanceOf(HandlerFailedException.class)
+                .hasRootCauseMessage("Planned");
 
         assertThat(outside.handled).hasValue(NODES - 1);
+        nodes.step(Node::count).join();
     }
 
     @Test

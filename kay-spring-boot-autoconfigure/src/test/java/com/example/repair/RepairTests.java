@@ -135,7 +135,8 @@ class RepairTests {
 
     @Test
     void sixtyPanicsAreRetriedByOneActionThatLeavesOtherCausesAndLaterFailures(CapturedOutput log) throws Exception {
-        try (RunningCity city = new RunningCity(TILLS, WRITABLE, "kay.panic.scope=instance", "spring.jmx.enabled=true",
+        try (RunningCity city = new RunningCity(TILLS, WRITABLE, "kay.failures.policy=panic",
+                "kay.panic.scope=instance", "spring.jmx.enabled=true",
                 "management.endpoints.jmx.exposure.include=kay", "management.endpoint.kay.show-values=always")) {
             audit(city);
             List<Id<Till>> tills = fail(city);
@@ -203,7 +204,7 @@ class RepairTests {
     @Test
     void sixtyParkedMessagesAreRetriedByOneActionThatLeavesOtherCausesAndLaterFailures() throws Exception {
         Till.REFUSING.set(true);
-        try (RunningCity city = new RunningCity(TILLS, WRITABLE, "kay.failures.policy=undo")) {
+        try (RunningCity city = new RunningCity(TILLS, WRITABLE)) {
             audit(city);
             List<Id<Till>> tills = fail(city);
             JsonNode group = awaitGroups(city, 60, 3, 2, 1);
@@ -230,7 +231,8 @@ class RepairTests {
     @Test
     void panicsKeepTheirCausesThroughARestartAndAReadOnlyEndpointOnlyListsThem(@TempDir Path directory)
             throws Exception {
-        String[] settings = {TILLS, "kay.panic.scope=instance", "kay.snapshot.directory=" + directory,
+        String[] settings = {TILLS, "kay.failures.policy=panic", "kay.panic.scope=instance",
+                "kay.snapshot.directory=" + directory,
                 "management.endpoint.kay.access=read-only", "kay.commits.enabled=true"};
         JsonNode group;
         try (RunningCity city = new RunningCity(settings)) {
@@ -250,7 +252,7 @@ class RepairTests {
     @Test
     void aHundredThousandParkedMessagesAreOneShortAnswerAndOneAction() throws Exception {
         Till.REFUSING.set(true);
-        try (RunningCity city = new RunningCity(TILLS, WRITABLE, "kay.failures.policy=undo")) {
+        try (RunningCity city = new RunningCity(TILLS, WRITABLE)) {
             Id<Till> till = send(city, "till0", new Till.Sell(1));
             IntStream.range(1, 100_000).forEach(_ -> city.system().send(till, new Till.Sell(1)));
             await().forever().until(() -> city.context().getBean(ParkedMessages.class).count().join() == 100_000);
@@ -268,7 +270,8 @@ class RepairTests {
     @Test
     void oneMachineRepairsAllDomainsNamesThoseThatDoNotAndLogsItOnce(@TempDir Path directory, CapturedOutput log)
             throws Exception {
-        try (RunningCluster cluster = new RunningCluster(directory, TILLS, "kay.panic.scope=instance",
+        try (RunningCluster cluster = new RunningCluster(directory, TILLS, "kay.failures.policy=panic",
+                "kay.panic.scope=instance",
                 "kay.cluster.detection=1m", "access.city-1=read-only",
                 "management.endpoint.kay.access=${access.${kay.cluster.machine}:unrestricted}")) {
             RunningCity first = cluster.cities().getFirst();

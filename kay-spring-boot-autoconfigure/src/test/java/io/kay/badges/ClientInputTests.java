@@ -25,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 import io.kay.city.RunningCity;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.inspect.Inspector;
 
 /** Input that exceeds a limit or is no address, on each way in. Each such value contains a marker that must not spread. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -60,7 +61,7 @@ class ClientInputTests {
     @AfterEach
     void nothingHasChangedOrSpread(CapturedOutput output) {
         assertThat(app.system().ask(BadgeController.ANN, new Badge.Name()).join()).isEqualTo("Ann");
-        assertThat(app.system().panics()).isEmpty();
+        assertThat(app.context().getBean(Inspector.class).failures("Badge")).isZero();
         assertThat(output.getAll().lines().filter(line -> !line.contains("checkpoint"))) // WebFlux notes the URL
                 .noneMatch(line -> line.contains(MARKER));
         assertThat(app.context().getBean(MeterRegistry.class).getMeters()).isNotEmpty()

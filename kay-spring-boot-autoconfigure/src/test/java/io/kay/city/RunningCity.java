@@ -60,10 +60,12 @@ public final class RunningCity implements AutoCloseable {
         this(new Class<?>[0], properties);
     }
 
-    /** One with a single partition. Closing it only removes its cars and panics; its counters go on. */
+    /** One that panics and has a single partition. Closing it only removes its cars and panics; its counters go on. */
     public static RunningCity shared(String webApplicationType, String... properties) {
         List<String> settings = Stream.concat(Stream.of(properties),
-                Stream.of("kay.partitions=1", "spring.main.web-application-type=" + webApplicationType)).toList();
+                Stream.of("kay.partitions=1", "kay.failures.policy=panic",
+                        "spring.main.web-application-type=" + webApplicationType))
+                .toList();
         return SharedApplications.of(RunningCity.class, settings,
                 own -> new RunningCity(Stream.concat(settings.stream(), Stream.of(own)).toArray(String[]::new)));
     }

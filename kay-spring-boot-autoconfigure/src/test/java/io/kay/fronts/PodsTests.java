@@ -94,7 +94,8 @@ class PodsTests {
                 .properties("kay.store.type=jdbc", "kay.commits.enabled=true", "kay.cluster.enabled=true",
                         "kay.cluster.domains=3", "kay.cluster.machine=shop-" + UUID.randomUUID(),
                         "kay.cluster.port=" + FreePorts.two(), "kay.cluster.detection=2m", "kay.ask.timeout=2m",
-                        "kay.inbox.max-wait=2m", "kay.store.jdbc.timeout=2m", "kay.panic.scope=instance",
+                        "kay.inbox.max-wait=2m", "kay.store.jdbc.timeout=2m", "kay.failures.policy=panic",
+                        "kay.panic.scope=instance",
                         "server.port=0", "server.address=127.0.0.1", "management.endpoints.web.exposure.include=kay",
                         "management.endpoint.kay.access=unrestricted", "management.endpoint.kay.timeout=1m")
                 .properties(more)

@@ -26,7 +26,7 @@ class PanicLineTests {
     @ValueSource(booleans = {false, true})
     void itNamesThePolicyUnlessAJournalRulesThatOut(boolean journal, @TempDir Path directory, CapturedOutput output) {
         new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
-                .withPropertyValues("kay.packages=io.kay.traced", "kay.workers=1",
+                .withPropertyValues("kay.packages=io.kay.traced", "kay.workers=1", "kay.failures.policy=panic",
                         "kay.snapshot.directory=" + directory, "kay.journal.enabled=" + journal)
                 .run(context -> {
                     ActorSystem system = context.getBean(ActorSystem.class);

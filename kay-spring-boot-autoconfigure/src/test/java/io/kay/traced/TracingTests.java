@@ -174,7 +174,7 @@ class TracingTests {
 
     @Test
     void neitherAPanicNorATimerKeepsAContext() {
-        tracing.withPropertyValues("kay.panic.scope=instance").run(context -> {
+        tracing.withPropertyValues("kay.failures.policy=panic", "kay.panic.scope=instance").run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
             Id<Relay> relay = spawn(system);
             listen();
@@ -190,7 +190,7 @@ class TracingTests {
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void theLogLineOfAPanicHasTheTraceIdOfItsMessage(CapturedOutput output) {
-        tracing.withPropertyValues("kay.panic.scope=instance").run(context -> {
+        tracing.withPropertyValues("kay.failures.policy=panic", "kay.panic.scope=instance").run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
             try (var _ = MDC.putCloseable("traceId", "4bf92f35")) {
                 system.send(spawn(system), new Relay.Break());

@@ -153,7 +153,7 @@ class SpringUserCodeTableTests {
                         }),
                 "`PanicListener` bean",
                 new Place("PanicListener.onPanic",
-                        runner -> runner.withPropertyValues("kay.panic.scope=instance")
+                        runner -> runner.withPropertyValues("kay.failures.policy=panic", "kay.panic.scope=instance")
                                 .withBean(PanicListener.class, () -> listener(scene)),
                         here -> {
                             here.engine().send(here.engine().spawn(new Begin()), new Fall());

@@ -63,7 +63,7 @@ class ProblemDetailsTests {
 
     @BeforeAll
     void start() {
-        city = run(new Class<?>[] {Routes.class}, "kay.panic.scope=instance");
+        city = run(new Class<?>[] {Routes.class}, "kay.failures.policy=panic", "kay.panic.scope=instance");
     }
 
     @AfterAll

@@ -170,7 +170,8 @@ class H2SenderTests extends SenderContract {
 
     @Test
     void whileTheInboxesAreFullRowsStayInTheTableAndTheSystemStillStops() {
-        var application = application().withPropertyValues("kay.inbox.limit=64KB", "kay.panic.scope=type",
+        var application = application().withPropertyValues("kay.inbox.limit=64KB", "kay.failures.policy=panic",
+                "kay.panic.scope=type",
                 "kay.commits.sync=interval");
         application.run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);

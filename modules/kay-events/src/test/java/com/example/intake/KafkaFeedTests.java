@@ -333,7 +333,8 @@ class KafkaFeedTests {
 
     @Test
     void whileKayIsFullNoRecordIsSkippedNotEvenByAStop(CapturedOutput output) throws Exception {
-        var application = application("state").withPropertyValues("kay.inbox.limit=64KB", "kay.panic.scope=type",
+        var application = application("state").withPropertyValues("kay.inbox.limit=64KB", "kay.failures.policy=panic",
+                "kay.panic.scope=type",
                 "spring.kafka.consumer.max-poll-records=5");
         mapping = number -> new Note(number, "x".repeat(20_000));
         application.run(context -> {

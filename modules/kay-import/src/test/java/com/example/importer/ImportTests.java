@@ -189,7 +189,7 @@ class ImportTests {
     @ParameterizedTest
     @CsvSource({"KEYED,SYSTEM", "KEYED,TYPE", "KEYED,INSTANCE", "UNKEYED,SYSTEM", "UNKEYED,TYPE", "UNKEYED,INSTANCE"})
     void aPanicStopsTheImportAndNamesItsLine(Kind kind, PanicScope scope) {
-        start(builder -> builder.panicScope(scope));
+        start(builder -> builder.failurePolicy(FailurePolicy.PANIC).panicScope(scope));
 
         assertThat(refusal(Reason.STOPPED, () -> imports.of(kind.birth).from(csv(ROWS, Map.of(1500, "throw")))))
                 .contains("the birth of line 1502 has panicked", "Resolve the panic");

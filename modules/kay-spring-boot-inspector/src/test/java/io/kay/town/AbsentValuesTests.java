@@ -59,7 +59,7 @@ class AbsentValuesTests {
 
     @BeforeAll
     static void start() {
-        town = Town.start("kay.packages=com.example.values", "kay.panic.scope=instance",
+        town = Town.start("kay.packages=com.example.values", Town.PANIC, "kay.panic.scope=instance",
                 "spring.main.sources=" + Beans.class.getName());
         visits = town.system().actors(Visit.class);
         visits.of(1L).book(TIME, GUESTS, Locale.UK);

@@ -28,7 +28,7 @@ class ClusterTests extends InBrowser {
                 "kay.cluster.host=127.0.0.1", "kay.cluster.port=" + port, "kay.cluster.join-timeout=3m",
                 "kay.cluster.discovery.seeds=127.0.0.1:" + (seed + 1), "kay.cluster.directory=" + data.resolve(machine),
                 "kay.cluster.failover=true", "kay.cluster.detection=60s",
-                "kay.snapshot.directory=" + data.resolve("snapshots"));
+                "kay.snapshot.directory=" + data.resolve("snapshots"), Town.PANIC);
     }
 
     @Test

@@ -24,7 +24,7 @@ class MemoryViewTests extends InBrowser {
 
     @Test
     void theHeaderTheHealthAndTheMetersOfOneProcessShowAFullMemory() throws IOException {
-        try (Town town = Town.start("kay.memory-limit=16MB", "kay.failures.policy=undo",
+        try (Town town = Town.start("kay.memory-limit=16MB",
                 "management.endpoints.web.exposure.include=kay,kayui,health")) {
             browser.open(town.page(""));
             browser.sees("header", "% of 1");

@@ -48,7 +48,7 @@ class RanksTests extends InBrowser {
 
     @Test
     void theyAreListedInTheOverviewAndStandOutInThePicture() throws IOException {
-        try (Town town = Town.start("kay.panic.scope=instance")) {
+        try (Town town = Town.start(Town.PANIC, "kay.panic.scope=instance")) {
             ActorSystem system = town.system();
             Actors<Car> cars = town.cars();
             for (int plate = 0; plate < 1_000_000; plate++) {

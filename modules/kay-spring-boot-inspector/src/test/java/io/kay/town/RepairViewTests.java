@@ -49,7 +49,8 @@ class RepairViewTests extends InBrowser {
     private Town signIn(String... properties) {
         Account.RATES.set(false);
         Town town = Town.start(List.of(Office.class), Stream.concat(Stream.of("kay.packages=com.example.repair",
-                "kay.panic.scope=instance", "kay.commits.enabled=true", "kay.snapshot.directory=" + data,
+                Town.PANIC, "kay.panic.scope=instance", "kay.commits.enabled=true",
+                "kay.snapshot.directory=" + data,
                 "kay.events.monitor.timeout=1m", "spring.security.user.name=ann",
                 "spring.security.user.password=secret",
                 "server.servlet.context-path=/town"), Stream.of(properties)).toArray(String[]::new));

@@ -42,7 +42,8 @@ class ResultsTests extends InBrowser {
     @TempDir Path data;
 
     private Town start(String machine, int port) {
-        return Town.start("kay.packages=com.example.results", "kay.panic.scope=instance", "kay.cluster.enabled=true",
+        return Town.start("kay.packages=com.example.results", Town.PANIC, "kay.panic.scope=instance",
+                "kay.cluster.enabled=true",
                 "kay.cluster.machine=" + machine, "kay.cluster.voters=west", "kay.cluster.host=127.0.0.1",
                 "kay.cluster.port=" + port, "kay.cluster.join-timeout=3m", "kay.cluster.detection=60s",
                 "kay.cluster.discovery.seeds=127.0.0.1:" + (seed + 1),

@@ -73,7 +73,7 @@ class ServersTests extends InBrowser {
     @ParameterizedTest
     @MethodSource("open")
     void itWorksAtActuatorsPortAndPathWithItsHeaders(String path, String properties) throws Exception {
-        try (Town town = Town.start(properties.trim().split(" "))) {
+        try (Town town = Town.start((Town.PANIC + " " + properties.trim()).split(" "))) {
             HttpResponse<String> script = get(town.url(path + "/main.js"), "Accept", "*/*");
             for (HttpResponse<String> file : List.of(script, get(town.url(path), "Accept", "*/*"))) {
                 assertThat(file.headers().firstValue("Content-Security-Policy").orElseThrow())
@@ -94,7 +94,7 @@ class ServersTests extends InBrowser {
     @MethodSource("secured")
     void itWorksBehindSpringSecurityWithCsrfProtection(String path, Class<?> security, String properties)
             throws Exception {
-        try (Town town = Town.start(List.of(security), (USER + properties).trim().split(" "))) {
+        try (Town town = Town.start(List.of(security), (Town.PANIC + " " + USER + properties).trim().split(" "))) {
             assertThat(get(town.url(path + "/main.js"), "Accept", "*/*").statusCode()).isIn(302, 401);
             browser.open(town.url(path));
             browser.element("#username").sendKeys("ann");

@@ -23,7 +23,8 @@ final class StuckShop {
         return Town.start(Stream.concat(
                 Stream.of("kay.packages=com.example.stuck", "spring.main.sources=" + Wallet.Bank.class.getName(),
                         "kay.snapshot.directory=" + data, "kay.commits.enabled=true", "kay.commits.timeout=2m",
-                        "kay.panic.scope=instance", "kay.panic.types.Shelf=type", "kay.panic.types.Till=system",
+                        Town.PANIC, "kay.panic.scope=instance", "kay.panic.types.Shelf=type",
+                        "kay.panic.types.Till=system",
                         "logging.level.io.kay.Panic=off", "logging.level.io.kay.parking=off"),
                 Stream.of(properties)).toArray(String[]::new));
     }

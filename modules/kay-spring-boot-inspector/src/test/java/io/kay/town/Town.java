@@ -19,6 +19,8 @@ import io.kay.Id;
 /** An application with the inspector, on a real server. */
 record Town(ConfigurableApplicationContext context) implements AutoCloseable {
 
+    static final String PANIC = "kay.failures.policy=panic";
+
     @EnableAutoConfiguration
     static class Application {}
 

@@ -83,7 +83,7 @@ class ViewsTests extends InBrowser {
 
     @Test
     void hostileTextStaysTextAndThePolicyWouldStopIt() throws IOException {
-        try (Town town = Town.start()) {
+        try (Town town = Town.start(Town.PANIC)) {
             Id<Garage> garage = town.spread(HOSTILE);
             browser.open(town.page(""));
             for (String view : viewsWithValues(garage)) {
@@ -103,8 +103,8 @@ class ViewsTests extends InBrowser {
 
     @Test
     void maskedValuesAppearNowhereAndAReadOnlyPageOffersNoAction() {
-        try (Town town =
-                Town.start("management.endpoint.kay.show-values=never", "management.endpoint.kay.access=read-only")) {
+        try (Town town = Town.start(Town.PANIC, "management.endpoint.kay.show-values=never",
+                "management.endpoint.kay.access=read-only")) {
             Id<Garage> garage = town.spread("MARKER");
             browser.open(town.page("types/Garage?colour=licence&where=licence%3E0"));
             browser.seesPictureOf("1 instance");
@@ -123,7 +123,7 @@ class ViewsTests extends InBrowser {
 
     @Test
     void aPanicIsRolledBackAndItsMessageDropped() {
-        try (Town town = Town.start()) {
+        try (Town town = Town.start(Town.PANIC)) {
             Id<Garage> garage = town.garage("North");
             town.system().send(garage, new Garage.Burn("lightning"));
             browser.open(town.page("panics"));
@@ -139,7 +139,7 @@ class ViewsTests extends InBrowser {
 
     @Test
     void aPanicIsSeenAndSkippedRetriedOrEndedWithItsInstance() throws IOException {
-        try (Town town = Town.start()) {
+        try (Town town = Town.start(Town.PANIC)) {
             Id<Garage> garage = town.garage("North");
             browser.open(town.page("overview"));
             browser.sees("header", "running");

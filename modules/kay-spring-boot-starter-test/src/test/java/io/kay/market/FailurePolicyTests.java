@@ -17,7 +17,7 @@ import io.kay.parking.ParkedMessages;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
-@KayTest(properties = "kay.failures.policy=undo")
+@KayTest
 class FailurePolicyTests {
 
     @Autowired ActorTestKit kay;

@@ -59,7 +59,7 @@ class StallTests {
     }
 
     @Test
-    void aPanicNamesTheSeedOfTheAnnotation() {
+    void aHandlerThatThrowsFailsTheTestAndNamesTheSeedOfTheAnnotation() {
         kay.send(stalls.spawn(new Open()), new Sell(""));
 
         assertThatThrownBy(kay::run).hasMessageStartingWith("seed 42, step ")

@@ -184,7 +184,7 @@ class ActorSystemLifecycleTests {
 
     @Test
     void saysThatAPanicKeptItFromHandlingTheRest(CapturedOutput output) {
-        runner.run(context -> {
+        runner.withPropertyValues("kay.failures.policy=panic").run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
             Id<Car> car = system.spawn(Enter.at(0));
             system.send(car, new Explode("test"));
@@ -232,7 +232,8 @@ class ActorSystemLifecycleTests {
                 exited.complete(SpringApplication.exit(closing.get(), () -> 3));
             }
         };
-        kept(directory).withBean(PanicListener.class, () -> listener).run(context -> {
+        ApplicationContextRunner panicking = kept(directory).withPropertyValues("kay.failures.policy=panic");
+        panicking.withBean(PanicListener.class, () -> listener).run(context -> {
             closing.set(context.getSourceApplicationContext());
             ActorSystem system = context.getBean(ActorSystem.class);
             Inspector inspector = context.getBean(Inspector.class);

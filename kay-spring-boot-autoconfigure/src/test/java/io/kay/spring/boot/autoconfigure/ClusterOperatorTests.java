@@ -51,7 +51,8 @@ class ClusterOperatorTests {
         try (RunningCluster cluster = new RunningCluster(directory, "kay.packages=io.kay.city,io.kay.depot",
                 "kay.snapshot.directory=" + directory.resolve("state"), "kay.cluster.detection=1m",
                 "management.endpoint.kay.access=unrestricted", "management.endpoint.health.show-details=always",
-                "management.endpoint.kay.show-values=${show.${kay.cluster.machine}:always}", "show.city-1=never")) {
+                "management.endpoint.kay.show-values=${show.${kay.cluster.machine}:always}", "show.city-1=never",
+                "kay.failures.policy=panic")) {
             first = cluster.cities().get(0);
             second = cluster.cities().get(1);
             third = cluster.cities().get(2);

@@ -27,7 +27,7 @@ class EnvironmentTests {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
             .withUserConfiguration(City.class)
-            .withPropertyValues("kay.workers=1");
+            .withPropertyValues("kay.workers=1", "kay.failures.policy=panic");
 
     private ApplicationContextRunner withEnvironment(Map<String, Object> variables) {
         return runner.withInitializer(context -> context.getEnvironment()

@@ -138,7 +138,7 @@ class KayAutoConfigurationTests {
 
     @Test
     void tellsListenersOfPanicsAndOfTheirEnd() {
-        city.withUserConfiguration(PanicWatch.class).run(context -> {
+        city.withUserConfiguration(PanicWatch.class).withPropertyValues("kay.failures.policy=panic").run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
             PanicWatch watch = context.getBean(PanicWatch.class);
 

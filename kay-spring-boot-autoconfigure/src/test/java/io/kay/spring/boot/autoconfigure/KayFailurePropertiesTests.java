@@ -3,11 +3,13 @@ package io.kay.spring.boot.autoconfigure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Path;
 import java.util.Map;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -46,7 +48,7 @@ class KayFailurePropertiesTests {
     @ParameterizedTest
     @ValueSource(strings = {"kay.failures.policy", "kay.failures.types.Car.policy", "kay.failures.types.car.policy"})
     void undoParksAMessageAndCountsItsFailure(String property, CapturedOutput output) {
-        runner.withPropertyValues(property + "=undo").run(context -> {
+        runner.withPropertyValues("kay.failures.policy=panic").withPropertyValues(property + "=undo").run(context -> {
             Engine system = withExplodedCar(context);
             SimpleMeterRegistry meters = new SimpleMeterRegistry();
             new KayMetrics(system.inspector()).bindTo(meters);
@@ -57,6 +59,21 @@ class KayFailurePropertiesTests {
             assertThat(meters.get("kay.failures").tag("type", "Car").functionCounter().count()).isPositive();
             assertThat(output).doesNotContain(property);
         });
+    }
+
+    @Test
+    void undoIsTheDefault() {
+        runner.run(context -> {
+            Engine system = withExplodedCar(context);
+            await().until(() -> system.parked().count().join() == 1);
+            assertThat(system.panics()).isEmpty();
+        });
+    }
+
+    @Test
+    void withTheJournalPanicIsTheDefault(@TempDir Path directory) {
+        runner.withPropertyValues("kay.snapshot.directory=" + directory, "kay.journal.enabled=true")
+                .run(context -> assertPanics(withExplodedCar(context), PanicScope.SYSTEM));
     }
 
     @Test

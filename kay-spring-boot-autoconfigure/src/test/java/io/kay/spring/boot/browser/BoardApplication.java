@@ -30,6 +30,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.city.SharedApplications;
+import io.kay.inspect.Inspector;
 
 /** A web application with one board. A header says who is signed in, as {@code name} or {@code name:authority}. */
 final class BoardApplication implements AutoCloseable {
@@ -81,6 +82,12 @@ final class BoardApplication implements AutoCloseable {
 
     ActorSystem system() {
         return context.getBean(ActorSystem.class);
+    }
+
+    /** The calls that have thrown, and were undone. */
+    long failures() {
+        Inspector inspector = context.getBean(Inspector.class);
+        return inspector.system().types().stream().mapToLong(type -> inspector.failures(type.name())).sum();
     }
 
     URI address() {

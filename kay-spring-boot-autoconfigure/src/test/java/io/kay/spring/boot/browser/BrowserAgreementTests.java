@@ -202,7 +202,7 @@ class BrowserAgreementTests {
                 .startsWith("refused")
                 .contains("@MaxLength");
 
-        assertThat(application.system().isPanicked()).isFalse();
+        assertThat(application.failures()).isZero();
         assertThat(output).doesNotContain("MRKR");
     }
 

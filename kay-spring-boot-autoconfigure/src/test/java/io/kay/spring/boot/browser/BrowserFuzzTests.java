@@ -56,7 +56,7 @@ class BrowserFuzzTests {
             assertThat(closed).hasSizeBetween(TRIES / 10, TRIES * 9 / 10)
                     .allSatisfy(
                             code -> assertThat(code.join()).isIn(CloseCode.VIOLATION.number(), CloseCode.BYE.number()));
-            assertThat(application.system().isPanicked()).isFalse();
+            assertThat(application.failures()).isZero();
             assertThat(application.system().ask(application.board, new Board.Posts(), PATIENCE).join())
                     .isPositive();
             assertThat(output).doesNotContain("could not be handled", "was lost");

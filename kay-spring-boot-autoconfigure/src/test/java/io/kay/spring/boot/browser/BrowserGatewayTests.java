@@ -59,7 +59,7 @@ class BrowserGatewayTests {
 
             awaitReceived(page, "3: refused: This board is gone");
         }
-        assertThat(application.system().panics()).isEmpty();
+        assertThat(application.failures()).isZero();
     }
 
     @Test

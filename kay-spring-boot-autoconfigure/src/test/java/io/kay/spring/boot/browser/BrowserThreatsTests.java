@@ -194,7 +194,7 @@ class BrowserThreatsTests {
             page.ask(board.bits(), Board.Posts.class, 1);
 
             awaitReceived(page, "1: 0");
-            assertThat(application.system().isPanicked()).isFalse();
+            assertThat(application.failures()).isZero();
         }
     }
 

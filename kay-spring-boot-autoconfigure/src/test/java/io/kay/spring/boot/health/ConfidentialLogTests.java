@@ -18,6 +18,7 @@ import io.kay.city.Explode;
 import io.kay.city.Road;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Inspector;
 
 /** What a handler threw on is named in the log and in the health by its class: its values are masked everywhere. */
@@ -25,6 +26,7 @@ import io.kay.inspect.Inspector;
 class ConfidentialLogTests {
 
     private final Engine engine = new ActorSystemBuilder().workers(2)
+            .failurePolicy(FailurePolicy.PANIC)
             .actorType(Car.class)
             .actorType(Road.class)
             .start();

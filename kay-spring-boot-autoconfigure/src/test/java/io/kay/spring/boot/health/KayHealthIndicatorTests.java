@@ -18,11 +18,13 @@ import io.kay.city.Gate;
 import io.kay.city.Road;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Inspector;
 
 class KayHealthIndicatorTests {
 
     private final Engine engine = new ActorSystemBuilder().workers(2)
+            .failurePolicy(FailurePolicy.PANIC)
             .slowHandler(Duration.ofMillis(20))
             .actorType(Car.class)
             .actorType(Road.class)
@@ -88,6 +90,7 @@ class KayHealthIndicatorTests {
 
     private static Engine paused() {
         Engine single = new ActorSystemBuilder().workers(1)
+                .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(PanicScope.INSTANCE)
                 .actorType(Car.class)
                 .actorType(Road.class)

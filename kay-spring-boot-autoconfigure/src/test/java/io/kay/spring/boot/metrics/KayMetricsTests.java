@@ -25,6 +25,7 @@ import io.kay.city.Road;
 import io.kay.city.Where;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Inspector;
 
 class KayMetricsTests {
@@ -115,7 +116,8 @@ class KayMetricsTests {
                 .isPositive();
         assertThat(registry.get("kay.instances").tag("type", "Road").gauge().value()).isZero();
         engine.send(living, new Explode("test"));
-        await().until(() -> value("kay.panics") == 1);
+        await().until(() -> value("kay.failures") > 0);
+        assertThat(value("kay.panics")).isZero();
     }
 
     @Test
@@ -144,15 +146,21 @@ class KayMetricsTests {
 
     @Test
     void showsThePanicsThatAreNotResolved() {
-        metrics.bindTo(registry);
-        engine.send(engine.spawn(Enter.at(0)), new Explode("test"));
+        try (Engine panicking = new ActorSystemBuilder().workers(1)
+                .failurePolicy(FailurePolicy.PANIC)
+                .actorType(Car.class)
+                .actorType(Road.class)
+                .start()) {
+            new KayMetrics(panicking.inspector()).bindTo(registry);
+            panicking.send(panicking.spawn(Enter.at(0)), new Explode("test"));
 
-        await().until(() -> value("kay.panics.unresolved") == 1);
-        assertThat(registry.get("kay.panics.unresolved").tag("type", "Road").gauge().value()).isZero();
-        engine.resume().join(); // in a later turn than the panic, which is counted at the end of its turn
+            await().until(() -> value("kay.panics.unresolved") == 1);
+            assertThat(registry.get("kay.panics.unresolved").tag("type", "Road").gauge().value()).isZero();
+            panicking.resume().join(); // in a later turn than the panic, which is counted at the end of its turn
 
-        assertThat(value("kay.panics.unresolved")).isZero();
-        assertThat(value("kay.panics")).isEqualTo(1);
+            assertThat(value("kay.panics.unresolved")).isZero();
+            assertThat(value("kay.panics")).isEqualTo(1);
+        }
     }
 
     @Test

@@ -21,11 +21,13 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 
 class PanicAuditListenerTests {
 
     private final List<AuditEvent> events = new CopyOnWriteArrayList<>();
     private final Engine engine = new ActorSystemBuilder().workers(1)
+            .failurePolicy(FailurePolicy.PANIC)
             .actorType(Car.class)
             .panicListener(new PanicAuditListener(
                     event -> events.add(((AuditApplicationEvent) event).getAuditEvent())))

@@ -62,7 +62,7 @@ class ClusterRoutesTests {
         cluster = new RunningCluster(directory, "kay.packages=io.kay.vault", "kay.cluster.detection=1m",
                 "spring.main.sources=" + Pins.class.getName(), "management.endpoint.kay.show-values=always",
                 "management.endpoint.kay.access=${access.${kay.cluster.machine}:unrestricted}",
-                "access.city-1=read-only");
+                "access.city-1=read-only", "kay.failures.policy=panic");
         first = cluster.cities().getFirst();
         kay = new EndpointClient(first);
         await().atMost(Duration.ofMinutes(2)).until(() -> kay.json("cluster/system").get("domains").size() == 3);

@@ -54,7 +54,8 @@ class FrontRoutesTests {
                 "kay.store.type=jdbc", "kay.store.jdbc.timeout=1m", "kay.commits.enabled=true",
                 "kay.cluster.enabled=true", "kay.cluster.domains=2", "kay.cluster.machine=" + name,
                 "kay.cluster.host=127.0.0.1", "kay.cluster.port=" + FreePorts.two(), "kay.cluster.detection=1m",
-                "management.endpoint.kay.show-values=always", "management.endpoint.kay.access=unrestricted");
+                "management.endpoint.kay.show-values=always", "management.endpoint.kay.access=unrestricted",
+                "kay.failures.policy=panic");
     }
 
     @Test

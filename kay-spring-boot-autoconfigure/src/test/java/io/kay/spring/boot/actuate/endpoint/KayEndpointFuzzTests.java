@@ -51,7 +51,7 @@ class KayEndpointFuzzTests {
     @Test
     void whateverComesIsAnsweredOrRefusedAndHurtsNobody(@TempDir Path directory) throws Exception {
         try (RunningCity city = new RunningCity("spring.main.web-application-type=" + webApplicationType(),
-                "management.endpoint.kay.access=unrestricted", "kay.panic.scope=instance",
+                "management.endpoint.kay.access=unrestricted", "kay.failures.policy=panic", "kay.panic.scope=instance",
                 "kay.snapshot.directory=" + directory, "kay.snapshot.on-shutdown=false")) {
             List<Id<Car>> cars = new ArrayList<>();
             for (int i = 0; i < CARS; i++) {

@@ -31,6 +31,7 @@ class KayEndpointJmxExtensionTests {
 
     private static RunningCity run(String access, String showValues) {
         return new RunningCity("spring.main.web-application-type=none", "spring.jmx.enabled=true",
+                "kay.failures.policy=panic",
                 "management.endpoints.jmx.exposure.include=kay", "management.endpoint.kay.access=" + access,
                 "management.endpoint.kay.show-values=" + showValues);
     }

@@ -26,6 +26,7 @@ import io.kay.city.Explode;
 import io.kay.city.Where;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointException.Reason;
@@ -33,7 +34,11 @@ import io.kay.spring.boot.actuate.endpoint.KayEndpointException.Reason;
 /** The operations of the endpoint as code calls them. */
 class KayEndpointTests {
 
-    private final Engine engine = new ActorSystemBuilder().workers(1).partitions(1).actorType(Car.class).start();
+    private final Engine engine = new ActorSystemBuilder().workers(1)
+            .partitions(1)
+            .failurePolicy(FailurePolicy.PANIC)
+            .actorType(Car.class)
+            .start();
     private final KayEndpoint endpoint = endpoint(engine);
     private Id<Car> car = Id.none();
 

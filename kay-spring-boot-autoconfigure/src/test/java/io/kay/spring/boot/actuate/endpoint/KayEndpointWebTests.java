@@ -272,7 +272,7 @@ class KayEndpointWebTests {
 
     @Test
     void showsTheEvidenceOfAPanicAndResolvesIt() throws Exception {
-        try (RunningCity panicked = run("management.endpoint.kay.show-values=always",
+        try (RunningCity panicked = run("kay.failures.policy=panic", "management.endpoint.kay.show-values=always",
                 "management.endpoint.kay.access=unrestricted", "kay.panic.scope=type")) {
             Id<Car> unlucky = panicked.system().spawn(Enter.at(7));
             panicked.system().send(unlucky, new Explode("loudly"));
@@ -306,7 +306,8 @@ class KayEndpointWebTests {
 
     @Test
     void resolvesManyPanicsByTypeAndException() throws Exception {
-        try (RunningCity panicked = run("kay.panic.scope=instance", "management.endpoint.kay.access=unrestricted")) {
+        try (RunningCity panicked = run("kay.failures.policy=panic", "kay.panic.scope=instance",
+                "management.endpoint.kay.access=unrestricted")) {
             for (int i = 0; i < 3; i++) {
                 panicked.system().send(panicked.system().spawn(Enter.at(i)), new Explode("loudly"));
             }
@@ -327,7 +328,8 @@ class KayEndpointWebTests {
 
     @Test
     void rollsBackAndDropsOneOrManyAndAuditsThat() throws Exception {
-        try (RunningCity panicked = run(new Class<?>[] {Audited.class}, "kay.panic.scope=instance",
+        try (RunningCity panicked = run(new Class<?>[] {Audited.class}, "kay.failures.policy=panic",
+                "kay.panic.scope=instance",
                 "management.endpoint.kay.access=unrestricted")) {
             for (int i = 0; i < 3; i++) {
                 panicked.system().send(panicked.system().spawn(Enter.at(i)), new Explode("loudly"));
@@ -380,7 +382,8 @@ class KayEndpointWebTests {
     @Test
     void auditsAPanicAndWhoResolvedIt() throws Exception {
         try (RunningCity panicked =
-                run(new Class<?>[] {Audited.class}, "management.endpoint.kay.access=unrestricted")) {
+                run(new Class<?>[] {Audited.class}, "management.endpoint.kay.access=unrestricted",
+                        "kay.failures.policy=panic")) {
             Id<Car> unlucky = panicked.system().spawn(Enter.at(0));
             panicked.system().send(unlucky, new Explode("confidential"));
             await().until(panicked.system()::isPanicked);

@@ -277,7 +277,7 @@ class KayInspectionWebTests {
     @Test
     void passesValuesToSanitizingFunctions() throws Exception {
         try (RunningCity sanitized = run(new Class<?>[] {Sanitizing.class},
-                "management.endpoint.kay.show-values=always", "kay.partitions=1")) {
+                "management.endpoint.kay.show-values=always", "kay.partitions=1", "kay.failures.policy=panic")) {
             Id<Car> known = sanitized.system().spawn(Enter.at(12345));
             sanitized.system().ask(known, new Where()).get(5, TimeUnit.SECONDS);
 

@@ -67,7 +67,8 @@ class KeyedInstanceTests {
 
     @Test
     void anInstanceIsShownWhileAPanicPausesItsType() throws Exception {
-        try (RunningCity broken = new RunningCity("kay.packages=io.kay.depot", "kay.panic.scope=type")) {
+        try (RunningCity broken = new RunningCity("kay.packages=io.kay.depot", "kay.failures.policy=panic",
+                "kay.panic.scope=type")) {
             Id<Device> unlucky = broken.system().findOrSpawn(new Device.Install("SN 1", 30)).join();
             broken.system().send(unlucky, new Device.Break());
             await().until(broken.system()::isPanicked);

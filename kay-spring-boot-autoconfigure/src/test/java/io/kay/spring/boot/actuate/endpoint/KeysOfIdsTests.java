@@ -48,7 +48,7 @@ class KeysOfIdsTests {
     @Test
     void onlyKeysThatMayBeSeenAreToldAlsoDuringAPanic() throws Exception {
         try (RunningCity city = new RunningCity(new Class<?>[] {Names.class}, "kay.packages=io.kay.depot,io.kay.vault",
-                "management.endpoint.kay.show-values=always")) {
+                "management.endpoint.kay.show-values=always", "kay.failures.policy=panic")) {
             EndpointClient kay = new EndpointClient(city);
             Id<Device> device = city.system().findOrSpawn(new Device.Install("SN 1", 30)).join();
             Id<Crate> crate = city.system().findOrSpawn(new Crate.Deliver(Long.MAX_VALUE)).join();

@@ -84,6 +84,7 @@ class MarkerTests {
     @ValueSource(booleans = {true, false})
     void theMarkerAppearsOnlyIfValuesAreShown(boolean shown, @TempDir Path directory) throws Exception {
         try (RunningCity city = new RunningCity("kay.packages=io.kay.vault", "kay.workers=1", "kay.partitions=1",
+                "kay.failures.policy=panic",
                 "kay.snapshot.directory=" + directory, "spring.main.sources=" + MarkedHistory.class.getName(),
                 "management.endpoint.kay.show-values=" + (shown ? "always" : "never"))) {
             EndpointClient kay = new EndpointClient(city);
@@ -147,7 +148,7 @@ class MarkerTests {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void soItDoesInParkedMessages(boolean shown) throws Exception {
-        try (RunningCity city = new RunningCity("kay.packages=io.kay.vault", "kay.failures.policy=undo",
+        try (RunningCity city = new RunningCity("kay.packages=io.kay.vault",
                 "management.endpoint.kay.show-values=" + (shown ? "always" : "never"))) {
             EndpointClient kay = new EndpointClient(city);
             Engine system = city.context().getBean(Engine.class);

@@ -30,7 +30,7 @@ import io.kay.vault.Safe;
 class RankingRoutesTests {
 
     private static final RunningCity CITY = new RunningCity(new Class<?>[] {Secrets.class},
-            "kay.packages=io.kay.vault,com.example.hot", "kay.panic.scope=instance",
+            "kay.packages=io.kay.vault,com.example.hot", "kay.failures.policy=panic", "kay.panic.scope=instance",
             "management.endpoint.kay.show-values=always");
 
     private final EndpointClient kay = new EndpointClient(CITY);

@@ -36,7 +36,8 @@ class KayAuditAutoConfigurationTests {
 
     @Test
     void auditsWhoResumesInCodeOfTheApplication() {
-        runner.withBean(InMemoryAuditEventRepository.class).run(context -> {
+        WebApplicationContextRunner panicking = runner.withPropertyValues("kay.failures.policy=panic");
+        panicking.withBean(InMemoryAuditEventRepository.class).run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
             system.send(system.spawn(Enter.at(0)), new Explode("test"));
             await().until(system::isPanicked);

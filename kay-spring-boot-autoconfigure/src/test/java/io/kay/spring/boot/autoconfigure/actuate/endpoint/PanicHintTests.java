@@ -31,7 +31,7 @@ class PanicHintTests {
     @Test
     @FromTier(Tier.CI)
     void theRequestThatResolvesAPanicIsLoggedOnceUntilItIsSent(CapturedOutput output) throws Exception {
-        try (RunningCity city = new RunningCity("kay.panic.scope=instance",
+        try (RunningCity city = new RunningCity("kay.failures.policy=panic", "kay.panic.scope=instance",
                 "management.endpoint.kay.access=unrestricted", "management.endpoints.web.base-path=/ops")) {
             panic(city, 1);
             await().until(() -> REQUEST.matcher(output).find());
@@ -53,7 +53,7 @@ class PanicHintTests {
     @Test
     @FromTier(Tier.CI)
     void underThePolicyUndoTheRequestKeepsTheMessage(CapturedOutput output) {
-        try (RunningCity city = new RunningCity("kay.failures.policy=undo", "kay.failures.types.Car.keep-order=true",
+        try (RunningCity city = new RunningCity("kay.failures.types.Car.keep-order=true",
                 "management.endpoint.kay.access=unrestricted")) {
             city.system().send(city.system().spawn(Enter.at(1)), new Explode("x"));
 
@@ -66,7 +66,7 @@ class PanicHintTests {
     @Test
     @FromTier(Tier.CI)
     void whoMayOnlyReadLearnsWhatItTakesToResolve(CapturedOutput output) throws Exception {
-        try (RunningCity city = new RunningCity()) {
+        try (RunningCity city = new RunningCity("kay.failures.policy=panic")) {
             panic(city, 1);
 
             await().until(() -> output.toString().contains("GET /actuator/kay/panics/1 shows"));
@@ -76,7 +76,8 @@ class PanicHintTests {
 
     @Test
     void anEndpointThatIsNotExposedIsNotNamed(CapturedOutput output) throws Exception {
-        try (RunningCity city = new RunningCity("management.endpoints.web.exposure.include=health")) {
+        try (RunningCity city = new RunningCity("kay.failures.policy=panic",
+                "management.endpoints.web.exposure.include=health")) {
             panic(city, 1);
 
             await().until(() -> output.toString().contains("until this is resolved by ActorSystem.resume"));

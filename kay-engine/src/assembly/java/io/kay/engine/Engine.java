@@ -185,7 +185,7 @@ public class Engine
     public SetUp setUp() {
         boolean commits = snapshots().flatMap(Snapshots::commits).isPresent();
         return new SetUp(snapshots().isPresent(), journal().isPresent(), commits, claim().isPresent(),
-                parts.settings.place().inCluster(), parts.settings.failures().policies().any());
+                parts.settings.place().inCluster(), parts.settings.failures().policies().usual());
     }
 
     /** {@return the bytes outside the heap that it may take, with the other domains and the links of its machine} */

@@ -27,10 +27,12 @@ import io.kay.storage.start.Persistence;
 /**
  * Which actor types undo the calls that fail, and what a panic pauses.
  *
- * @param undoing the names of those types
+ * @param usual the policy of the types that have none of their own
+ * @param undoing the names of the types that undo
  * @param ordered those of them that keep the order of their messages
  */
-record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<String, PanicScope> panicScopes) {
+record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<String> ordered,
+        Function<String, PanicScope> panicScopes) {
 
     /** The settings as users write them. One thread. */
     static final class Builder {
@@ -76,7 +78,7 @@ record FailurePolicies(SortedSet<String> undoing, Set<String> ordered, Function<
             Map<String, Boolean> orderOf = byExactName("keepOrder", orders, names);
             Map<String, PanicScope> scopeOf = byExactName("A panic scope", scopes, names);
             PanicScope otherwise = scopeOfAll;
-            FailurePolicies found = new FailurePolicies(new TreeSet<>(), new TreeSet<>(),
+            FailurePolicies found = new FailurePolicies(usual, new TreeSet<>(), new TreeSet<>(),
                     type -> scopeOf.getOrDefault(type, otherwise));
             for (ActorTypeDefinition<?> type : types) {
                 OnFailure declared = type.type().getAnnotation(OnFailure.class);

@@ -1,6 +1,7 @@
 package io.kay.engine;
 
 import io.kay.api.Internal;
+import io.kay.failure.FailurePolicy;
 
 /**
  * How a system was built to protect its state, whatever the application's properties say.
@@ -10,14 +11,15 @@ import io.kay.api.Internal;
  * @param commits whether it has commits
  * @param store whether its state lies in a store, not in a directory
  * @param cluster whether it belongs to a cluster
- * @param undo whether any actor type has the failure policy undo
+ * @param policy the failure policy of the actor types that have none of their own
  */
 @Internal
-public record SetUp(boolean snapshots, boolean journal, boolean commits, boolean store, boolean cluster, boolean undo) {
+public record SetUp(boolean snapshots, boolean journal, boolean commits, boolean store, boolean cluster,
+        FailurePolicy policy) {
 
     /** A store always has snapshots and commits, even if these parts are only a preview or the front of a pod. */
     static SetUp onStore(Assembly parts) {
         return new SetUp(true, false, true, true, parts.settings.place().inCluster(),
-                parts.settings.failures().policies().any());
+                parts.settings.failures().policies().usual());
     }
 }

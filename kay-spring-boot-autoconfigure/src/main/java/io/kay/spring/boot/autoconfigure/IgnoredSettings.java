@@ -121,8 +121,8 @@ final class IgnoredSettings implements SmartInitializingSingleton {
         refuseIf(properties.snapshot().dryRun(), "kay.snapshot.dry-run", bean);
         refuseIf(StartOnCopy.isWanted(environment), StartOnCopy.READ_ONLY, bean);
         refuseIf(properties.snapshot().directory() != null && !real.snapshots(), "kay.snapshot.directory", bean);
-        refuseIf(Binder.get(environment).bind(policy, FailurePolicy.class).orElse(null) == FailurePolicy.UNDO
-                && !real.undo(), policy, bean);
+        refuseIf(Binder.get(environment).bind(policy, FailurePolicy.class).orElse(real.policy()) != real.policy(),
+                policy, bean);
     }
 
     private boolean isOn(String name) {

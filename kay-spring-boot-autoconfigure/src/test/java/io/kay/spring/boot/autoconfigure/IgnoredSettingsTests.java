@@ -106,7 +106,7 @@ class IgnoredSettingsTests {
     @ValueSource(strings = {"kay.commits.enabled=true", "kay.store.type=jdbc", "kay.cluster.enabled=true",
             "kay.journal.enabled=true kay.commits.enabled=false", "kay.snapshot.dry-run=true kay.commits.enabled=false",
             "kay.snapshot.directory=data kay.commits.enabled=false",
-            "kay.failures.policy=undo kay.commits.enabled=false kay.snapshot.directory="})
+            "kay.failures.policy=panic kay.commits.enabled=false kay.snapshot.directory="})
     void aSystemOfTheApplicationMustDoWhatTheSettingsSay(String settings) {
         String[] all = settings.split(" ");
 
@@ -114,7 +114,20 @@ class IgnoredSettingsTests {
     }
 
     @Test
+    void aSystemOfTheApplicationThatPanicsIsRefusedIfTheSettingsSayUndo() {
+        assertRefused(withOwnSystem(inMemory("kay.failures.policy=undo"),
+                builder -> builder.failurePolicy(FailurePolicy.PANIC)), "kay.failures.policy is [undo]");
+    }
+
+    private ApplicationContextRunner inMemory(String property) {
+        return runner(property, "kay.commits.enabled=false", "kay.snapshot.directory=");
+    }
+
+    @Test
     void aSystemOfTheApplicationThatDoesSoStarts() {
+        withOwnSystem(inMemory("kay.failures.policy=panic"),
+                builder -> builder.failurePolicy(FailurePolicy.PANIC).failurePolicy("Car", FailurePolicy.UNDO))
+                .run(context -> assertThat(context).hasNotFailed());
         withOwnSystem(runner("kay.failures.policy=undo"), builder -> builder
                 .snapshots(SnapshotSettings.in(folder.resolve("a")))
                 .commits(true)

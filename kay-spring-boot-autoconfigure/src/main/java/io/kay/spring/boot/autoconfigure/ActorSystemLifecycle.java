@@ -14,6 +14,7 @@ import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView;
 import io.kay.persistence.Snapshots;
 import io.kay.route.Fronts;
+import io.kay.spring.boot.health.ShownTypes;
 import io.kay.spring.boot.release.Release;
 
 /**
@@ -56,8 +57,8 @@ final class ActorSystemLifecycle implements SmartLifecycle {
         running = true;
         SystemView system = inspector.system();
         // The snapshot's own number lacks what the commits after it have restored.
-        long instances = system.types().stream().mapToLong(type -> type.counters().instances()).sum();
-        logger.info(system.name() + ": " + counted(system.types().size(), "actor type") + ", "
+        long instances = ShownTypes.instances(system.types());
+        logger.info(system.name() + ": " + counted(ShownTypes.count(system.types()), "actor type") + ", "
                 + counted(system.workers().size(), "worker") + ", started" + engine.restored()
                         .filter(_ -> !isFront()) // each of its domains tells that for itself
                         .map(snapshot -> ", resumed from snapshot " + snapshot.name() + " with "
@@ -85,13 +86,23 @@ final class ActorSystemLifecycle implements SmartLifecycle {
                 + " ms, ";
         Optional<String> unsaved = engine.snapshots().flatMap(ActorSystemLifecycle::unsaved);
         unsaved.ifPresent(problem -> logger.warn(stopped + problem));
+        long parked = isFront() ? 0 : parked();
+        boolean lost = parked > 0 && engine.snapshots().isEmpty();
+        if (lost) {
+            logger.warn(stopped + counted(parked, "parked message") + " lost, as nothing is stored");
+        }
         if (dropped > 0) {
             logger.warn(stopped + counted(dropped, "message") + " dropped unread; " + (engine.isPanicked()
                     ? "the system was panicked"
                     : "kay.shutdown.drain-timeout is " + drainTimeout.toMillis() + " ms"));
-        } else if (unsaved.isEmpty()) {
-            logger.info(stopped + (isFront() ? "its domains stop or move next" : "all messages handled"));
+        } else if (unsaved.isEmpty() && !lost) {
+            String handled = parked > 0 ? counted(parked, "message") + " still parked" : "all messages handled";
+            logger.info(stopped + (isFront() ? "its domains stop or move next" : handled));
         }
+    }
+
+    private long parked() {
+        return engine.parkingLots().stream().flatMap(lot -> lot.counts().values().stream()).reduce(0L, Long::sum);
     }
 
     private boolean isFront() {

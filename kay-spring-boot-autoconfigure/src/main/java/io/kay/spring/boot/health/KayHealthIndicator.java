@@ -22,7 +22,6 @@ import io.kay.inspect.Inspector;
 import io.kay.inspect.MemoryView;
 import io.kay.inspect.PersistenceView;
 import io.kay.inspect.SystemView;
-import io.kay.inspect.TypeView;
 import io.kay.parking.run.Parked;
 
 /**
@@ -87,12 +86,8 @@ public final class KayHealthIndicator extends AbstractHealthIndicator {
             case NEW, STOPPING, STOPPED -> builder.outOfService();
         }
         builder.withDetail("state", system.state().name())
-                .withDetail("types", system.types().size())
-                .withDetail("instances", system.types()
-                        .stream()
-                        .map(TypeView::counters)
-                        .mapToLong(TypeView.Counters::instances)
-                        .sum())
+                .withDetail("types", ShownTypes.count(system.types()))
+                .withDetail("instances", ShownTypes.instances(system.types()))
                 .withDetail("workers", system.workers().size());
         long parked = parked(inspector);
         if (parked > 0) {

@@ -61,6 +61,7 @@ import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView.State;
 import io.kay.lifecycle.LifeCycle;
+import io.kay.parking.ParkedMessages;
 
 @ExtendWith(OutputCaptureExtension.class)
 @FromTier(Tier.SOAK)
@@ -142,6 +143,22 @@ class ActorSystemLifecycleTests {
         assertThat(output)
                 .containsPattern("WARN .*kay: stopped in \\d+ ms, but its last " + failed + " failed: .*state")
                 .doesNotContain("all messages handled");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | WARN .* ms, 1 parked message lost, as nothing is stored
+            true  | INFO .* ms, 1 message still parked
+            """)
+    void saysWhatBecomesOfParkedMessages(boolean stored, String line, @TempDir Path folder, CapturedOutput output) {
+        // A message that is set aside gets no retry, during which it would not count as parked.
+        (stored ? kept(folder) : runner).withPropertyValues("kay.failures.park=Explode").run(context -> {
+            ActorSystem system = context.getBean(ActorSystem.class);
+            system.send(system.spawn(Enter.at(0)), new Explode("test"));
+            await().until(() -> context.getBean(ParkedMessages.class).count().join() == 1);
+        });
+
+        assertThat(output).containsPattern(line).doesNotContain("all messages handled");
     }
 
     @Test

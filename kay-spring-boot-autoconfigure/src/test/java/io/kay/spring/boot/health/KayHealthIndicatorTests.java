@@ -52,6 +52,21 @@ class KayHealthIndicatorTests {
     }
 
     @Test
+    void isUpWithAParkedMessageWhichIsNeitherATypeNorAnInstance() {
+        try (Engine undoing = new ActorSystemBuilder().workers(1).actorType(Car.class).actorType(Road.class).start()) {
+            undoing.send(undoing.spawn(Enter.at(0)), new Explode("test"));
+
+            await().untilAsserted(() -> {
+                Health health = new KayHealthIndicator(undoing.inspector()).health();
+                assertThat(health.getStatus()).isEqualTo(Status.UP);
+                assertThat(health.getDetails()).containsEntry("parked", 1L)
+                        .containsEntry("types", 2)
+                        .containsEntry("instances", 1L);
+            });
+        }
+    }
+
+    @Test
     void isDownWithTheReasonWhenPanicked() {
         engine.start();
         engine.send(engine.spawn(Enter.at(0)), new Explode("test"));

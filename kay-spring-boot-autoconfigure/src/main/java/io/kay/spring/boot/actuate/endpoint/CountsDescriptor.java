@@ -8,6 +8,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 import io.kay.engine.Engine;
 import io.kay.inspect.SystemView;
+import io.kay.spring.boot.health.ShownTypes;
 
 /**
  * A domain in a few numbers.
@@ -31,8 +32,7 @@ record CountsDescriptor(long instances, long panics, long deadLetters, @Nullable
 
     static CountsDescriptor of(Engine domain) {
         SystemView system = domain.inspector().system();
-        return new CountsDescriptor(system.types().stream().mapToLong(type -> type.counters().instances()).sum(),
-                system.panics().size(),
+        return new CountsDescriptor(ShownTypes.instances(system.types()), system.panics().size(),
                 system.deadToNobody() + system.types().stream().mapToLong(type -> type.counters().dead()).sum(),
                 new Load(system.types().stream().mapToLong(type -> type.counters().handled()).sum(),
                         domain.endpoint().crossed(), System.currentTimeMillis()));

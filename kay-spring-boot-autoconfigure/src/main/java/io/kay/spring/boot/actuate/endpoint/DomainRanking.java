@@ -21,6 +21,7 @@ import io.kay.inspect.PartitionView;
 import io.kay.inspect.RowReader;
 import io.kay.inspect.TypeView;
 import io.kay.sample.Ranking;
+import io.kay.spring.boot.health.ShownTypes;
 import io.kay.state.StateField;
 
 /** Ranks the instances of one domain for one request. No masked key, and no size of a masked field, leaves it. */
@@ -110,8 +111,8 @@ final class DomainRanking {
         this.instances = domain.instanceOperations();
         this.request = request;
         this.show = show;
-        this.types =
-                request.type() == null ? instances.inspector().types() : List.of(domain.requireType(request.type()));
+        this.types = request.type() == null ? ShownTypes.listed(instances.inspector().types())
+                : List.of(domain.requireType(request.type()));
         this.deadline = System.nanoTime() + Duration.ofMillis(request.timeoutMillis()).toNanos();
     }
 

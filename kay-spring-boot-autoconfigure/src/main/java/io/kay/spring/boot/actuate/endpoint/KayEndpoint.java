@@ -23,6 +23,7 @@ import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
 import io.kay.inspect.SystemView;
 import io.kay.inspect.TypeView;
+import io.kay.spring.boot.health.ShownTypes;
 import io.kay.web.KeyAddressConverter;
 
 /**
@@ -120,8 +121,7 @@ public class KayEndpoint {
         SystemView view = view();
         Instant started = view.state() == SystemView.State.NEW ? null : view.started();
         return new SystemDescriptor(view.name(), view.state().name(), started, view.allocatedBytes(),
-                view.deadToNobody(),
-                view.types().stream().mapToLong(type -> type.counters().instances()).sum(),
+                view.deadToNobody(), ShownTypes.instances(view.types()),
                 summaries(view.types()), view.workers().stream().map(SystemDescriptor.Worker::of).toList(),
                 view.panics().stream().map(panic -> sanitizer.describe(panic, showUnsanitized)).toList());
     }
@@ -360,6 +360,6 @@ public class KayEndpoint {
     }
 
     private static List<TypeSummaryDescriptor> summaries(List<TypeView> types) {
-        return types.stream().map(TypeSummaryDescriptor::of).toList();
+        return ShownTypes.listed(types).stream().map(TypeSummaryDescriptor::of).toList();
     }
 }

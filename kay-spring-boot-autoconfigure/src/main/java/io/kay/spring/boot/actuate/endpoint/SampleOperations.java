@@ -18,6 +18,7 @@ import io.kay.inspect.Inspector;
 import io.kay.inspect.Party;
 import io.kay.inspect.RatePoint;
 import io.kay.inspect.TypeView;
+import io.kay.spring.boot.health.ShownTypes;
 
 /** Describes the views of the engine's sampler for {@link KayEndpoint}. */
 record SampleOperations(Inspector inspector, StateSanitizer sanitizer, Waiting waiting) {
@@ -28,7 +29,7 @@ record SampleOperations(Inspector inspector, StateSanitizer sanitizer, Waiting w
         List<RatePoint> points = inspector.sampler().rates();
         int workers = workers();
         return new RatesDescriptor(points.stream().map(RatePoint::time).toList(),
-                inspector.types()
+                ShownTypes.listed(inspector.types())
                         .stream()
                         .map(type -> RatesDescriptor.Series.of(type.name(), points, workers))
                         .toList());

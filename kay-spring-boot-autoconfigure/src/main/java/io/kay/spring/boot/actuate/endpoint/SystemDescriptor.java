@@ -18,7 +18,7 @@ import io.kay.spring.boot.release.Release;
  * @param started when the workers were started, absent before that
  * @param allocatedBytes off-heap memory allocated for instances and messages
  * @param deadToNobody messages sent to ids that belong to no actor type
- * @param instances live instances of all types
+ * @param instances live instances of all types, without parked messages
  */
 public record SystemDescriptor(String name, String state, @Nullable Instant started, long allocatedBytes,
         long deadToNobody, long instances, List<TypeSummaryDescriptor> types,

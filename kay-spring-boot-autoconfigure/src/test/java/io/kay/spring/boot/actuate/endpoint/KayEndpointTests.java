@@ -95,6 +95,22 @@ class KayEndpointTests {
     }
 
     @Test
+    void listsTheTypeOfParkedMessagesOnlyWhileItKeepsSome() {
+        try (Engine undoing = new ActorSystemBuilder().workers(1).actorType(Car.class).start()) {
+            KayEndpoint shown = endpoint(undoing);
+            assertThat(shown.types().types()).extracting(TypeSummaryDescriptor::name).containsExactly("Car");
+
+            undoing.send(undoing.spawn(Enter.at(0)), new Explode("rust"));
+
+            await().untilAsserted(() -> {
+                SystemDescriptor system = shown.system();
+                assertThat(system.types()).extracting(TypeSummaryDescriptor::name).containsExactly("Car", "KayParked");
+                assertThat(system.instances()).isOne();
+            });
+        }
+    }
+
+    @Test
     void takesAndListsSnapshots(@TempDir Path directory) {
         try (Engine kept = new ActorSystemBuilder().workers(1)
                 .snapshots(SnapshotSettings.in(directory))

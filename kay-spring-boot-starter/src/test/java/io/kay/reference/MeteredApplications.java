@@ -125,7 +125,7 @@ final class MeteredApplications {
     }
 
     private SpringApplicationBuilder machine(Class<?> shop, String name, int port) {
-        return new SpringApplicationBuilder(shop).properties("kay.commits.enabled=true", "kay.failures.policy=undo",
+        return new SpringApplicationBuilder(shop).properties("kay.commits.enabled=true",
                 "kay.snapshot.directory=" + folder.resolve(name), "kay.cluster.enabled=true",
                 "kay.cluster.machine=" + name, "kay.cluster.port=" + port, "kay.cluster.voters=first",
                 "kay.cluster.discovery.seeds=127.0.0.1:" + (firstPort + 1),

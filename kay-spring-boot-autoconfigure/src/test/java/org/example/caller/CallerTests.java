@@ -31,6 +31,7 @@ class CallerTests {
 
         @Key private String name;
 
+        @SuppressWarnings("kay") // shows why the build refuses it
         public String sees() {
             return name + " " + MDC.get("request") + " " + SecurityContextHolder.getContext().getAuthentication() + " "
                     + inherited.get();

@@ -30,8 +30,8 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 /**
- * What the code of one method or lambda does that matters if it runs again. javac discards the code of each class that
- * it has translated, so {@link RepeatedEffectCheck} keeps this instead.
+ * What the code of one method or lambda does that matters if it runs again, or on kay's thread. javac discards the code of
+ * each class that it has translated, so {@link RepeatedEffectCheck} keeps this instead.
  */
 final class Deeds {
 
@@ -46,6 +46,12 @@ final class Deeds {
 
     final List<Effect> effects = new ArrayList<>();
     final Set<Invoked> invoked = new LinkedHashSet<>();
+    /** The invocations of static methods that have only a class file. */
+    final List<Effect> libraryCalls = new ArrayList<>();
+    /** Where it reads a field that is one of the {@link ThreadValues}. */
+    final List<Effect> threadReads = new ArrayList<>();
+    /** Those fields that it sets. */
+    final Set<Element> threadWrites = new HashSet<>();
     /** The handlers that it calls, if it runs in a transaction. */
     final Set<Callee> callees = new LinkedHashSet<>();
     /** Whether it uses its world to call another instance. */
@@ -105,15 +111,32 @@ final class Deeds {
                         invoke(path, method, deeds);
                         if (shared.reachesOutside(path)) {
                             deeds.effects.add(new Effect(path, method));
+                        } else if (LibraryCode.isOfLibrary(mirrors, method)) {
+                            deeds.libraryCalls.add(new Effect(path, method));
                         }
                     }
                 } else if ((tree instanceof IdentifierTree || tree instanceof MemberSelectTree)
-                        && source.element(path) instanceof VariableElement field && isShared(field)) {
-                    uses(path, new HashSet<>()).filter(use -> !runsLater(use) && shared.hasEffect(field, use))
-                            .forEach(use -> deeds.effects.add(new Effect(use, field)));
+                        && source.element(path) instanceof VariableElement field) {
+                    use(path, field, deeds);
                 }
             });
             return deeds;
+        }
+
+        private void use(TreePath path, VariableElement field, Deeds deeds) {
+            if (isShared(field)) {
+                uses(path, new HashSet<>()).filter(use -> !runsLater(use) && shared.hasEffect(field, use))
+                        .forEach(use -> deeds.effects.add(new Effect(use, field)));
+            }
+            if (ThreadValues.isHolder(mirrors, field)) {
+                for (TreePath use : uses(path, new HashSet<>()).toList()) {
+                    if (ThreadValues.reads(SourceIndex.selected(use))) {
+                        deeds.threadReads.add(new Effect(use, field));
+                    } else if (ThreadValues.sets(SourceIndex.selected(use))) {
+                        deeds.threadWrites.add(field);
+                    }
+                }
+            }
         }
 
         private boolean isShared(VariableElement field) {

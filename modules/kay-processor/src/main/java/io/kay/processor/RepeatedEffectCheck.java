@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -30,8 +31,9 @@ import io.kay.processor.Deeds.Effect;
 
 /**
  * Refuses the use of a bean or of static state in a handler that runs again: one that calls other instances, and one
- * that a transaction calls. It follows a handler through all methods of this compilation. javac shows one class at a
- * time, so a transaction is looked at again whenever a method that it lacked has been read.
+ * that a transaction calls. In any handler, it refuses a read of the caller's {@link ThreadValues}. It follows a handler
+ * through all methods of this compilation, and into {@link LibraryCode}. javac shows one class at a time, so a
+ * transaction is looked at again whenever a method that it lacked has been read.
  */
 final class RepeatedEffectCheck {
 
@@ -53,16 +55,20 @@ final class RepeatedEffectCheck {
 
     private final Mirrors mirrors;
     private final ActorParts parts;
+    private final LibraryCode libraries;
     private final Findings findings;
     private final Map<Element, Deeds> methods = new HashMap<>();
     private final Map<Element, Set<Root>> waiting = new HashMap<>();
+    /** The thread-local fields that some method sets. The others only give each thread an object of its own. */
+    private final Set<Element> threadWrites = new HashSet<>();
     private final Set<Tree> reported = new HashSet<>();
     /** Whether a {@code @Transactional} that names no manager is kay's. The search for missing classes takes long. */
     private @Nullable Boolean isOnlyManager;
 
-    RepeatedEffectCheck(Mirrors mirrors, ActorParts parts, Findings findings) {
+    RepeatedEffectCheck(Mirrors mirrors, ActorParts parts, LibraryCode libraries, Findings findings) {
         this.mirrors = mirrors;
         this.parts = parts;
+        this.libraries = libraries;
         this.findings = findings;
     }
 
@@ -77,7 +83,9 @@ final class RepeatedEffectCheck {
                     && source.element(path) instanceof ExecutableElement method) {
                 Deeds deeds = reader.read(path);
                 methods.put(method, deeds);
-                roots.addAll(Optional.ofNullable(waiting.remove(method)).orElse(Set.of()));
+                threadWrites.addAll(deeds.threadWrites);
+                Stream.concat(Stream.of(method), deeds.threadWrites.stream())
+                        .forEach(read -> roots.addAll(Optional.ofNullable(waiting.remove(read)).orElse(Set.of())));
                 if (isTransactional(method)) {
                     roots.add(new Root(Members.path(method), deeds, null));
                 }
@@ -140,6 +148,7 @@ final class RepeatedEffectCheck {
     private void check(Root root) {
         List<Deeds> all = reach(root.deeds, root.actor, root);
         if (root.actor != null) {
+            refuseThreadValues(root, all);
             if (all.stream().noneMatch(deeds -> deeds.calls)) {
                 return;
             }
@@ -151,6 +160,33 @@ final class RepeatedEffectCheck {
                             + name(callee.actor(), handler) + " in a transaction, so that runs again after a"
                             + " conflict"));
         }
+    }
+
+    /** A handler may read what it has set itself. */
+    private void refuseThreadValues(Root root, List<Deeds> all) {
+        for (Effect read : all.stream().flatMap(deeds -> deeds.threadReads.stream()).toList()) {
+            if (!threadWrites.contains(read.used())) {
+                waiting.computeIfAbsent(read.used(), _ -> new LinkedHashSet<>()).add(root);
+            } else if (all.stream().noneMatch(deeds -> deeds.threadWrites.contains(read.used()))) {
+                refuseRead(root, read);
+            }
+        }
+        if (libraryCalls(all, ThreadValues::sets).findAny().isEmpty()) {
+            libraryCalls(all, ThreadValues::reads).forEach(read -> refuseRead(root, read));
+        }
+    }
+
+    private void refuseRead(Root root, Effect read) {
+        Element handler = root.deeds.invoked.iterator().next().method();
+        findings.refuse(read.code(), handler, root.name + " runs on kay's thread, where " + Members.path(read.used())
+                + " does not have the caller's value; read that in the caller, and pass it as a parameter. If the"
+                + " handler is right without it, write @SuppressWarnings(\"kay\") on " + Members.path(handler));
+    }
+
+    private Stream<Effect> libraryCalls(List<Deeds> all, Predicate<Set<String>> byReach) {
+        return all.stream()
+                .flatMap(deeds -> deeds.libraryCalls.stream())
+                .filter(call -> byReach.test(libraries.reach((ExecutableElement) call.used())));
     }
 
     private boolean isNamed(ExecutableElement handler, Element name) {
@@ -186,7 +222,8 @@ final class RepeatedEffectCheck {
     }
 
     private void refuse(List<Deeds> all, String reason) {
-        for (Effect effect : all.stream().flatMap(deeds -> deeds.effects.stream()).toList()) {
+        Stream<Effect> effects = all.stream().flatMap(deeds -> deeds.effects.stream());
+        for (Effect effect : Stream.concat(effects, libraryCalls(all, SharedEffects::hasEffect)).toList()) {
             if (!reported.add(effect.code().getLeaf())) {
                 continue;
             }

@@ -54,9 +54,14 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
     private static final Pattern ACCUMULATES = Pattern.compile("java\\.(?!.*Set\\.).*(Queue\\.put|\\.((add|offer|poll"
             + "|getAnd(?!Set))\\w*|push|pop|take|remove(First|Last)|merge|compute|append|\\w+AndGet|(in|de)crement"
             + "|accumulate))");
-    private static final Pattern WRITES_FILE = Pattern.compile("java\\.(nio\\.file\\.Files\\.(write\\w*|delete|move"
+    /** What writes a file, starts a process or opens a connection, and the static entrances of well-known clients. */
+    private static final Pattern WRITES = Pattern.compile("java\\.(nio\\.file\\.Files\\.(write\\w*|delete|move"
             + "|copy|create(File|Temp\\w+)|new(OutputStream|BufferedWriter))|io\\.File(Writer|OutputStream)\\.<init>"
-            + "|lang\\.(ProcessBuilder\\.start|Runtime\\.exec))");
+            + "|lang\\.(ProcessBuilder\\.start|Runtime\\.exec)|sql\\.DriverManager\\.getConnection"
+            + "|net\\.((\\w*URLConnection|Socket)\\.getOutputStream|DatagramSocket\\.send))"
+            + "|jakarta\\.mail\\.Transport\\.send|com\\.stripe\\.model\\..*\\.create"
+            + "|com\\.twilio\\.rest\\..*\\.(creat|updat|delet)[eo]r"
+            + "|kong\\.unirest\\.(core\\.)?Unirest\\.(post|put|patch|delete)");
     private static final String FACTORIES = "(java\\.net|org\\.springframework)\\..*";
     private static final Pattern EXECUTOR = Pattern.compile("java\\.util\\.concurrent\\.Executor");
     /** javac shows these as fields. */
@@ -93,8 +98,15 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
      * An executor is judged by the code that it is given.
      */
     boolean reachesOutside(TreePath call) {
-        return WRITES_FILE.matcher(source.callee(call)).matches() || (isMadeAnew(call)
+        return WRITES.matcher(source.callee(call)).matches() || (isMadeAnew(call)
                 && source.type(call).filter(type -> isA(type, OUTSIDE) && !isA(type, EXECUTOR)).isPresent());
+    }
+
+    /** The same for a library's method, by {@linkplain LibraryCode#reach all that it invokes}. */
+    static boolean hasEffect(Set<String> reach) {
+        return reach.contains(LibraryCode.COUNTS) || reach.stream()
+                .anyMatch(name -> WRITES.matcher(name).matches() || (!name.startsWith("java.util.")
+                        && OUTSIDE.matcher(name.substring(0, name.lastIndexOf('.'))).matches()));
     }
 
     /** Whether a chain of invocations begins with a constructor or a static method of a library. */

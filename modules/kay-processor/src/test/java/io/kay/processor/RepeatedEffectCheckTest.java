@@ -1,5 +1,7 @@
 package io.kay.processor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A handler that runs again may use no bean that has an effect. */
+/** A handler that runs again may use no bean that has an effect, and no handler may read its caller's thread. */
 class RepeatedEffectCheckTest {
 
     private static final String HEADER = "package p; import io.kay.*; import io.kay.annotation.*; import java.util.*;"
@@ -28,9 +30,19 @@ class RepeatedEffectCheckTest {
 
     /** javac reads the classes in the order of their files. */
     private void assertFindings(List<String> files) {
+        assertFindings(new Compiler(temp), files);
+    }
+
+    private static void assertFindings(Compiler compiler, List<String> files) {
         Map<String, String> sources = new LinkedHashMap<>();
         files.forEach(file -> sources.put("p/File" + sources.size() + ".java", HEADER + file));
-        MarkedLines.assertFindings(new Compiler(temp), sources);
+        MarkedLines.assertFindings(compiler, sources);
+    }
+
+    private Compiler withLibrary(Map<String, String> sources) {
+        Compiler.Outcome library = new Compiler(temp).withoutProcessor().compile(sources);
+        assertThat(library.diagnostics()).isEmpty();
+        return new Compiler(temp).seeing(library);
     }
 
     @Test
@@ -88,6 +100,117 @@ class RepeatedEffectCheckTest {
                             public void offloads() { sell(); world.offload(() -> HttpClient.newHttpClient().version()); }
                             @SuppressWarnings("kay") public void waived() { sell(); HttpClient.newHttpClient().close(); }
                         }"""));
+    }
+
+    @Test
+    void aStaticMethodOfALibraryIsRefusedOnlyIfItHasAnEffect() {
+        Compiler compiler = withLibrary(Map.of("lib/Tools.java", """
+                package lib;
+                import java.io.*; import java.net.http.*; import java.nio.file.*; import java.util.*;
+                import java.util.concurrent.atomic.*;
+                public class Tools {
+                    private static final AtomicLong NUMBERS = new AtomicLong();
+                    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+                    private static long total;
+                    public static void count() { NUMBERS.incrementAndGet(); }
+                    public static void add(long cents) { total += cents; }
+                    public static Object post(String[] to) { return CLIENT.sendAsync(null, null); }
+                    public static void log(List<String> lines) { lines.forEach(line -> Disk.append(line)); }
+
+                    public static String log(String line) { return line.isEmpty() ? line : log(line.substring(1)); }
+                    public static long next() { return NUMBERS.incrementAndGet(); }
+                    public static long sum() { var sum = new LongAdder(); sum.add(total); return sum.sum(); }
+                }
+                class Disk {
+                    static void append(String line) {
+                        try { Files.writeString(Path.of("a"), line); } catch (IOException e) { throw new Error(e); }
+                    }
+                }""", "com/stripe/model/Charge.java", """
+                package com.stripe.model;
+                public class Charge { public static void create() {} public static void retrieve() {} }"""));
+
+        assertFindings(compiler, List.of(PARTS, """
+                import lib.Tools; import com.stripe.model.Charge;
+                @ActorType class Order {
+                    private World world; @Key private long key; private long size;
+                    private void sell() { world.of(Product.class, 1L).sell(); }
+                    public void counts() { sell(); Tools.count(); } // each run uses Tools, whose effects kay cannot undo
+                    public void adds() { sell(); List.of(1L).forEach(Tools::add); } // Order.adds calls
+                    public void posts() { sell(); Tools.post(new String[0]); } // Order.posts calls
+                    public void logs() { sell(); Tools.log(List.of("a")); } // Order.logs calls
+                    public void charges() { sell(); Charge.create(); } // uses Charge
+
+                    public void computes() { sell(); size = Tools.log("a").length() + Tools.next() + Tools.sum(); }
+                    public void reads() { sell(); Charge.retrieve(); }
+                    public void alone() { Tools.count(); Charge.create(); }
+                    @SuppressWarnings("kay") public void waived() { sell(); Tools.count(); }
+                }"""));
+    }
+
+    @Test
+    void noHandlerMayReadALibrarysHolderOfItsCallersThread() {
+        Compiler compiler = withLibrary(Map.of("org/springframework/security/SecurityContextHolder.java", """
+                package org.springframework.security;
+                public class SecurityContextHolder {
+                    public static String getContext() { return ""; }
+                    public static void setContext(String context) {}
+                }""", "lib/TenantContext.java", """
+                package lib;
+                public class TenantContext {
+                    private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+                    public static String get() { return TENANT.get(); }
+                    public static void set(String tenant) { TENANT.set(tenant); }
+                }""", "lib/Tools.java", """
+                package lib;
+                public class Tools {
+                    private static final ThreadLocal<StringBuilder> TEXT = ThreadLocal.withInitial(StringBuilder::new);
+                    public static String user() { return org.springframework.security.SecurityContextHolder.getContext(); }
+                    public static String format() { return TEXT.get().toString(); }
+                }"""));
+
+        assertFindings(compiler, List.of("""
+                import lib.*; import org.springframework.security.*;
+                class Users { String current() { return SecurityContextHolder.getContext(); } } // Note.byBean runs on
+                @ActorType class Note {
+                    private final Users users; @Key private long key;
+                    Note(Users users) { this.users = users; }
+                    public String user() { return SecurityContextHolder.getContext(); } // pass it as a parameter
+                    public String byBean() { return users.current(); }
+                    public String byLibrary() { return Tools.user(); } // where Tools.user does not have the caller's
+                    public String tenant() { return TenantContext.get(); } // on Note.tenant
+
+                    public String formats() { return Tools.format(); }
+                    public String signsIn(String user) { SecurityContextHolder.setContext(user); return users.current(); }
+                    public String enters(String tenant) { TenantContext.set(tenant); return TenantContext.get(); }
+                    @SuppressWarnings("kay") public String waived() { return users.current(); }
+                }"""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noHandlerMayReadAThreadLocalThatOnlyOtherCodeSets(boolean reversed) {
+        List<String> files = List.of("""
+                class Values {
+                    static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
+                    static final ScopedValue<String> USER = ScopedValue.newInstance();
+                    static final ThreadLocal<StringBuilder> TEXT = ThreadLocal.withInitial(StringBuilder::new);
+                    private static final ThreadLocal<int[]> BUFFER = new ThreadLocal<>();
+                    static String tenant() { return TENANT.get(); } // Note.tenant runs on kay's thread, where Values.TENANT
+                    static int buffered() { if (BUFFER.get() == null) { BUFFER.set(new int[1]); } return BUFFER.get()[0]; }
+                }""", """
+                @ActorType class Note {
+                    @Key private long key;
+                    public String tenant() { return Values.tenant(); }
+                    public String user() { return Values.USER.orElse("nobody"); } // Values.USER
+
+                    public int caches() { return Values.TEXT.get().length() + Values.buffered(); }
+                    public String enters(String tenant) { Values.TENANT.set(tenant); return Values.tenant(); }
+                }""", """
+                class Filter {
+                    void enter(Runnable request) { Values.TENANT.set("a"); ScopedValue.where(Values.USER, "b").run(request); }
+                    String leave() { Values.TEXT.remove(); return Values.TENANT.get(); }
+                }""");
+        assertFindings(reversed ? files.reversed() : files);
     }
 
     @Test

@@ -1,0 +1,58 @@
+package io.kay.processor;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeKind;
+
+/**
+ * Recognizes the holders of values that belong to a thread, such as the user or the tenant. A handler runs on kay's
+ * thread, where they are empty. The test kit runs it on the test's thread, so a test would not show that.
+ */
+final class ThreadValues {
+
+    private static final Set<String> TYPES = Set.of("java.lang.ThreadLocal", "java.lang.ScopedValue");
+    private static final Set<String> READS = Set.of("get", "orElse", "isBound");
+    private static final String OF_SPRING = "org\\.springframework\\..*ContextHolder\\.";
+    private static final Pattern SPRING_READS = Pattern.compile(OF_SPRING + "(get|current)\\w+");
+    private static final Pattern SPRING_SETS = Pattern.compile(OF_SPRING + "set\\w+");
+    private static final Pattern HOLDER = Pattern.compile(".*(Context|Holder)\\.\\w+");
+
+    private ThreadValues() {}
+
+    /** kay binds its own on its threads. */
+    static boolean isHolder(Mirrors mirrors, VariableElement field) {
+        return field.getKind().isField() && field.asType().getKind() == TypeKind.DECLARED
+                && !Members.declaring(field).getQualifiedName().toString().startsWith("io.kay.")
+                && mirrors.hierarchy(mirrors.element(field.asType()))
+                        .stream()
+                        .anyMatch(type -> TYPES.contains(type.getQualifiedName().toString()));
+    }
+
+    /** @param method what is called on a holder; empty if it is passed on */
+    static boolean reads(String method) {
+        return READS.contains(method);
+    }
+
+    static boolean sets(String method) {
+        return method.isEmpty() || method.equals("set");
+    }
+
+    /**
+     * Judges a library's method by {@linkplain LibraryCode#reach all that it invokes}. Libraries also keep a buffer or a
+     * format for each thread, so only the name of the class tells a holder.
+     */
+    static boolean reads(Set<String> reach) {
+        return !sets(reach) && (reach.stream().anyMatch(SPRING_READS.asMatchPredicate())
+                || (reach.contains("java.lang.ThreadLocal.get") && hasHolder(reach)));
+    }
+
+    static boolean sets(Set<String> reach) {
+        return reach.stream().anyMatch(SPRING_SETS.asMatchPredicate())
+                || (reach.contains("java.lang.ThreadLocal.set") && hasHolder(reach));
+    }
+
+    private static boolean hasHolder(Set<String> reach) {
+        return reach.stream().filter(name -> !name.startsWith("java.")).anyMatch(HOLDER.asMatchPredicate());
+    }
+}

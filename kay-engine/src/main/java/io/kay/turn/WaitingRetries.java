@@ -2,9 +2,9 @@ package io.kay.turn;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -29,6 +29,7 @@ public final class WaitingRetries {
     private final Map<Long, ArrayDeque<Ticket>> byRecipient = new HashMap<>();
     /** Equal messages to one instance have the same fingerprint. They are retried in their order. */
     private final Map<Long, ArrayDeque<Ticket>> byFingerprint = new HashMap<>();
+    private final Map<Long, Ticket> byKeeper = new HashMap<>();
 
     private static final class Ticket {
         final long recipient;
@@ -70,9 +71,11 @@ public final class WaitingRetries {
             byRecipient.computeIfAbsent(recipient, _ -> new ArrayDeque<>(1)).add(ticket);
         } else {
             remove(byFingerprint, before, ticket);
+            byKeeper.remove(ticket.keeper, ticket);
         }
         ticket.fingerprint = fingerprint;
         ticket.keeper = keeper;
+        byKeeper.put(keeper, ticket);
         byFingerprint.computeIfAbsent(fingerprint, _ -> new ArrayDeque<>(1)).add(ticket);
     }
 
@@ -132,19 +135,20 @@ public final class WaitingRetries {
         }
     }
 
-    /** The messages of some keepers are dropped. */
-    public void forget(Set<Long> keepers) {
-        byRecipient.values()
-                .stream()
-                .flatMap(ArrayDeque::stream)
-                .filter(ticket -> keepers.contains(ticket.keeper))
-                .toList()
-                .forEach(this::end);
+    /** The messages of some keepers are dropped. The oldest should come first, as they head their queues. */
+    public void forget(List<Long> keepers) {
+        for (long keeper : keepers) {
+            Ticket ticket = byKeeper.get(keeper);
+            if (ticket != null) {
+                end(ticket);
+            }
+        }
     }
 
     private void end(Ticket ticket) {
         remove(byRecipient, ticket.recipient, ticket);
         remove(byFingerprint, ticket.fingerprint, ticket);
+        byKeeper.remove(ticket.keeper, ticket);
     }
 
     private static void remove(Map<Long, ArrayDeque<Ticket>> tickets, long key, Ticket ticket) {

@@ -1,11 +1,11 @@
 package io.kay.parking.run;
 
 import java.lang.foreign.MemorySegment;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -88,11 +88,11 @@ final class RetryTickets {
 
     /** Takes the tickets of dropped messages back. The map has the recipient of each keeper. Any thread. */
     void revoke(Map<Long, Long> dropped) {
-        Map<Partition, Set<Long>> keepers = new LinkedHashMap<>();
+        Map<Partition, List<Long>> keepers = new LinkedHashMap<>();
         dropped.forEach((keeper, to) -> {
             Partition partition = Objects.requireNonNull(partitions).of(to);
             if (partition != null) {
-                keepers.computeIfAbsent(partition, _ -> new HashSet<>()).add(keeper);
+                keepers.computeIfAbsent(partition, _ -> new ArrayList<>()).add(keeper);
             }
         });
         keepers.forEach((partition, ids) -> partition.mailbox().execute(() -> {

@@ -283,6 +283,25 @@ class OvertakenRetriesTest {
     }
 
     @Test
+    void droppingOneThatHasFailedAgainLeavesTheRetriesOfTheOthers() {
+        try (ActorTestKit kay = test.inOrder().allowFailures()) {
+            List<String> streets = List.of("Old", "High", "Low");
+            atlas.away.addAll(streets);
+            for (String street : streets) {
+                residents(kay).send("ann", ann -> ann.visit(street));
+            }
+            kay.advance(Duration.ofSeconds(2));
+            var _ = ((Engine) kay.system()).parked().drop(kay.parked().get(1).id());
+            kay.run();
+            atlas.away.clear();
+            kay.advance(Duration.ofSeconds(10));
+
+            assertThat(residents(kay).of("ann").visited()).containsExactly("Old", "Low");
+            assertThat(kay.deadLetters()).isEmpty();
+        }
+    }
+
+    @Test
     void aTypeWhoseOrderDoesNotMatterIsRetriedAllTheSame() {
         try (ActorTestKit kay = test.inOrder().allowFailures()) {
             Actors<Tourist> tourists = kay.system().actors(Tourist.class);

@@ -141,6 +141,7 @@ final class Assembly {
     final AskExpiry expiry;
     private final DomainCalls calls = new DomainCalls();
     private final long firstAsk;
+    private final boolean resumes;
     /** Null until they are needed. Volatile: made under the lock of this object, and read without it. */
     private volatile @Nullable TransactionParts transactions;
     final Partitions partitions;
@@ -255,6 +256,7 @@ final class Assembly {
         results = new Results(lifeCycle, execution, workers, outputs, this::diagnosis,
                 new HeldResults(gate, callbacks, timers, execution, sending.askTimeout()), durability);
         firstAsk = (place.start() ^ orReturnMemory(() -> past.start(execution.now()))) >>> 2;
+        resumes = past.hasState();
         pendingAsks = new PendingAsks(results, callbacks, firstAsk);
         domainAnswers = pendingAsks.ofMany();
         List<PendingReplies> replies = new ArrayList<>();
@@ -338,7 +340,7 @@ final class Assembly {
                     (counter, reserve) -> asks.ask(counter, reserve, timeout));
             DomainTransactions domain = new DomainTransactions(routing, calls, lifeCycle, execution, keys,
                     new DomainTransactions.Options(timeout, settings.commits(), settings.place().inCluster(),
-                            settings.publishing().sink()));
+                            resumes, settings.publishing().sink()));
             DomainQueries.of(domain).readBy(queries.lockedRows());
             made = new TransactionParts(domain, keys, partitions, results, ingress);
             transactions = made;

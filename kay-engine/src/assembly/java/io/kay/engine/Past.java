@@ -32,6 +32,10 @@ record Past(@Nullable SnapshotReader newest, StoredCommits commits, TypeNumbers 
                         found.settings().discardMessages(), Optional.ofNullable(found.directory().claim()));
     }
 
+    boolean hasState() {
+        return newest != null || commits.isPresent();
+    }
+
     /** A number that no earlier start on this state has had. */
     long start(Instant now) {
         return ids == null ? 0 : IdReservations.ofStart(ids, newest, now);

@@ -19,6 +19,11 @@ public interface Operation {
         return false;
     }
 
+    /** For a query: whether it has waited for the messages at locks already, so that only decisions may delay it. */
+    default boolean hasWaitedForMessages() {
+        return false;
+    }
+
     /**
      * For a query that has waited long for the decision of a transaction: whether it must go on waiting. It need not if
      * it has timed out, or reads no locked instance. Owner only.

@@ -83,6 +83,8 @@ public final class TurnState {
     @Nullable TransactionHooks transactions;
     private @Nullable TransactionLocks locks;
     private @Nullable WaitingRetries retries;
+    /** When a transaction has last changed one of its instances, in nanoseconds. At first, decades ago. */
+    private long changedByTransaction;
 
     public TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
             OutputGate gate, Feeds feeds) {
@@ -90,6 +92,7 @@ public final class TurnState {
         this.watermark = new CommitWatermark(gate, store);
         this.probe = new CallProbe(mailbox, routing, time);
         this.clock = clock;
+        this.changedByTransaction = time.nanoTime() - Long.MAX_VALUE / 8;
         this.cause = new Cause(clock, mailbox.counters());
         this.mailbox = mailbox;
         this.type = mailbox.type();
@@ -281,6 +284,16 @@ public final class TurnState {
 
     public boolean isEnlisted() {
         return transactions != null;
+    }
+
+    /** A transaction changes an instance at a time in nanoseconds, or may have done so up to then. */
+    public void transactionChanges(long now) {
+        changedByTransaction = now;
+    }
+
+    /** The last time of {@link #transactionChanges}. */
+    public long changedByTransaction() {
+        return changedByTransaction;
     }
 
     /** Whether the last handler call, which must be on this row, has changed its instance. */

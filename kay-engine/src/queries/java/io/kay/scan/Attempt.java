@@ -43,6 +43,13 @@ final class Attempt {
         }
     }
 
+    /** Runs a brief action when it ends, or at once if it has. */
+    void atEnd(Runnable action) {
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        UserCode.whenDone(end, (_, _) -> action.run());
+        include(end);
+    }
+
     /** Gives its heap back. The lease is closed first, so that {@link #include} misses no end. */
     void end() {
         lease.close();

@@ -41,7 +41,7 @@ public final class BackgroundScan {
 
     /** Gives a sink each instance that is alive throughout exactly once, and then completes with that sink. */
     public <S extends RowSink> CompletableFuture<S> pass(S sink) {
-        return new Pass<>(host, type, filters, ALL, AccessPath.SCAN, attempt, new Job<>(sink)).start();
+        return new Pass<>(host, type, filters, ALL, AccessPath.SCAN, Sight.ANY, attempt, new Job<>(sink)).start();
     }
 
     /**

@@ -35,19 +35,19 @@ public final class ClaimLookup {
         this.asks = asks;
     }
 
-    /** Returns the same plan if no claim can serve it. */
-    CompletableFuture<Plan> narrow(Plan plan, Filters filters) {
+    /** The claims of which each match of a plan has one; empty if none can serve it. */
+    List<UUID> of(Plan plan, Filters filters) {
         if (!plan.scope().inspecting() && plan.scope().where() instanceof Condition.AllOf<?> all) {
             Map<String, List<Object>> wanted = new HashMap<>();
             addEqualities(all, wanted);
             for (UniqueRule rule : filters.rules()) {
                 List<UUID> digests = digests(rule, combinations(rule, wanted, filters, ShortPass.MOST_ROWS));
                 if (!digests.isEmpty() && rules.get().isInForce(rule)) {
-                    return owners(digests, plan.scope()).thenApply(owners -> among(owners, plan));
+                    return digests;
                 }
             }
         }
-        return CompletableFuture.completedFuture(plan);
+        return List.of();
     }
 
     boolean isInForce(UniqueRule rule) {
@@ -100,7 +100,7 @@ public final class ClaimLookup {
         return digests.contains(List.of()) ? List.of() : digests.stream().flatMap(List::stream).toList();
     }
 
-    private CompletableFuture<LongStream> owners(List<UUID> digests, Scope scope) {
+    CompletableFuture<List<Long>> owners(List<UUID> digests, Scope scope) {
         CompletableFuture<LongStream> all = CompletableFuture.completedFuture(LongStream.empty());
         for (UUID digest : digests) {
             // A question to a missing key would be a dead letter, and most values that people look up are free.
@@ -110,7 +110,7 @@ public final class ClaimLookup {
                     .exceptionally(ClaimLookup::noneIfDead),
                     (others, owners) -> LongStream.concat(others, LongStream.of(owners)));
         }
-        return all;
+        return all.thenApply(owners -> owners.distinct().boxed().toList());
     }
 
     private static long[] noneIfDead(Throwable failure) {
@@ -120,11 +120,11 @@ public final class ClaimLookup {
         throw new CompletionException(QueryRun.unwrapped(failure));
     }
 
-    private static Plan among(LongStream owners, Plan plan) {
+    static Plan among(List<Long> owners, Plan plan) {
         Scope scope = plan.scope();
         Condition<?> where =
                 scope.where()
-                        .and(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, owners.mapToObj(Id::new).toArray()));
+                        .and(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, owners.stream().map(Id::new).toArray()));
         return new Plan(plan.kind(), scope.matching(where),
                 plan.keys(), plan.fields(), plan.after(), plan.limit());
     }

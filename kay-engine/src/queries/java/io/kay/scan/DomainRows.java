@@ -9,6 +9,8 @@ import io.kay.Id;
 import io.kay.KayException;
 import io.kay.query.QuerySchema;
 import io.kay.route.RegisteredType;
+import io.kay.turn.transaction.ReadView;
+import io.kay.turn.transaction.ReadViews;
 
 /**
  * The rows of one actor type in one domain of this process. Any thread.
@@ -42,9 +44,22 @@ record DomainRows(QueryHost host, RegisteredType<?> type, Filters filters, List<
         return queues.get(Id.slot(id) & (queues.size() - 1));
     }
 
-    CompletableFuture<Partial> pass(Attempt attempt, Plan plan, AccessPath access) {
-        return new Pass<>(host, type, filters, plan, access, attempt, new QueryJob(host, type, filters, plan, attempt))
-                .start();
+    CompletableFuture<Partial> pass(Attempt attempt, Plan plan, AccessPath access, Sight sight) {
+        return new Pass<>(host, type, filters, plan, access, sight, attempt,
+                new QueryJob(host, type, filters, plan, attempt)).start();
+    }
+
+    /** Opens a read view, unless it is open. It uses the heap of an attempt, and ends with that. */
+    void openView(Sight sight, Attempt owner) {
+        ReadViews views = host.views();
+        if (views.open(sight.view(), new ReadView(type, sight.copiesLargeValues(), () -> owner.account()::take))) {
+            owner.atEnd(() -> views.close(sight.view()));
+        }
+    }
+
+    void fixView(Sight sight) {
+        var _ = sight.viewIn(host); // throws if the domain has lost it
+        host.views().fix(sight.view());
     }
 
     /** A failure of this domain looks the same to another one, whether they share a process or not. */

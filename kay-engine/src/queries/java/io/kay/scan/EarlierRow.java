@@ -12,6 +12,7 @@ import io.kay.state.StateBefore;
 import io.kay.state.StateField;
 import io.kay.state.Tails;
 import io.kay.store.InstanceStore;
+import io.kay.turn.transaction.RowCopy;
 
 /**
  * A copy of one row that is rolled back to an earlier state, or forward to a tentative one.
@@ -19,6 +20,10 @@ import io.kay.store.InstanceStore;
  * only those that the rollback writes to. So it is valid until the next handler runs. Owner only.
  */
 final class EarlierRow extends Tails {
+
+    private static final MemorySegment EMPTY = MemorySegment.ofArray(new long[1]);
+    /** Stands for a value that a {@link RowCopy} lacks. */
+    private static final MemorySegment OMITTED = MemorySegment.ofArray(new long[0]);
 
     private final @Nullable HeapAccount heap;
     /** By reference, which counts from 1. */
@@ -50,6 +55,34 @@ final class EarlierRow extends Tails {
         state.restore(batch.chunk, 0, earlier);
     }
 
+    /**
+     * Points a batch at a copy, which then has the offset 0.
+     *
+     * @param chunk from {@link #newChunk}; it is overwritten
+     */
+    static void show(InstanceStore store, RowCopy copy, MemorySegment chunk, Batch batch) {
+        EarlierRow earlier = new EarlierRow(store, batch.heap);
+        batch.chunk = chunk;
+        batch.tails = earlier;
+        batch.externals = field -> copy.externals().contains(field.offset());
+        chunk.set(RowAccess.LONG, 0, copy.id());
+        for (StateField field : store.layout().fields()) {
+            store.layout().write(copy.row(), field.offset(), chunk, 0, field);
+            if (field.hasTail() && earlier.tailOf(chunk, 0, field.offset()) != 0) {
+                MemorySegment value = copy.omitted().contains(field.offset()) ? OMITTED
+                        : copy.tails().getOrDefault(field.offset(), EMPTY);
+                earlier.values.add(new Value(value, 0, (int) value.byteSize(), true));
+                earlier.ref(chunk, 0, field.offset(), earlier.values.size());
+            }
+        }
+    }
+
+    /** Has room for one row. With columns that is large, so many copies use one. */
+    static MemorySegment newChunk(InstanceStore store) {
+        long bytes = store.layout().distance(store.layout().stride());
+        return MemorySegment.ofArray(new long[Math.toIntExact(Math.ceilDiv(bytes, Long.BYTES))]);
+    }
+
     private void share(Tails current, MemorySegment chunk, long row, StateField field, MemorySegment copy) {
         long distance = layout().distance(field.offset());
         copy.set(RowAccess.LONG, distance, chunk.get(RowAccess.LONG, row + distance));
@@ -79,7 +112,11 @@ final class EarlierRow extends Tails {
 
     @Override
     protected MemorySegment chunk(int ref) {
-        return values.get(ref - 1).memory();
+        MemorySegment memory = values.get(ref - 1).memory();
+        if (memory.equals(OMITTED)) {
+            throw Shortage.ofView();
+        }
+        return memory;
     }
 
     @Override

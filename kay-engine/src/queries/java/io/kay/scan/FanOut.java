@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.AnswerPage;
 import io.kay.link.DomainCallException;
 import io.kay.link.DomainCalls;
 
@@ -15,7 +16,7 @@ import io.kay.link.DomainCalls;
  * Brings one plan to its domains. Those of this process share its compiled form, and each other machine gets one call. A
  * domain that has moved meanwhile gets a call of its own. Any thread.
  */
-record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, AccessPath access) {
+record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, AccessPath access, Sight sight) {
 
     /** Runs the plan in those of some domains that can have matches. */
     CompletableFuture<Partial> run(List<Integer> domains) {
@@ -58,7 +59,15 @@ record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, A
     }
 
     private CompletableFuture<Partial> runHere(List<DomainRows> near, int all) {
-        attempt.confirmations.request(near.stream().map(DomainRows::host).toList(), plan.scope());
+        if (sight.step() == Sight.Step.FIX) {
+            near.forEach(rows -> rows.fixView(sight));
+            return CompletableFuture.completedFuture(new Partial(0, newSink(), AnswerPage.END));
+        }
+        if (sight.step() == Sight.Step.OPEN) {
+            near.forEach(rows -> rows.openView(sight, attempt));
+        } else { // not earlier, as they must show that no domain had another owner when the view was fixed
+            attempt.confirmations.request(near.stream().map(DomainRows::host).toList(), plan.scope());
+        }
         if (attempt.serial || asker.host().isStarting()
                 || !ShortPass.suits(plan, access, near.size() * asker.queues().size())) {
             return passes(near, all);
@@ -68,7 +77,7 @@ record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, A
 
     /** If the first rows have changed, they may do so again. So the next pass takes one step, and has no cutoff. */
     private CompletableFuture<Partial> shortPass(List<DomainRows> near, int all, boolean hopeful) {
-        ShortPass pass = new ShortPass(asker, near, plan, access, attempt, hopeful);
+        ShortPass pass = new ShortPass(asker, near, plan, access, sight, attempt, hopeful);
         return pass.start()
                 .thenCompose(found -> found.map(CompletableFuture::completedFuture)
                         .orElseGet(() -> pass.wasTooHopeful() ? shortPass(near, all, false) : passes(near, all)));
@@ -79,7 +88,7 @@ record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, A
     }
 
     private CompletableFuture<Partial> pass(DomainRows rows, int all) {
-        return rows.pass(attempt, plan, access).exceptionallyCompose(failure -> {
+        return rows.pass(attempt, plan, access, sight).exceptionallyCompose(failure -> {
             Throwable told = rows.failureFor(asker, QueryRun.unwrapped(failure));
             return told instanceof DomainCallException ? call(List.of(rows.number()), all)
                     : CompletableFuture.failedFuture(told);
@@ -89,7 +98,10 @@ record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, A
     private CompletableFuture<Partial> call(List<Integer> domains, int all) {
         // A response is on the heap before it can be counted, so those that come at once must be small together.
         long responseBytes = asker.host().budget.forOneQuery() / 3 * domains.size() / (attempt.serial ? 1 : all);
-        RemotePlan request = new RemotePlan(asker, plan,
+        if (sight.step() == Sight.Step.OPEN) {
+            attempt.atEnd(() -> GuestViews.close(calls, domains.getFirst(), sight.view()));
+        }
+        RemotePlan request = new RemotePlan(asker, plan, sight,
                 new QueryProtocol.Terms(attempt.lease.number, attempt.serial,
                         (int) Math.min(responseBytes, DomainCalls.MAX_BYTES)),
                 domains);

@@ -157,6 +157,7 @@ record FirstRows(RangeLookup range, Plan plan) {
         private void test(int row) {
             tested++;
             batch.tails = store.tails();
+            batch.externals = null;
             batch.chunk = store.chunk(row);
             offset[0] = Math.toIntExact(store.offset(row));
             if ((paused.isEmpty() || !paused.contains(store.id(row)))

@@ -151,7 +151,7 @@ final class JoinedQuery {
     private Partial read(Set<Lockable> instances, Attempt attempt, Plan plan) {
         Filters filters = queries.rows().filters();
         var _ = filters.of(plan.scope().where()); // a wrong condition fails also without candidates
-        RemotePlan remote = new RemotePlan(queries.rows(), plan,
+        RemotePlan remote = new RemotePlan(queries.rows(), plan, Sight.ANY,
                 new QueryProtocol.Terms(0, true, DomainCalls.MAX_BYTES), List.of());
         List<Integer> domains = queries.domains(scope.domain());
         Sink all = Sink.of(filters, plan, attempt.account());

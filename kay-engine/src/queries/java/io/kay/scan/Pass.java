@@ -3,9 +3,11 @@ package io.kay.scan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,6 +24,7 @@ import io.kay.route.RegisteredType;
 import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.turn.run.Partition;
+import io.kay.turn.transaction.EarlierRows;
 
 /**
  * Runs a plan over the partitions of this domain.
@@ -60,6 +63,7 @@ final class Pass<S extends BatchSink, R> {
     private final @Nullable List<Long> ids;
     private final Map<Partition, List<Long>> idsByPartition = new HashMap<>();
     private final AccessPath access;
+    private final Sight sight;
     private final SlotCursor from;
     private final List<Partition> partitions;
     private final List<Reader> readers = new ArrayList<>();
@@ -74,8 +78,8 @@ final class Pass<S extends BatchSink, R> {
     /** Volatile: set by a worker, read by the clock for the message of the timeout. */
     private volatile boolean undecided;
 
-    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, AccessPath access, Attempt attempt,
-            PassJob<S, R> job) {
+    Pass(QueryHost host, RegisteredType<?> type, Filters filters, Plan plan, AccessPath access, Sight sight,
+            Attempt attempt, PassJob<S, R> job) {
         this.host = host;
         this.type = type;
         this.filters = filters;
@@ -91,6 +95,7 @@ final class Pass<S extends BatchSink, R> {
             }
         }
         this.access = access;
+        this.sight = sight;
         List<Partition> all = host.partitions.of(type);
 
         this.from = walks && !plan.after().isEmpty()
@@ -115,7 +120,7 @@ final class Pass<S extends BatchSink, R> {
             }
             UserCode.whenDone(result, (_, _) -> dropSinks());
             attempt.include(result);
-            host.begin(plan.scope(), this::begin);
+            host.begin(plan.scope(), sight, this::begin);
         });
         if (failure != null) {
             result.completeExceptionally(failure);
@@ -188,7 +193,7 @@ final class Pass<S extends BatchSink, R> {
     }
 
     private void release(@Nullable R found, @Nullable Throwable failure, long needed) {
-        if (plan.scope().inspecting() || plan.scope().isCommittedLaterIn(host.registry.domain())) {
+        if (plan.scope().inspecting() || plan.scope().isCommittedLaterIn(host.registry.domain()) || !sight.reads()) {
             UserCode.complete(result, new UserCode.Outcome<>(found, failure));
         } else {
             host.results.release(result, new UserCode.Outcome<>(found, failure), needed, plan.scope().staleness(),
@@ -227,6 +232,11 @@ final class Pass<S extends BatchSink, R> {
         @Override
         public boolean isQuery() {
             return true;
+        }
+
+        @Override
+        public boolean hasWaitedForMessages() {
+            return sight.readsView();
         }
 
         @Override
@@ -297,8 +307,12 @@ final class Pass<S extends BatchSink, R> {
                 }
                 attempt.lease.requireOpen();
                 PausedRows paused = pausedRows(partition);
+                EarlierRows earlier = sight.enter(host, partition);
                 if (source == null) {
-                    source = open(partition, paused, found);
+                    source = open(partition, unindexed(paused, earlier), found);
+                    if (source != null && earlier != null) {
+                        source = new RowSource.InView(source, earlier);
+                    }
                 }
                 if (source == null || slice(source, paused, found, partition)) {
                     host.courtesy.afterSlice(partition.turn().runner());
@@ -327,8 +341,18 @@ final class Pass<S extends BatchSink, R> {
             }
         }
 
+        /** The instances whose earlier values count, which no index has. */
+        private static Set<Long> unindexed(PausedRows paused, @Nullable EarlierRows earlier) {
+            if (earlier == null || paused.ids().isEmpty()) {
+                return earlier == null ? paused.ids() : earlier.ids();
+            }
+            Set<Long> both = new HashSet<>(paused.ids());
+            both.addAll(earlier.ids());
+            return both;
+        }
+
         /** Null if it waits for an index to catch up. */
-        private @Nullable RowSource open(Partition partition, PausedRows paused, S found) {
+        private @Nullable RowSource open(Partition partition, Set<Long> unindexed, S found) {
             InstanceStore store = partition.store();
             if (ids != null) {
                 return new RowSource.Listed(store, Objects.requireNonNull(idsByPartition.get(partition)));
@@ -339,14 +363,14 @@ final class Pass<S extends BatchSink, R> {
             FirstRows first = access.first();
             int budget = first == null ? 0 : access.budgetOfOrder(store, Lookup.worthReading(store) + plan.limit());
             int[] best = first == null || budget == 0 ? null
-                    : first.find(store, filter, batch, (TopSink) found, paused.ids(), budget);
+                    : first.find(store, filter, batch, (TopSink) found, unindexed, budget);
             if (first != null && best != null) {
                 matches += first.uncounted(store, best);
                 inOneTurn = true;
                 return RowSource.Listed.inRows(store, best);
             }
             Lookup lookup = access.lookup();
-            int[] candidates = lookup == null ? null : lookup.rows(store, paused.ids());
+            int[] candidates = lookup == null ? null : lookup.rows(store, unindexed);
             found.scanned |= candidates == null;
             if (plan.kind() == Plan.Kind.WALK) {
                 return new RowSource.Walk(store, partition.mailbox().index() == from.partition() ? from.slot() : 0,
@@ -406,7 +430,7 @@ final class Pass<S extends BatchSink, R> {
                 if (count == RowSource.END) {
                     return false;
                 }
-                count = paused.takeOut(batch, rows, count);
+                count = unread.isCopy() ? count : paused.takeOut(batch, rows, count);
                 do {
                     found.rowsRead += count;
                     int matching = filter.select(batch, rows, count);

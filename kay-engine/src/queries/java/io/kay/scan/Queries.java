@@ -2,6 +2,7 @@ package io.kay.scan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -27,6 +28,7 @@ public final class Queries implements DomainCalls.Service {
 
     private final QueryHost host;
     private final DomainCalls calls;
+    private final GuestViews guests;
     /** Null if claims cannot be asked, as the system is read-only. */
     private final @Nullable ClaimLookup claims;
     private final Map<String, TypeQueries> types = new ConcurrentHashMap<>();
@@ -35,6 +37,7 @@ public final class Queries implements DomainCalls.Service {
         this.claims = claims;
         this.host = host;
         this.calls = calls;
+        this.guests = new GuestViews(host, calls);
         calls.serve(QueryProtocol.SERVICE, this);
         calls.serve(QueryProtocol.SERVICE_OF_MACHINE, this);
     }
@@ -66,12 +69,15 @@ public final class Queries implements DomainCalls.Service {
     public CompletableFuture<byte[]> answer(byte[] bytes) {
         List<?> request = ValueBytes.read(bytes);
         QueryProtocol.Terms terms = QueryProtocol.terms(request);
-        Lease ofAsker = host.budget.find(terms.lease());
+        Sight sight = QueryProtocol.sight(request, host.time.nanoTime());
+        Lease ofView = sight.readsView() ? guests.use(sight.view()) : null;
+        Lease ofAsker = ofView != null ? ofView : host.budget.find(terms.lease());
         Attempt attempt = new Attempt(ofAsker == null ? host.budget.open() : ofAsker, terms.serial());
         HeapAccount buffers = attempt.account();
         List<Integer> domains = QueryProtocol.domains(request, host.registry.domain());
         return CompletableFuture.completedFuture(request)
-                .thenCompose(_ -> run(request, domains, attempt, new ValueBytes(terms.responseBytes(), buffers)))
+                .thenCompose(_ -> run(request, domains, sight, attempt,
+                        new ValueBytes(terms.responseBytes(), buffers)))
                 .handle((response, wrapped) -> {
                     buffers.clear();
                     if (ofAsker == null) {
@@ -95,7 +101,8 @@ public final class Queries implements DomainCalls.Service {
         return QueryProtocol.response(failure);
     }
 
-    private CompletableFuture<byte[]> run(List<?> request, List<Integer> domains, Attempt attempt, ValueBytes out) {
+    private CompletableFuture<byte[]> run(List<?> request, List<Integer> domains, Sight sight, Attempt attempt,
+            ValueBytes out) {
         TypeQueries type = named(QueryProtocol.type(request));
         if (type == null) { // a domain without the type has no instances of it
             return CompletableFuture
@@ -106,10 +113,18 @@ public final class Queries implements DomainCalls.Service {
             return CompletableFuture.completedFuture(ownFields);
         }
         try {
-            FanOut plan = type.compile(attempt, QueryProtocol.plan(type.schema(), request));
-            return domains.stream().allMatch(domain -> plan.near(domain) != null)
-                    ? plan.run(domains).thenApply(part -> QueryProtocol.response(part, out))
-                    : CompletableFuture.completedFuture(QueryProtocol.oneByOne());
+            Plan plan = QueryProtocol.plan(type.schema(), request);
+            FanOut fanOut = type.compile(attempt, plan, type.accessOf(plan), sight);
+            List<DomainRows> near = domains.stream().map(fanOut::near).filter(Objects::nonNull).toList();
+            if (near.size() < domains.size()) {
+                return CompletableFuture.completedFuture(QueryProtocol.oneByOne());
+            }
+            if (sight.step() == Sight.Step.OPEN) { // the views must outlast this request
+                Attempt guest = guests.open(sight.view(), plan.scope().timeout());
+                near.forEach(rows -> rows.openView(sight, guest));
+            }
+            return fanOut.run(domains)
+                    .thenApply(part -> QueryProtocol.response(part, sight.overlap().quiet(host.time.nanoTime()), out));
         } catch (InvalidQueryException e) {
             return CompletableFuture.failedFuture(otherVersion(type.schema(), e));
         }

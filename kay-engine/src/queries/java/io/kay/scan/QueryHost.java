@@ -29,6 +29,7 @@ import io.kay.timer.Timers;
 import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 import io.kay.turn.transaction.DomainQueries;
+import io.kay.turn.transaction.ReadViews;
 
 /** What queries use of their domain. It ends those that take too long, or outlive the system. Any thread. */
 public final class QueryHost {
@@ -102,9 +103,16 @@ public final class QueryHost {
         }
     }
 
-    /** Begins to read. A transaction must find all changes of those whose locks it has taken over. */
-    void begin(Scope scope, Runnable reading) {
-        if (scope.transaction() == null) {
+    ReadViews views() {
+        return transactions.get().views();
+    }
+
+    /**
+     * Begins to read. A transaction must find all changes of those whose locks it has taken over, and a query that sees
+     * transactions whole must not find a decision in only some partitions.
+     */
+    void begin(Scope scope, Sight sight, Runnable reading) {
+        if (scope.transaction() == null && !sight.isWhole()) {
             reading.run();
         } else {
             transactions.get().afterAnnouncements(reading);
@@ -133,6 +141,13 @@ public final class QueryHost {
         Duration left = timeout.minus(waited);
         return limited(new CompletableFuture<>(), waits, type, timeout, left.isNegative() ? Duration.ZERO : left,
                 () -> reason);
+    }
+
+    /** Completes after a time, unless the system stops or another completes it first. */
+    CompletableFuture<Boolean> period(Duration length) {
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        waits.add(end, length, () -> callbacks.complete(end, true));
+        return end;
     }
 
     private <T> CompletableFuture<T> limited(CompletableFuture<T> result, Deadlines known, RegisteredType<?> type,

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +36,9 @@ import io.kay.query.QuerySource.Scope;
 final class QueryProtocol {
 
     /** A change of the bytes needs a new name, except for more values at the end of a list, which are ignored. */
-    static final String SERVICE = "query/1";
+    static final String SERVICE = "query/2";
     /** The same for all domains in the request. An earlier version would answer for the called one alone. */
-    static final String SERVICE_OF_MACHINE = "query-machine/1";
+    static final String SERVICE_OF_MACHINE = "query-machine/2";
 
     private static final int TERMS_INDEX = 10;
     private static final int STALENESS_INDEX = 13;
@@ -45,9 +46,10 @@ final class QueryProtocol {
     private static final int DOMAINS_INDEX = 15;
     private static final int TRANSACTION_INDEX = 16;
     private static final int VERSION_INDEX = 17;
+    private static final int SIGHT_INDEX = 18;
     private static final String OTHER_FIELDS = "other fields";
-    /** The values of a response that has found something. Machines of an earlier version omit the last two. */
-    private static final int FOUND_VALUES = 6;
+    /** The values of a response that has found something. */
+    private static final int FOUND_VALUES = 7;
 
     /**
      * How much heap the other domain may take.
@@ -61,14 +63,25 @@ final class QueryProtocol {
     private QueryProtocol() {}
 
     /** The release Elm checks the signature, and later ones the fingerprint of the {@link TypeVersion} instead. */
-    static byte[] request(String type, String signature, Plan plan, Terms terms, List<Integer> domains,
+    static byte[] request(String type, String signature, Plan plan, Sight sight, Terms terms, List<Integer> domains,
             @Nullable Long version) {
         Scope scope = plan.scope();
         return ValueBytes.of(Arrays.asList(type, signature, plan.kind().name(), tree(scope.where()),
                 scope.inspecting(), scope.timeout(),
                 plan.keys().stream().map(key -> List.of(key.field(), key.descending())).toList(), plan.fields(),
                 plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes, scope.staleness(),
-                scope.counts(), domains, scope.transaction() != null, version));
+                scope.counts(), domains, scope.transaction() != null, version,
+                Arrays.asList(sight.step().name(), sight.view(), sight.copiesLargeValues(), sight.owners())));
+    }
+
+    /** The sight of a request that has arrived at a time in nanoseconds. */
+    static Sight sight(List<?> request, long now) {
+        if (request.size() <= SIGHT_INDEX) {
+            return Sight.ANY;
+        }
+        List<?> values = (List<?>) request.get(SIGHT_INDEX);
+        return new Sight(Sight.Step.valueOf((String) values.get(0)), (Long) values.get(1), (Boolean) values.get(2),
+                (List<Long>) values.get(3), new Sight.Overlap(now));
     }
 
     private static @Nullable Object version(List<?> request) {
@@ -152,10 +165,15 @@ final class QueryProtocol {
         };
     }
 
-    /** Empties the sink as it goes. */
-    static byte[] response(Partial part, ValueBytes out) {
+    /**
+     * Empties the sink as it goes.
+     *
+     * @param quiet the nanoseconds since a transaction has last changed a partition that was read
+     */
+    static byte[] response(Partial part, long quiet, ValueBytes out) {
         out.beginList(FOUND_VALUES);
         out.write("found");
+        out.write(quiet);
         out.write(part.total());
         out.beginList(part.found().size());
         part.found().drain(out::write);
@@ -166,7 +184,7 @@ final class QueryProtocol {
     }
 
     static byte[] nothingFound() {
-        return ValueBytes.of(List.of("found", 0L, List.of(), AnswerPage.END, 0L, false));
+        return ValueBytes.of(List.of("found", Long.MAX_VALUE / 8, 0L, List.of(), AnswerPage.END, 0L, false));
     }
 
     static byte[] response(Throwable failure) {
@@ -174,6 +192,7 @@ final class QueryProtocol {
             case ActorSystemStoppedException _ -> List.of("stopped");
             case PanickedException panicked -> List.of("panicked", PanicSummary.of(panicked.panic()));
             case InvalidQueryException wrong -> Arrays.asList("invalid", wrong.getMessage(), wrong.field());
+            case Shortage shortage when shortage.isOfView() -> List.of("overtaken");
             case Shortage shortage -> Arrays.asList(shortage.isPassing() ? "busy" : "large", shortage.getMessage());
             case KayException known -> Arrays.asList("failed", known.getMessage());
             default -> List.of("failed", failure.getClass().getName() + "; see the log of its machine");
@@ -181,24 +200,26 @@ final class QueryProtocol {
     }
 
     /** What a domain has found; throws its failure. The sink counts each tuple, through a target, before the next is read. */
-    static Partial partial(int domain, byte[] bytes, Sink sink, Sink.Target tuples) {
+    static Partial partial(int domain, byte[] bytes, Sink sink, Sink.Target tuples, LongConsumer quiet) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        boolean explains = ValueBytes.enterList(in) >= FOUND_VALUES;
+        var _ = ValueBytes.enterList(in);
         if (!"found".equals(ValueBytes.read(in))) {
             throw failure(domain, ValueBytes.read(bytes));
         }
+        quiet.accept((Long) Objects.requireNonNull(ValueBytes.read(in)));
         long total = (Long) Objects.requireNonNull(ValueBytes.read(in));
         for (int left = ValueBytes.enterList(in); left > 0; left--) {
             tuples.add((List<@Nullable Object>) Objects.requireNonNull(ValueBytes.read(in)));
         }
         long next = (Long) Objects.requireNonNull(ValueBytes.read(in));
-        sink.rowsRead = explains ? (Long) Objects.requireNonNull(ValueBytes.read(in)) : total;
-        sink.scanned = !explains || Objects.equals(ValueBytes.read(in), true);
+        sink.rowsRead = (Long) Objects.requireNonNull(ValueBytes.read(in));
+        sink.scanned = Objects.equals(ValueBytes.read(in), true);
         return new Partial(total, sink, next);
     }
 
     static RuntimeException failure(int domain, List<?> response) {
         return switch ((String) response.getFirst()) {
+            case "overtaken" -> Shortage.ofView();
             case "busy" -> Shortage.busy(response.get(1) + ", on the machine of domain " + domain);
             case "large" -> Shortage.tooLarge("in domain " + domain + ", " + response.get(1));
             case "one by one" ->

@@ -17,7 +17,8 @@ import io.kay.scan.HeapBudget.Lease;
 
 /**
  * Gets one result within the {@link HeapBudget}. A query only reads, so it can begin again after a {@link Shortage}:
- * later if other queries have the heap, and in a way that takes less if it is too large. Any thread.
+ * later if other queries have the heap, in a way that takes less if it is too large, and at once if transactions have
+ * overtaken it. Any thread.
  */
 final class QueryRun<T> {
 
@@ -116,7 +117,9 @@ final class QueryRun<T> {
 
     private void again(Shortage shortage) {
         Attempt last = attempt;
-        if (!shortage.isPassing()) {
+        if (shortage.isOfView()) {
+            await(host.budget.open(), last.serial, shortage).complete(true);
+        } else if (!shortage.isPassing()) {
             if (last.serial && !work.shrink()) {
                 throw host.refusal(
                         "The query of " + type.name() + " is too large: " + shortage.getMessage() + "; " + advice);

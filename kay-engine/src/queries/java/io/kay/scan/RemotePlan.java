@@ -14,18 +14,20 @@ final class RemotePlan {
 
     private final DomainRows asker;
     private final Plan plan;
+    private final Sight sight;
     private final QueryProtocol.Terms terms;
     private final List<Integer> domains;
     private @Nullable PlanTranslation translation;
     private byte[] request;
 
-    RemotePlan(DomainRows asker, Plan plan, QueryProtocol.Terms terms, List<Integer> domains) {
+    RemotePlan(DomainRows asker, Plan plan, Sight sight, QueryProtocol.Terms terms, List<Integer> domains) {
         this.asker = asker;
         this.plan = plan;
+        this.sight = sight;
         this.terms = terms;
         this.domains = domains;
         QuerySchema schema = asker.filters().schema();
-        request = QueryProtocol.request(schema.type(), plan.signature(schema), plan, terms, domains,
+        request = QueryProtocol.request(schema.type(), plan.signature(schema), plan, sight, terms, domains,
                 asker.version().get().fingerprint());
     }
 
@@ -40,12 +42,13 @@ final class RemotePlan {
         if (theirs == null) {
             PlanTranslation used = translation;
             return QueryProtocol.partial(domain, response, sink,
-                    used == null ? sink::add : tuple -> used.add(tuple, sink));
+                    used == null ? sink::add : tuple -> used.add(tuple, sink),
+                    quiet -> sight.heard(quiet, asker.host().time.nanoTime()));
         }
         translation = new PlanTranslation(asker, plan, theirs, domain);
         // The domain may move to the release Elm meanwhile, which checks only the signature, and refuses this one.
         request = QueryProtocol.request(asker.filters().schema().type(), "the fields of a third version",
-                translation.plan, terms, domains, theirs.fingerprint());
+                translation.plan, sight, terms, domains, theirs.fingerprint());
         return null;
     }
 }

@@ -1,9 +1,14 @@
 package io.kay.scan;
 
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
+import java.util.SequencedCollection;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +17,8 @@ import io.kay.state.StateField;
 import io.kay.store.InstanceStore;
 import io.kay.store.SlotCursor;
 import io.kay.store.UnreadRows;
+import io.kay.turn.transaction.EarlierRows;
+import io.kay.turn.transaction.RowCopy;
 
 /** Brings the rows of one partition in batches, over several turns. Owner only. */
 abstract class RowSource {
@@ -32,9 +39,20 @@ abstract class RowSource {
 
     void close() {}
 
+    /** Whether the last batch is a copy of a row, and not the row. */
+    boolean isCopy() {
+        return false;
+    }
+
+    /** Leaves an instance out, and returns whether it would have come. */
+    boolean skip(long id) {
+        throw new IllegalStateException("A walk reads no view");
+    }
+
     final int select(Batch batch, int[] rows, int first, int count) {
         batch.chunk = store.chunk(first);
         batch.tails = store.tails();
+        batch.externals = null;
         int offset = Math.toIntExact(store.offset(first));
         int step = store.layout().step();
         for (int i = 0; i < count; i++) {
@@ -68,6 +86,12 @@ abstract class RowSource {
         }
 
         @Override
+        boolean skip(long id) {
+            int row = store.find(id);
+            return row != InstanceStore.NONE && unread.take(row, 1) > 0;
+        }
+
+        @Override
         void close() {
             store.endReading(unread);
         }
@@ -76,11 +100,11 @@ abstract class RowSource {
     /** The rows of some ids. */
     static final class Listed extends RowSource {
 
-        private final Iterator<Long> ids;
+        private SequencedCollection<Long> ids;
 
         Listed(InstanceStore store, List<Long> ids) {
             super(store);
-            this.ids = ids.iterator();
+            this.ids = new ArrayDeque<>(ids);
         }
 
         /** The instances that are in some rows now. They may move before they are read. */
@@ -94,11 +118,71 @@ abstract class RowSource {
 
         @Override
         int next(Batch batch, int[] rows, int most) {
-            if (!ids.hasNext()) {
+            if (ids.isEmpty()) {
                 return END;
             }
-            int row = store.find(ids.next());
+            int row = store.find(ids.removeFirst());
             return row == InstanceStore.NONE ? 0 : select(batch, rows, row, 1);
+        }
+
+        @Override
+        boolean skip(long id) {
+            if (!(ids instanceof Set)) {
+                ids = new LinkedHashSet<>(ids);
+            }
+            return ids.remove(id);
+        }
+    }
+
+    /** The rows of another source, with the copies of a read view in the place of those that have changed. */
+    static final class InView extends RowSource implements EarlierRows.Reader {
+
+        private final RowSource present;
+        private final EarlierRows earlier;
+        private final Queue<RowCopy> copies = new ArrayDeque<>();
+        private boolean joined;
+        private @Nullable MemorySegment chunk;
+        private boolean isCopy;
+
+        InView(RowSource present, EarlierRows earlier) {
+            super(present.store);
+            this.present = present;
+            this.earlier = earlier;
+            earlier.join(this);
+            joined = true;
+        }
+
+        /** An instance that has changed before the source was made may be dead, or missing in an index. */
+        @Override
+        public void replace(long id, @Nullable RowCopy copy) {
+            if ((present.skip(id) || !joined) && copy != null) {
+                copies.add(copy);
+            }
+        }
+
+        @Override
+        int next(Batch batch, int[] rows, int most) {
+            isCopy = !copies.isEmpty();
+            if (!isCopy) {
+                return present.next(batch, rows, most);
+            }
+            if (chunk == null) {
+                chunk = EarlierRow.newChunk(store);
+            }
+            EarlierRow.show(store, copies.remove(), chunk, batch);
+            rows[0] = 0;
+            return 1;
+        }
+
+        @Override
+        boolean isCopy() {
+            return isCopy;
+        }
+
+        @Override
+        void close() {
+            earlier.leave(this);
+            present.close();
         }
     }
 

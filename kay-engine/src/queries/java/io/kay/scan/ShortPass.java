@@ -18,6 +18,7 @@ import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
 import io.kay.link.DomainCallException;
 import io.kay.turn.run.Partition;
+import io.kay.turn.transaction.EarlierRows;
 
 /**
  * Runs a plan that reads few rows in all domains of this process, at a fraction of the cost of a {@link Pass} in each: all
@@ -43,6 +44,7 @@ final class ShortPass {
     private final DomainRows asker;
     private final Plan plan;
     private final AccessPath access;
+    private final Sight sight;
     private final Attempt attempt;
     private final boolean defers;
     /** As {@link Cutoffs#listOf}, if the plan follows an index. */
@@ -63,6 +65,8 @@ final class ShortPass {
     private volatile boolean returning;
     /** Whether too few rows lay within the cutoff. Volatile: also read without the lock. */
     private volatile boolean cutShort;
+    /** Whether passes would fail too, for want of a read view. Volatile: set before it gives up, on any worker. */
+    private volatile boolean overtaken;
     /** Whether it has given up or failed. Volatile: also read without the lock, to save work. */
     private volatile boolean over;
     /** Volatile: set by a worker, read by the clock for the message of the timeout. */
@@ -73,11 +77,12 @@ final class ShortPass {
      *
      * @param hopeful whether it may defer rows and use a cutoff, both of which fail if the first rows change
      */
-    ShortPass(DomainRows asker, List<DomainRows> domains, Plan plan, AccessPath access, Attempt attempt,
+    ShortPass(DomainRows asker, List<DomainRows> domains, Plan plan, AccessPath access, Sight sight, Attempt attempt,
             boolean hopeful) {
         this.asker = asker;
         this.plan = plan;
         this.access = access;
+        this.sight = sight;
         this.attempt = attempt;
         domains.forEach(domain -> visits.add(new Visit(domain)));
         this.defers = hopeful && access.first() != null && plan.limit() <= ShortReader.MOST_TESTED
@@ -86,7 +91,9 @@ final class ShortPass {
         this.cutoff = hopeful && access.first() != null ? asker.cutoffs().of(list) : Cutoffs.NONE;
         readers.add(newReader()); // a wrong condition fails also without candidates
         this.result = asker.host().shortResult(asker.type(), plan.scope().timeout(), this::missing);
-        this.retreat = () -> result.complete(Optional.empty());
+        this.retreat = () -> {
+            var _ = overtaken ? result.completeExceptionally(Shortage.ofView()) : result.complete(Optional.empty());
+        };
     }
 
     /** Whether a plan is likely to read few rows of so many partitions. */
@@ -128,7 +135,7 @@ final class ShortPass {
         }
         UserCode.whenDone(result, (_, _) -> end());
         attempt.include(result);
-        visits.forEach(visit -> visit.domain.host().begin(plan.scope(), visit::start));
+        visits.forEach(visit -> visit.domain.host().begin(plan.scope(), sight, visit::start));
         return result;
     }
 
@@ -290,13 +297,15 @@ final class ShortPass {
         }
 
         private CompletableFuture<Boolean> clearance() {
-            return plan.scope().isCommittedLaterIn(domain.number()) ? CompletableFuture.completedFuture(true)
+            return plan.scope().isCommittedLaterIn(domain.number()) || !sight.reads()
+                    ? CompletableFuture.completedFuture(true)
                     : domain.host().results.clearance(commit, plan.scope().staleness(),
                             attempt.confirmations.of(domain.host()));
         }
 
-        boolean isInTransaction() {
-            return plan.scope().transaction() != null;
+        ShortPassQueue.Wait kindOfWait() {
+            return plan.scope().transaction() != null ? ShortPassQueue.Wait.OF_TRANSACTION
+                    : sight.readsView() ? ShortPassQueue.Wait.FOR_DECISIONS : ShortPassQueue.Wait.FOR_ALL;
         }
 
         /** As {@link io.kay.route.Operation#needsDecisions}. */
@@ -318,20 +327,25 @@ final class ShortPass {
                     partition.turn().completions().afterTurn(() -> leave(partition));
                     return;
                 }
-            } catch (Throwable _) { // any of them: a query must not panic the system
-                // The pass will meet it again, and knows what to do.
+            } catch (Throwable thrown) { // any of them: a query must not panic the system
+                if (thrown instanceof Shortage lack && lack.isOfView()) {
+                    overtaken = true;
+                }
+                // The pass will meet any other again, and knows what to do.
             }
             giveUp();
         }
 
         private boolean readByAnyReader(Partition partition) {
+            EarlierRows earlier = sight.enter(domain.host(), partition);
             ShortReader idle = takeReader();
             ShortReader reader = idle != null ? idle : newReader();
             try {
                 int index = partition.mailbox().index();
-                return returning ? reader.complete(partition, takeDeferred(domain.queues().get(index)))
+                return returning ? reader.complete(partition, takeDeferred(domain.queues().get(index)), earlier)
                         : reader.read(partition,
-                                access.route().namedIn(domain.number(), index, domain.queues().size()));
+                                access.route().namedIn(domain.number(), index, domain.queues().size()),
+                                earlier);
             } finally {
                 putBack(reader);
             }

@@ -31,6 +31,15 @@ final class ShortPassQueue {
     /** Whether the task is queued. Volatile: set after a pass is added, and cleared before the task looks for any. */
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
+    /** What the marker of a pass waits for, besides the messages in the inbox. */
+    enum Wait {
+        /** Messages at locks, and decisions. */
+        FOR_ALL,
+        FOR_DECISIONS,
+        /** Only decisions, and the inbox is read for it even if many messages wait at locks. */
+        OF_TRANSACTION
+    }
+
     ShortPassQueue(QueryHost host, Partition partition) {
         this.host = host;
         this.partition = partition;
@@ -99,28 +108,31 @@ final class ShortPassQueue {
         if (partition.hasHandledAll()) {
             due.addAll(passes);
         } else {
-            post(passes, true);
-            post(passes, false);
+            post(passes, Wait.OF_TRANSACTION);
+            post(passes, Wait.FOR_DECISIONS);
+            post(passes, Wait.FOR_ALL);
         }
     }
 
-    private void post(List<ShortPass.Visit> passes, boolean inTransaction) {
+    private void post(List<ShortPass.Visit> passes, Wait wait) {
         List<ShortPass.Visit> alike = new ArrayList<>();
         for (ShortPass.Visit pass : passes) {
-            if (pass.isInTransaction() == inTransaction) {
+            if (pass.kindOfWait() == wait) {
                 alike.add(pass);
             }
         }
         if (!alike.isEmpty()) {
-            host.post(partition, new Marker(alike), inTransaction);
+            host.post(partition, new Marker(alike, wait), wait == Wait.OF_TRANSACTION);
         }
     }
 
     private final class Marker implements Operation {
 
         private final List<ShortPass.Visit> passes;
+        private final Wait wait;
 
-        Marker(List<ShortPass.Visit> passes) {
+        Marker(List<ShortPass.Visit> passes, Wait wait) {
+            this.wait = wait;
             this.passes = passes;
         }
 
@@ -146,6 +158,11 @@ final class ShortPassQueue {
         @Override
         public boolean isQuery() {
             return true;
+        }
+
+        @Override
+        public boolean hasWaitedForMessages() {
+            return wait == Wait.FOR_DECISIONS;
         }
 
         @Override

@@ -4,6 +4,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -43,6 +45,8 @@ final class TypeQueries implements QuerySource {
     private final Lookups lookups;
     private final IndexAdvice advisor;
     private final Lockable.Finder lockables;
+    /** Whether transactions have changed the type during its last query. Volatile: a hint from one query to the next. */
+    volatile boolean meetsTransactions;
 
     /** Makes the result of a query from passes over its instances. */
     interface Reading<T> {
@@ -171,7 +175,7 @@ final class TypeQueries implements QuerySource {
     }
 
     <T> CompletableFuture<T> startAlone(Scope scope, Reading<T> reading, String advice) {
-        return new QueryRun<>(host, type, scope.timeout(), reading.of(scope, this::run), advice).start();
+        return new QueryRun<>(host, type, scope.timeout(), reading.of(scope, new WholeRead(this)), advice).start();
     }
 
     boolean isInForce(UniqueRule rule) {
@@ -182,22 +186,31 @@ final class TypeQueries implements QuerySource {
         return new BackgroundScan(host, type, filters);
     }
 
-    private CompletableFuture<Partial> run(Attempt attempt, Plan plan) {
+    /** The claims of which each match of a plan has one; empty if none can serve it. */
+    List<UUID> claimsOf(Plan plan) {
         // A transaction may have locked the claims, whose answers would then wait for it.
         return claims == null || filters.rules().isEmpty() || host.isStarting() || plan.scope().transaction() != null
-                ? gather(attempt, plan)
-                : claims.narrow(plan, filters).thenCompose(narrowed -> gather(attempt, narrowed));
+                ? List.of()
+                : claims.of(plan, filters);
     }
 
-    private CompletableFuture<Partial> gather(Attempt attempt, Plan plan) {
-        return compile(attempt, plan).run(domains(plan.scope().domain())).thenApply(all -> {
+    CompletableFuture<List<Long>> ownersOf(List<UUID> digests, Plan plan) {
+        return Objects.requireNonNull(claims).owners(digests, plan.scope());
+    }
+
+    AccessPath accessOf(Plan plan) {
+        return lookups.of(plan);
+    }
+
+    CompletableFuture<Partial> gather(Attempt attempt, Plan plan, AccessPath access, Sight sight) {
+        return compile(attempt, plan, access, sight).run(domains(plan.scope().domain())).thenApply(all -> {
             advisor.observe(plan, all);
             return all;
         });
     }
 
-    FanOut compile(Attempt attempt, Plan plan) {
-        return new FanOut(rows, calls, attempt, plan, lookups.of(plan));
+    FanOut compile(Attempt attempt, Plan plan, AccessPath access, Sight sight) {
+        return new FanOut(rows, calls, attempt, plan, sight.access(access), sight);
     }
 
     @Override

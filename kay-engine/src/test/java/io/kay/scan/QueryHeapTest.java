@@ -270,7 +270,7 @@ class QueryHeapTest {
                     List.of(RANK.ascending()), List.of(), List.of(), 0);
             var schema = all(kit.system()).schema();
             List<?> request = ValueBytes.read(QueryProtocol.request(schema.type(), plan.signature(schema), plan,
-                    new QueryProtocol.Terms(asker.number, false, 1 << 20), List.of(0), null));
+                    Sight.ANY, new QueryProtocol.Terms(asker.number, false, 1 << 20), List.of(0), null));
             List<?> ofEarlierVersion = request.subList(0, 10);
 
             assertThat(outcome(kit, request)).isEqualTo("found");

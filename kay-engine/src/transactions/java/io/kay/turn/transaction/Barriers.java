@@ -46,6 +46,8 @@ public final class Barriers {
         long deadline = site.now() + PATIENCE_NANOS;
         if (query instanceof DomainQueries.PastLocks ofTransaction) {
             undecided.add(new Query(ofTransaction.leaveInbox(), site.stored.lastNumber(), deadline));
+        } else if (query.hasWaitedForMessages()) {
+            undecided.add(new Query(query, site.stored.lastNumber(), deadline));
         } else {
             queries.add(new Query(query, site.stored.lastNumber(), deadline));
         }

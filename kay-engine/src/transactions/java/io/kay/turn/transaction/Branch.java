@@ -52,6 +52,8 @@ public final class Branch {
     /** The sum of the versions that count, once it is no longer active. */
     WriteSet writes = WriteSet.NONE;
     StoredEntries.@Nullable Entry entry;
+    /** Known once it is committed. */
+    MissedBy missed = MissedBy.NONE;
     long reservedBytes;
     int inquiries;
     /** The step of its root, which waits until the branch has ended. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,8 @@ public final class Coordinator {
         private List<Long> voters = List.of();
         private List<Long> prepared = List.of();
         private Progress progress = Progress.NONE;
+        /** The read views that its voters have fixed. */
+        private Set<Long> views = Set.of();
         private @Nullable Invocation call;
         private boolean voting;
         private long waitingSince;
@@ -71,9 +74,11 @@ public final class Coordinator {
 
         final List<Long> uninformed;
         final StoredEntries.Entry entry;
+        final MissedBy missed;
         long due;
 
-        Decision(Site site, Attempt attempt, List<Long> prepared, long due) {
+        Decision(Site site, Attempt attempt, List<Long> prepared, MissedBy missed, long due) {
+            this.missed = missed;
             this.uninformed = prepared;
             this.due = due;
             this.entry = site.stored.add(StoredEntries.Delays.NOTHING, out -> {
@@ -154,6 +159,7 @@ public final class Coordinator {
         } else if (vote.verdict() == Note.Verdict.LOST_LOCKS) {
             giveUp(transaction, Setback.LOST_LOCKS);
         } else if (!transaction.voters.isEmpty() && transaction.voters.remove((Long) vote.from())) {
+            transaction.views = ReadViews.union(transaction.views, vote.views());
             if (vote.verdict() == Note.Verdict.PREPARED) {
                 transaction.prepared = RareLists.with(transaction.prepared, vote.from());
             }
@@ -163,8 +169,8 @@ public final class Coordinator {
         }
     }
 
-    /** No cut may fall between the change of the root and this. */
-    public void commit(Transaction transaction) {
+    /** No cut may fall between the change of the root and this. Returns the read views that miss the transaction. */
+    public MissedBy commit(Transaction transaction) {
         assert transaction.voting && transaction.voters.isEmpty() : Invariants.broken("a commit has all votes");
         Attempt attempt = transaction.attempt;
         close(transaction);
@@ -172,14 +178,19 @@ public final class Coordinator {
             site.domain.counts.commits.increment();
         }
         if (site.readsByLease(attempt)) {
-            return; // all its branches have ended with their votes
+            return MissedBy.NONE; // all its branches have ended with their votes
         }
+        site.views().fix(transaction.views);
+        MissedBy missed = new MissedBy(site.views(), transaction.views);
         DomainQueries.of(site.domain)
-                .announce(site, transaction.progress.sites(), new Note.Commit(attempt, transaction.progress.undone()));
+                .announce(site, transaction.progress.sites(),
+                        new Note.Commit(attempt, transaction.progress.undone(), missed));
+        var _ = missed.views(); // settles them, before the root's lock is free
         if (!transaction.prepared.isEmpty()) {
-            remember(attempt, transaction.prepared, site.now() + Site.REPEAT_NANOS);
+            remember(attempt, transaction.prepared, missed, site.now() + Site.REPEAT_NANOS);
             transaction.prepared.forEach(participant -> tellDecision(attempt, participant));
         }
+        return missed;
     }
 
     /** Takes over a decision of an earlier process. */
@@ -189,15 +200,16 @@ public final class Coordinator {
         while (in.available() > 0) {
             prepared.add(in.readLong());
         }
-        remember(attempt, prepared, site.services.time().nanoTime());
+        remember(attempt, prepared, MissedBy.UNKNOWN, site.services.time().nanoTime());
     }
 
-    private void remember(Attempt attempt, List<Long> prepared, long due) {
-        decisions.put(attempt, new Decision(site, attempt, prepared, due));
+    private void remember(Attempt attempt, List<Long> prepared, MissedBy missed, long due) {
+        decisions.put(attempt, new Decision(site, attempt, prepared, missed, due));
     }
 
     private void tellDecision(Attempt attempt, long participant) {
-        site.sendAfterCommit(participant, new Note.Commit(attempt, Progress.NONE.undone()));
+        MissedBy missed = Objects.requireNonNull(decisions.get(attempt)).missed;
+        site.sendAfterCommit(participant, new Note.Commit(attempt, Progress.NONE.undone(), missed));
     }
 
     public void done(Note.Done done) {

@@ -25,6 +25,7 @@ public final class DomainQueries {
     private final Set<CompletableFuture<Boolean>> announcements = ConcurrentHashMap.newKeySet();
     /** Volatile: set while the system is assembled, read by its workers. */
     private volatile @Nullable Rows rows;
+    private final ReadViews views = new ReadViews();
 
     /**
      * An instance as a transaction sees it.
@@ -50,6 +51,10 @@ public final class DomainQueries {
 
     public static DomainQueries of(DomainTransactions domain) {
         return domain.router.queries;
+    }
+
+    public ReadViews views() {
+        return views;
     }
 
     public void readBy(Rows reader) {
@@ -91,7 +96,11 @@ public final class DomainQueries {
 
     /** Runs a brief action on any thread, once all decisions so far have reached their partitions in this domain. */
     public void afterAnnouncements(Runnable action) {
-        var _ = CompletableFuture.allOf(announcements.toArray(CompletableFuture<?>[]::new)).thenRun(action);
+        if (announcements.isEmpty()) {
+            action.run();
+        } else {
+            var _ = CompletableFuture.allOf(announcements.toArray(CompletableFuture<?>[]::new)).thenRun(action);
+        }
     }
 
     /** Posts the marker of a query so that it waits for no lock, as its own transaction may hold that. Owner only. */

@@ -43,9 +43,11 @@ public final class DomainTransactions {
     /**
      * The settings that concern transactions.
      *
+     * @param resumes whether the domain starts from a stored state
      * @param events null if the system has none
      */
-    public record Options(Duration timeout, boolean commits, boolean inCluster, @Nullable EventSink events) {}
+    public record Options(Duration timeout, boolean commits, boolean inCluster, boolean resumes,
+            @Nullable EventSink events) {}
 
     public DomainTransactions(Routing routing, DomainCalls calls, LifeCycle lifeCycle, TimeSource time,
             KeySource keys, Options options) {

@@ -44,24 +44,27 @@ public final class Installer {
     }
 
     /** Each step is whole or has no effect. So if memory runs out, the write set keeps exactly what is left to do. */
-    void install(WriteSet writes, @Nullable BranchReports reports, @Nullable Step step) {
+    void install(Branch branch) {
+        Step step = branch.step;
         TurnSteps steps = site.turn.steps();
-        if (step != null && writes.hasBirth()) {
+        if (step != null && branch.writes.hasBirth()) {
             steps.precedeBirth(step);
         }
         Step before = steps.current();
         steps.enter(step);
         try {
-            installAndSend(writes, reports);
+            installAndSend(branch);
         } finally {
             steps.enter(before);
         }
     }
 
-    private void installAndSend(WriteSet writes, @Nullable BranchReports reports) {
+    private void installAndSend(Branch branch) {
+        WriteSet writes = branch.writes;
+        BranchReports reports = branch.reports;
         site.turn.watermark().raise();
         overtakeRetries(writes);
-        installChanges(writes, reports);
+        installChanges(branch);
         Outbox outbox = site.turn.runner().outbox();
         TraceContext before = outbox.trace();
         try {
@@ -93,20 +96,23 @@ public final class Installer {
         }
     }
 
-    void installChanges(WriteSet writes, @Nullable BranchReports reports) {
+    void installChanges(Branch branch) {
+        WriteSet writes = branch.writes;
         for (; !writes.changes.isEmpty(); writes.changes.remove()) {
             store.settle();
             store.tails().enter();
             try {
-                install(writes.changes.element(), reports);
+                install(writes.changes.element(), branch.reports, branch.missed);
             } finally {
                 store.tails().leave();
             }
         }
     }
 
-    private void install(WriteSet.Change change, @Nullable BranchReports reports) {
-        int row = change.born() ? create(change) : store.find(change.id());
+    private void install(WriteSet.Change change, @Nullable BranchReports reports, MissedBy missed) {
+        int existing = change.born() ? InstanceStore.NONE : store.find(change.id());
+        site.changes.beforeInstall(change.id(), existing, missed);
+        int row = change.born() ? create(change) : existing;
         if (row == InstanceStore.NONE) {
             return; // an operator has killed it to resolve a panic
         }

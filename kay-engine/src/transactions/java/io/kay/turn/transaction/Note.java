@@ -1,6 +1,7 @@
 package io.kay.turn.transaction;
 
 import java.util.BitSet;
+import java.util.Set;
 
 /**
  * What partitions tell each other about an attempt. Within a domain, notes arrive once and in order. Between domains
@@ -35,8 +36,12 @@ public sealed interface Note {
     /** Asks a participant for its vote. */
     record Prepare(Attempt attempt, BitSet undone) implements Note {}
 
-    /** Leaves after a commit has all that its sender has shown or prepared. */
-    record Vote(Attempt attempt, long from, Verdict verdict) implements Note {}
+    /**
+     * Leaves after a commit has all that its sender has shown or prepared.
+     *
+     * @param views the read views that were fixed in the sender's domain
+     */
+    record Vote(Attempt attempt, long from, Verdict verdict, Set<Long> views) implements Note {}
 
     /** Their order is part of the protocol. */
     enum Verdict {
@@ -44,7 +49,7 @@ public sealed interface Note {
     }
 
     /** The decision. A prepared participant knows the undone calls already. */
-    record Commit(Attempt attempt, BitSet undone) implements Note {}
+    record Commit(Attempt attempt, BitSet undone, MissedBy missed) implements Note {}
 
     /** A commit of the sender has the decision, so the coordinator may forget it. */
     record Done(Attempt attempt, long from) implements Note {}

@@ -8,8 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -100,12 +102,16 @@ public final class NoteCodec {
             case Note.Vote vote -> {
                 head(out, 'V', vote.from());
                 write(vote.verdict(), out);
+                writeViews(vote.views(), out);
             }
             case Note.Restart restart -> {
                 head(out, 'S', restart.from());
                 write(restart.setback(), out);
             }
-            case Commit _ -> head(out, 'M', 0);
+            case Commit commit -> {
+                head(out, 'M', commit.missed().isKnown() ? 1 : 0);
+                writeViews(commit.missed().views(), out);
+            }
             case Note.Done done -> head(out, 'D', done.from());
             case Note.Abort _ -> head(out, 'A', 0);
             case Note.Release _ -> head(out, 'L', 0);
@@ -116,6 +122,21 @@ public final class NoteCodec {
     private static void head(DataOutputStream out, char kind, long number) throws IOException {
         out.writeByte(kind);
         out.writeLong(number);
+    }
+
+    private static void writeViews(Set<Long> views, DataOutputStream out) throws IOException {
+        out.writeInt(views.size());
+        for (long view : views) {
+            out.writeLong(view);
+        }
+    }
+
+    private static Set<Long> readViews(DataInputStream in) throws IOException {
+        Set<Long> views = new HashSet<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            views.add(in.readLong());
+        }
+        return views;
     }
 
     /** Reads the note that follows an address. */
@@ -137,9 +158,12 @@ public final class NoteCodec {
                     preface.length == 0 ? CallSource.UNTRACED_HANDLER : Bytes.parse(preface, CallSource::read));
             case 'R' -> new Note.Return(attempt, (int) number, Progress.read(in), readOutcome(in).blankedAs(preface));
             case 'P' -> new Note.Prepare(attempt, BitSet.valueOf(Bytes.read(in)));
-            case 'V' -> new Note.Vote(attempt, number, read(Note.Verdict.values(), in));
+            case 'V' -> new Note.Vote(attempt, number, read(Note.Verdict.values(), in), readViews(in));
             case 'S' -> new Note.Restart(attempt, number, readSetback(in));
-            case 'M' -> new Commit(attempt, Progress.NONE.undone());
+            case 'M' -> {
+                MissedBy missed = new MissedBy(null, readViews(in));
+                yield new Commit(attempt, Progress.NONE.undone(), number == 0 ? MissedBy.UNKNOWN : missed);
+            }
             case 'D' -> new Note.Done(attempt, number);
             case 'A' -> new Note.Abort(attempt);
             case 'L' -> new Note.Release(attempt);

@@ -31,7 +31,7 @@ import io.kay.turn.Bytes;
  */
 public final class NoteRouter {
 
-    static final String SERVICE = "transactions/1";
+    static final String SERVICE = "transactions/2";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int BATCH_BYTES = 1 << 20;

@@ -122,7 +122,7 @@ public final class Participant {
         Attempt attempt = prepare.attempt();
         Branch branch = branches.get(attempt);
         if (branch == null) {
-            site.send(attempt.root(), new Note.Vote(attempt, site.address, Note.Verdict.LOST_LOCKS));
+            site.send(attempt.root(), new Note.Vote(attempt, site.address, Note.Verdict.LOST_LOCKS, Set.of()));
             return;
         }
         assert branch.state == Branch.State.ACTIVE : Invariants.broken("a branch is prepared once");
@@ -142,7 +142,7 @@ public final class Participant {
     }
 
     private void voteAsReader(Attempt attempt) {
-        Note.Vote vote = new Note.Vote(attempt, site.address, Note.Verdict.ONLY_READ);
+        Note.Vote vote = new Note.Vote(attempt, site.address, Note.Verdict.ONLY_READ, site.views().fixed());
         if (site.readsByLease(attempt)) {
             site.sendAfterRead(attempt.root(), vote);
         } else {
@@ -152,7 +152,8 @@ public final class Participant {
 
     private void vote(Branch branch) {
         branch.due = site.now() + Site.REPEAT_NANOS;
-        site.sendAfterCommit(branch.attempt.root(), new Note.Vote(branch.attempt, site.address, Note.Verdict.PREPARED));
+        site.sendAfterCommit(branch.attempt.root(),
+                new Note.Vote(branch.attempt, site.address, Note.Verdict.PREPARED, site.views().fixed()));
     }
 
     private void store(Branch branch) {
@@ -183,6 +184,8 @@ public final class Participant {
             if (branch.state == Branch.State.ACTIVE) {
                 branch.settle(decision.undone());
             }
+            branch.missed = decision.missed();
+            site.views().fix(branch.missed.views());
             branch.moveTo(Branch.State.COMMITTED);
         }
         return branch;
@@ -214,7 +217,7 @@ public final class Participant {
         assert branch.state == Branch.State.COMMITTED : Invariants.broken("only what is committed is installed");
         installing = true;
         try {
-            installer.install(branch.writes, branch.reports, branch.step);
+            installer.install(branch);
             end(branch);
         } catch (OutOfMemoryError | RuntimeException e) {
             store(branch);
@@ -330,7 +333,7 @@ public final class Participant {
     public void settle(Set<Object> decisions, MessageVisitor sent) {
         for (Branch branch : restored) {
             if (branch.state == Branch.State.COMMITTED || decisions.contains(branch.attempt)) {
-                installer.installChanges(branch.writes, null);
+                installer.installChanges(branch);
                 branch.writes.letters.forEach(sent::visitAll);
             }
             site.stored.remove(Objects.requireNonNull(branch.entry));

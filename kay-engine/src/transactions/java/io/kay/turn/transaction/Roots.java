@@ -329,8 +329,8 @@ public final class Roots {
         }
 
         /** The job goes on if a birth has committed, and its follower comes next. */
-        void commit() {
-            coordinator.commit(Objects.requireNonNull(transaction));
+        void commit(long instance) {
+            site.changes.committed(instance, coordinator.commit(Objects.requireNonNull(transaction)));
             endAttempt();
             become(State.COMMITTED);
         }

@@ -98,8 +98,12 @@ public final class RunningRoot implements TransactionHooks {
             frame.rewind();
         }
         try {
+            if (root.transaction != null) {
+                site.changes.beforeRun(root.lock);
+            }
             root.job.run();
         } finally {
+            site.changes.afterRun();
             endJob();
         }
     }
@@ -242,7 +246,9 @@ public final class RunningRoot implements TransactionHooks {
             throw Suspended.SIGNAL;
         }
         if (running != null && running.transaction != null) {
-            turn.runner().call().whenKept(running::commit);
+            Roots.Queued root = running;
+            long instance = site.store.id(row);
+            turn.runner().call().whenKept(() -> root.commit(instance));
         }
         endRun();
     }

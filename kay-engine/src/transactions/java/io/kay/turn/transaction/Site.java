@@ -30,6 +30,7 @@ public final class Site {
     public final StoredEntries stored = new StoredEntries();
     /** Work that may run handlers, and so waits until no other handler or pass is under way. */
     public final ArrayDeque<Runnable> ready = new ArrayDeque<>();
+    final RowChanges changes;
     private List<Runnable> uncommitted = new ArrayList<>();
     private List<Runnable> ofReaders = new ArrayList<>();
 
@@ -40,7 +41,11 @@ public final class Site {
         this.routing = services.routing();
         this.domain = domain;
         this.address = Id.bits(routing.registry().domain(), turn.type().number(), turn.mailbox().index(), 0);
+        this.changes = new RowChanges(this);
+    }
 
+    ReadViews views() {
+        return DomainQueries.of(domain).views();
     }
 
     /** The empty blocks of the running worker. */

@@ -51,7 +51,7 @@ class MachinesTest {
                 @Override
                 public CompletableFuture<byte[]> call(int to, String service, byte[] request, Duration timeout) {
                     calls.add(service + " to " + to);
-                    return (to < 2 ? here : there).answer(to, older && !service.equals("query/1") ? "unknown" : service,
+                    return (to < 2 ? here : there).answer(to, older && !service.equals("query/2") ? "unknown" : service,
                             request);
                 }
 
@@ -72,7 +72,7 @@ class MachinesTest {
         assertThat(all.count().join()).isEqualTo(40);
         assertThat(all.where(Post__Fields.TAGS.contains("all")).count().join()).isEqualTo(40);
 
-        assertThat(calls).containsExactly("query-machine/1 to 2", "query-machine/1 to 2");
+        assertThat(calls).containsExactly("query-machine/2 to 2", "query-machine/2 to 2");
     }
 
     @Test
@@ -80,7 +80,7 @@ class MachinesTest {
         older = true;
 
         assertThat(all.count().join()).isEqualTo(40);
-        assertThat(calls).containsExactly("query-machine/1 to 2", "query/1 to 2", "query/1 to 3");
+        assertThat(calls).containsExactly("query-machine/2 to 2", "query/2 to 2", "query/2 to 3");
     }
 
     @Test
@@ -91,7 +91,7 @@ class MachinesTest {
         run();
 
         assertThat(count).isNotDone();
-        assertThat(calls).contains("query/1 to 3");
+        assertThat(calls).contains("query/2 to 3");
     }
 
     @Test

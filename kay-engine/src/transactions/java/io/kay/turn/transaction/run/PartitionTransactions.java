@@ -129,6 +129,10 @@ public final class PartitionTransactions implements TransactionWork, Transaction
     @Override
     public void begin() {
         root.begin();
+        if (site.domain.options.inCluster() && site.domain.options.resumes()) {
+            // A query that is under way may have read another domain before a transaction of the former owner.
+            turn.transactionChanges(site.services.time().nanoTime());
+        }
         if (site.store.count() == 0 && !participant.hasRestored()) {
             claims.skip();
             purge.skip();

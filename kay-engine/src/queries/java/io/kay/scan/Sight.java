@@ -1,0 +1,148 @@
+package io.kay.scan;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.turn.run.Partition;
+import io.kay.turn.transaction.EarlierRows;
+import io.kay.turn.transaction.ReadView;
+
+/**
+ * How one pass of a query deals with the transactions that run beside it; see {@link WholeRead}. Any thread.
+ *
+ * @param view the number of its read view in all domains
+ * @param copiesLargeValues whether that view does
+ * @param owners if the claims of unique values have led to the candidates, these; else null
+ * @param overlap shared by all passes of one attempt in one process
+ */
+record Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Long> owners, Overlap overlap) {
+
+    /** For a pass that reads each row as it finds it. */
+    static final Sight ANY = new Sight(Step.ANY, 0, false, null, new Overlap(0));
+
+    /** The last three are the rounds of a read view. */
+    enum Step {
+        ANY,
+        /** It reads the present rows, and gives up if a transaction has changed any since the attempt began. */
+        CHECK,
+        /** It opens the view, and waits until earlier messages are handled. */
+        OPEN,
+        FIX,
+        READ
+    }
+
+    /** How the changes of transactions lie to the time of one attempt, in the partitions that it has read. */
+    static final class Overlap {
+
+        private final long start;
+        /** The nanoseconds from the start to the latest change. */
+        private final AtomicLong latest = new AtomicLong(-Long.MAX_VALUE / 8);
+
+        Overlap(long start) {
+            this.start = start;
+        }
+
+        private void add(long change) {
+            if (change - start > latest.get()) {
+                latest.accumulateAndGet(change - start, Math::max);
+            }
+        }
+
+        /** Equal times count, as a clock may be coarse, or stand still in a simulation. */
+        boolean exists() {
+            return latest.get() >= 0;
+        }
+
+        /** The nanoseconds since the latest change. */
+        long quiet(long now) {
+            return now - start - latest.get();
+        }
+    }
+
+    Sight at(Step next) {
+        return new Sight(next, view, copiesLargeValues, owners, overlap);
+    }
+
+    Sight among(List<Long> candidates) {
+        return new Sight(step, view, copiesLargeValues, candidates, overlap);
+    }
+
+    /** Whether it reads, and sees each transaction whole or not at all. */
+    boolean isWhole() {
+        return step == Step.CHECK || step == Step.READ;
+    }
+
+    /** Whether it has waited for earlier messages already, when its view was opened. */
+    boolean readsView() {
+        return step == Step.READ;
+    }
+
+    /** Whether its result is used. If not, it needs no commit. */
+    boolean reads() {
+        return step != Step.OPEN && step != Step.FIX;
+    }
+
+    /** The way to its rows. A transaction may have moved a unique value, and only the partitions know from where. */
+    AccessPath access(AccessPath ofPlan) {
+        Route route = owners == null ? ofPlan.route() : new Route.Everywhere();
+        if (!reads()) {
+            return new AccessPath(route, new IdLookup(List.of()), null);
+        }
+        return owners == null ? ofPlan : new AccessPath(route, new IdLookup(owners), null);
+    }
+
+    /**
+     * Precedes the reading of a partition in each turn. Its owner only.
+     *
+     * @return the rows that take the place of present ones; null if none can
+     * @throws Shortage if the query has to begin again
+     */
+    @Nullable
+    EarlierRows enter(QueryHost host, Partition partition) {
+        if (!isWhole()) {
+            return null;
+        }
+        check(partition.turn().changedByTransaction());
+        if (step == Step.CHECK) {
+            return null;
+        }
+        EarlierRows rows = viewIn(host).in(partition.mailbox());
+        return switch (rows.beginReading()) {
+            case null -> rows;
+            case Shortage lack when lack.isPassing() -> throw lack;
+            case Shortage lack -> throw Shortage
+                    .tooLarge("with its copies of the instances that transactions changed meanwhile, " + lack.getMessage());
+            case OutOfMemoryError full -> throw full;
+            default -> throw lost();
+        };
+    }
+
+    /** Another machine has responded that what it has read was last changed so many nanoseconds ago. */
+    void heard(long quiet, long now) {
+        if (isWhole()) {
+            check(now - (quiet - quiet / 16)); // its clock may run faster
+        }
+    }
+
+    private void check(long change) {
+        overlap.add(change);
+        if (step == Step.CHECK && overlap.exists()) {
+            throw Shortage.ofView();
+        }
+    }
+
+    /** Throws a {@link Shortage} if the domain does not have it. */
+    ReadView viewIn(QueryHost host) {
+        ReadView found = host.views().find(view);
+        if (found == null) {
+            throw lost();
+        }
+        return found;
+    }
+
+    private static Shortage lost() {
+        return Shortage.busy("Domains have moved or restarted each time that it read beside transactions");
+    }
+}

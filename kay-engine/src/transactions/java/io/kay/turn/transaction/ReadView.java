@@ -1,0 +1,43 @@
+package io.kay.turn.transaction;
+
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.route.Mailbox;
+import io.kay.route.RegisteredType;
+
+/**
+ * The instances of one type in one domain, as one query sees them: without the transactions that are decided after the
+ * view was {@linkplain ReadViews#fix fixed}. Any thread, but only the owner of a partition uses its rows.
+ */
+public final class ReadView {
+
+    final RegisteredType<?> type;
+    final boolean copiesLargeValues;
+    private final Supplier<LongConsumer> heap;
+    private final @Nullable EarlierRows[] byPartition;
+
+    /**
+     * A view that has no copies yet.
+     *
+     * @param heap gives each partition something that counts bytes, and throws if they are too many
+     */
+    public ReadView(RegisteredType<?> type, boolean copiesLargeValues, Supplier<LongConsumer> heap) {
+        this.type = type;
+        this.copiesLargeValues = copiesLargeValues;
+        this.heap = heap;
+        this.byPartition = new EarlierRows[type.mailboxes().size()];
+    }
+
+    /** What differs in a partition. Its owner only. */
+    public EarlierRows in(Mailbox partition) {
+        EarlierRows rows = byPartition[partition.index()];
+        if (rows == null) {
+            rows = new EarlierRows(heap.get());
+            byPartition[partition.index()] = rows;
+        }
+        return rows;
+    }
+}

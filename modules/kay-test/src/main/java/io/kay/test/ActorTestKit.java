@@ -572,7 +572,7 @@ public final class ActorTestKit implements AutoCloseable {
         return published().stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** {@return the handlers that have thrown since the system was started or resumed} */
+    /** {@return the open panics; under the policy undo, a handler that throws usually causes none} */
     public List<Panic> panics() {
         return system().panics();
     }
@@ -587,8 +587,7 @@ public final class ActorTestKit implements AutoCloseable {
     }
 
     /**
-     * From now on, a handler that throws panics the system instead of failing the test. This includes
-     * {@link #allowFailures}.
+     * From now on, a panic pauses its scope instead of failing the test. This includes {@link #allowFailures}.
      *
      * @return this
      */

@@ -69,9 +69,12 @@ final class Probes {
         return event.step() + ": " + what;
     }
 
-    /** All events, a line each. */
+    /** All events, a line each. The messages by which kay parks others tell a reader nothing, and are left out. */
     List<String> lines() {
-        return events.stream().map(this::show).toList();
+        return events.stream()
+                .filter(event -> !event.message().getClass().getPackageName().equals("io.kay.parking.run"))
+                .map(this::show)
+                .toList();
     }
 
     /** The last lines, for the text of a failure. */

@@ -68,6 +68,7 @@ class FailedStepsTest {
         private Id<Agent> id;
         @Key private int number;
         private int done;
+        private byte[] load = new byte[0];
 
         public Agent(Bug bug) {
             this.bug = bug;
@@ -123,6 +124,12 @@ class FailedStepsTest {
         public void failIf(int who) {
             if (number == who) {
                 bug.check();
+            }
+        }
+
+        public void load(int who, int bytes) {
+            if (number == who) {
+                load = new byte[bytes];
             }
         }
 
@@ -320,6 +327,28 @@ class FailedStepsTest {
         sparks.step(Spark::glow).join();
         assertThat(system.collect(sparks.all(), sparks.question(Spark::heat), Collectors.toList()).join())
                 .containsExactly(2, 2, 2, 2);
+    }
+
+    @Test
+    void aPausedInstanceFailsTheStepThatSendsToItOrCallsIt() throws IOException {
+        start(builder -> builder.keepOrder("Agent", true));
+        assertThat(failureOf(agents.step(agent -> agent.failIf(1)))).isExactlyInstanceOf(PanickedException.class)
+                .hasMessageContaining("with 1 failure");
+        bug.broken = false;
+
+        for (Deed deed : new Deed[] {Deed.SEND, Deed.CALL}) {
+            assertThat(failureOf(agents.step(agent -> agent.act(deed)))).as("the broadcast, and the %s of agent 0", deed)
+                    .isExactlyInstanceOf(PanickedException.class)
+                    .hasMessageContaining("with 2 failures");
+        }
+    }
+
+    @Test
+    void aFullMemoryFailsAStep() throws IOException {
+        start(builder -> builder.memoryLimit(20 << 20));
+
+        assertThat(failureOf(agents.step(agent -> agent.load(5, 30 << 20)))).isInstanceOf(HandlerFailedException.class)
+                .hasMessageContainingAll("with 1 failure", "Load", "No room");
     }
 
     @Test

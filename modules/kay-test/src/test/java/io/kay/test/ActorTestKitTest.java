@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -202,15 +203,27 @@ class ActorTestKitTest {
             kay.send(buyer, new Want("pear"));
 
             assertThatThrownBy(kay::run).isInstanceOf(ActorTestFailure.class)
-                    .hasMessageContaining("seed 7, step " + kay.steps() + ": Shop panicked on Order")
+                    .hasMessageContaining("seed 7, step " + kay.steps() + ": Shop failed on Order")
                     .hasMessageContaining("replay with seed(7)")
+                    .hasMessageNotContaining("ParkedBirth")
+                    .hasRootCauseMessage("nothing left to sell");
+        }
+    }
+
+    @Test
+    void soDoesAPanic() {
+        try (ActorTestKit kay = market.failurePolicy(FailurePolicy.PANIC).seed(7)) {
+            kay.send(kay.spawn(new Enter(kay.spawn(new Open(0)))), new Want("pear"));
+
+            assertThatThrownBy(kay::run).isInstanceOf(ActorTestFailure.class)
+                    .hasMessageContaining("Shop panicked on Order")
                     .hasRootCauseMessage("nothing left to sell");
         }
     }
 
     @Test
     void anAllowedPanicIsThereToBeLookedAt() {
-        try (ActorTestKit kay = market.seed(7).allowPanics()) {
+        try (ActorTestKit kay = market.failurePolicy(FailurePolicy.PANIC).seed(7).allowPanics()) {
             Id<Buyer> buyer = kay.spawn(new Enter(kay.spawn(new Open(0))));
             kay.send(buyer, new Want("pear"));
 
@@ -223,7 +236,7 @@ class ActorTestKitTest {
 
     @Test
     void aPlannedPanicHitsTheMessageItWasPlannedFor() {
-        market.seeds(3, kay -> {
+        market.failurePolicy(FailurePolicy.PANIC).seeds(3, kay -> {
             Id<Shop> shop = kay.spawn(new Open(9));
             Id<Buyer> buyer = kay.spawn(new Enter(shop));
             kay.faults().panicOn(message -> message instanceof Order);

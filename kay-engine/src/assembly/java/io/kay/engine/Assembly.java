@@ -308,6 +308,9 @@ final class Assembly {
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution, durability);
         PanicRetries.serve(partitions, resolver, callbacks);
+        if (journaled.isPresent() || (persistence != null && persistence.needsReplay())) {
+            registry.types().forEach(type -> type.journaled(true));
+        }
         stored = persistence == null ? StoredState.none()
                 : orReturnMemory(() -> restore(persistence, messages, journaled));
         if (settings.commits()) {

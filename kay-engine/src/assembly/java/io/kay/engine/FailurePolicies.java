@@ -30,9 +30,10 @@ import io.kay.storage.start.Persistence;
  * @param usual the policy of the types that have none of their own
  * @param undoing the names of the types that undo
  * @param ordered those of them that keep the order of their messages
+ * @param insisting those of them that need the policy or have it as their own, and not by the setting for all
  */
 record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<String> ordered,
-        Function<String, PanicScope> panicScopes) {
+        SortedSet<String> insisting, Function<String, PanicScope> panicScopes) {
 
     /** The settings as users write them. One thread. */
     static final class Builder {
@@ -78,7 +79,7 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
             Map<String, Boolean> orderOf = byExactName("keepOrder", orders, names);
             Map<String, PanicScope> scopeOf = byExactName("A panic scope", scopes, names);
             PanicScope otherwise = scopeOfAll;
-            FailurePolicies found = new FailurePolicies(usual, new TreeSet<>(), new TreeSet<>(),
+            FailurePolicies found = new FailurePolicies(usual, new TreeSet<>(), new TreeSet<>(), new TreeSet<>(),
                     type -> scopeOf.getOrDefault(type, otherwise));
             for (ActorTypeDefinition<?> type : types) {
                 OnFailure declared = type.type().getAnnotation(OnFailure.class);
@@ -91,6 +92,9 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
                     if (orderOf.getOrDefault(name, declared != null && declared.keepOrder())) {
                         found.ordered.add(name);
                     }
+                    if (policyOf.containsKey(name) || declared != null || need.isPresent()) {
+                        found.insisting.add(name);
+                    }
                 } else if (need.isPresent()) {
                     throw new IllegalArgumentException(name + " " + need.get() + ", which needs the failure policy"
                             + " undo; remove its policy panic, from " + (policyOf.containsKey(name)
@@ -98,7 +102,23 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
                                     : "its @OnFailure"));
                 }
             }
+            if (ofAll == null) {
+                requireNoIdleScope(found, scopeOf.keySet(), found.undoing.size() == types.size());
+            }
             return found;
+        }
+
+        /** Whoever sets a scope expects that a failure pauses it, which it does not under the default policy. */
+        private void requireNoIdleScope(FailurePolicies found, Set<String> scoped, boolean allUndo) {
+            for (String type : found.undoing) {
+                if (!found.insisting.contains(type)
+                        && (scoped.contains(type) || (allUndo && scopeOfAll != PanicScope.SYSTEM))) {
+                    throw new IllegalArgumentException("kay.panic." + (scoped.contains(type) ? "types." + type : "scope")
+                            + " (builder: panicScope) is set, but a handler of " + type + " that throws pauses nothing:"
+                            + " the default failure policy undo parks its message, and later ones go on. Set"
+                            + " kay.failures.policy=panic (builder: failurePolicy) to pause, or remove the scope");
+                }
+            }
         }
 
         private static <V> Map<String, V> byExactName(String setting, Map<String, V> written, List<String> names) {
@@ -133,12 +153,12 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
                 : Optional.empty();
     }
 
-    /** Refuses a start that has the policy and must replay the journal of an earlier run. */
+    /** Refuses a start that must replay the journal of an earlier run, if a type cannot do without undo meanwhile. */
     void requireNoReplay(@Nullable Persistence persistence) {
-        if (any() && persistence != null && persistence.needsReplay()) {
+        if (!insisting.isEmpty() && persistence != null && persistence.needsReplay()) {
             throw new IllegalArgumentException("The directory " + persistence.settings().directory() + " has a journal"
-                    + " to replay, but " + undoing + " have the failure policy undo. The replay would undo sends that"
-                    + " the recorded run has delivered. Start once with kay.failures.types." + undoing.first()
+                    + " to replay, but " + insisting + " have the failure policy undo. The replay would undo sends that"
+                    + " the recorded run has delivered. Start once with kay.failures.types." + insisting.first()
                     + ".policy=panic (builder: failurePolicy) for each of these types, and stop in order; then remove"
                     + " that setting");
         }

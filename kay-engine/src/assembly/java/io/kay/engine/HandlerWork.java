@@ -19,8 +19,8 @@ import io.kay.turn.transaction.lambda.OpenWork;
 import io.kay.world.TurnWorld;
 
 /**
- * Passes what a handler does by {@code ActorSystem} on to its world. Only handlers with the policy undo need that, as the
- * others run once and keep what they have sent. The worker's thread only.
+ * Passes what a handler does by {@code ActorSystem} on to its world, so that it is withdrawn if the call fails. The
+ * worker's thread only.
  */
 record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits, PlaceWarnings warnings) implements OpenWork {
 

@@ -61,7 +61,7 @@ record PublishingSetup(@Nullable EventSink sink, List<DryRunCheck> checks) {
             if (sink != null && sink.publishers().contains(type.type())
                     && !policies.undoing().contains(type.name())) {
                 throw new IllegalArgumentException(type.name() + " publishes events, but has the failure policy panic,"
-                        + " with which a call that fails would still publish. Set kay.failures.policy=undo, or annotate "
+                        + " and events need undo. Remove panic from kay.failures (builder: failurePolicy), or annotate "
                         + type.type().getSimpleName() + " with @OnFailure(FailurePolicy.UNDO)");
             }
         }

@@ -21,6 +21,7 @@ import io.kay.journal.Journal;
 import io.kay.journal.replay.Events;
 import io.kay.journal.replay.IngressJournal;
 import io.kay.journal.replay.JournalReplay;
+import io.kay.journal.replay.Pace;
 import io.kay.link.endpoint.Forwarding;
 import io.kay.persistence.Snapshots;
 import io.kay.storage.image.AtCut;
@@ -184,7 +185,8 @@ final class Restore {
             snapshots.expire(upgrade.retention());
             StoredState stored = new StoredState(Optional.of(snapshots), found.restored(), report);
             begun.forEach(stored::add);
-            stored.add(new Directory(parts, snapshots, found.newest(), busy, replay));
+            stored.add(new Directory(parts, snapshots, found.newest(), busy, replay,
+                    found.needsReplay() && !(parts.durability instanceof Journaled)));
             complete = true;
             return stored;
         } finally {
@@ -215,9 +217,13 @@ final class Restore {
         return snapshots;
     }
 
-    /** The snapshots of a directory, and the replay of what its journal contains. */
+    /**
+     * The snapshots of a directory, and the replay of what its journal contains.
+     *
+     * @param endsJournal whether there is such a replay, after which the system runs without a journal
+     */
     private record Directory(Assembly parts, Snapshots snapshots, @Nullable SnapshotReader newest,
-            Collection<Partition> busy, JournalReplay unreplayed) implements StoredState.Part {
+            Collection<Partition> busy, JournalReplay unreplayed, boolean endsJournal) implements StoredState.Part {
 
         @Override
         public void prepare() {
@@ -228,7 +234,12 @@ final class Restore {
         public void replay() {
             busy.forEach(partition -> partition.mailbox().schedule(parts.execution.nanoTime()));
             try (JournalReplay journal = unreplayed) {
-                journal.run(parts.drain().pace(parts.lifeCycle::accepting));
+                Pace pace = parts.drain().pace(parts.lifeCycle::accepting);
+                journal.run(pace);
+                if (endsJournal) {
+                    var _ = pace.rest(); // the failure policies apply only to what the journal does not contain
+                    parts.registry.types().forEach(type -> type.journaled(false));
+                }
             } catch (ActorSystemStoppedException e) {
                 LOG.info("{} is stopped while it replays the journal; the next start replays all of it",
                         parts.settings.name());

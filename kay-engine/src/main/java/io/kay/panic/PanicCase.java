@@ -62,9 +62,10 @@ public final class PanicCase {
         return panic.cause() instanceof RestoredCause;
     }
 
-    /** Whether it keeps the message of a call that the policy undo has rolled back, so that the row is as it was. */
+    /** Whether the call of its message or alarm is rolled back already, so that the row is as it was. */
     public boolean isUndone() {
-        return mailbox.type().undoes() && evidence.kind() == PanicEvidence.Kind.MESSAGE && evidence.state() == null;
+        return mailbox.type().withdraws() && evidence.state() == null
+                && (evidence.kind() == PanicEvidence.Kind.MESSAGE || evidence.kind() == PanicEvidence.Kind.ALARM);
     }
 
     public boolean isBirth() {

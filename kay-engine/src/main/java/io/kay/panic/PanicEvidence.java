@@ -18,7 +18,7 @@ import io.kay.state.StateBefore;
  * @param message the handled message, for people; a text if it was no message or cannot be read
  * @param encoded the handled message, for a retry; null if it was no message
  * @param kind the kind of the message
- * @param state the exact state before the handler, null if there was no instance
+ * @param state the exact state before the handler, null if there was no instance or it is rolled back already
  * @param before that state for people, null if there was no instance or no memory to read it
  * @param after the state as the handler left it, null under the same conditions
  */

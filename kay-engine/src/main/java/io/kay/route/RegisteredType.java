@@ -51,6 +51,8 @@ public final class RegisteredType<A> {
     /** Set while the system is built. */
     private boolean undoes;
     private boolean keepsOrder;
+    /** Set while the system is built, and cleared after a replay, before any new message is let in. */
+    private boolean journaled;
     /** Volatile: written by threads that panic or resume, read by every owner before each user message. */
     private volatile boolean paused;
 
@@ -120,15 +122,30 @@ public final class RegisteredType<A> {
         keepsOrder = keepOrder;
     }
 
-    /** Whether it has the policy {@link io.kay.failure.FailurePolicy#UNDO}. */
+    /**
+     * Sets whether a journal is written or replayed. The journal does not record which calls were undone, so meanwhile
+     * each failure is a panic that leaves the state and the effects of its call as they are.
+     */
+    public void journaled(boolean value) {
+        journaled = value;
+    }
+
+    /** Whether the policy {@link io.kay.failure.FailurePolicy#UNDO} applies to it. */
     public boolean undoes() {
-        return undoes;
+        return undoes && !journaled;
+    }
+
+    /** Whether a call that throws leaves neither changes nor effects. Only a journal prevents that. */
+    public boolean withdraws() {
+        return !journaled;
     }
 
     /** Refuses what only a type with the policy undo can do. */
     public String needsUndo(String what) {
-        return name() + " " + what
-                + ", which needs the failure policy undo. Set kay.failures.policy=undo, or annotate it with @OnFailure(FailurePolicy.UNDO)";
+        return name() + " " + what + ", which needs the failure policy undo. " + (journaled
+                ? "The journal has only panics: set kay.commits.enabled=true in place of kay.journal.enabled"
+                : "It has the policy panic: remove that from kay.failures (builder: failurePolicy), or annotate the"
+                        + " type with @OnFailure(FailurePolicy.UNDO)");
     }
 
     /** Whether it {@link #undoes}, and no message may overtake one that has failed. */

@@ -16,8 +16,9 @@ import io.kay.message.MessageType;
 /**
  * What becomes of a call whose handler throws. {@link #of} decides that, and {@code FailedCalls} carries it out.
  *
- * <p>Each ending but {@link #PANICKED} rolls the instance back. What the call has sent is withdrawn only under the policy undo. After a
- * birth, an instance exists only if the ending is {@link #HELD} or {@link #PANICKED}.
+ * <p>Each ending rolls the instance back and withdraws what the call has sent. With a journal nothing is withdrawn, and
+ * {@link #PANICKED} leaves the instance as it is. After a birth, an instance exists only if the ending is {@link #HELD} or
+ * {@link #PANICKED}.
  */
 public enum Ending {
 
@@ -35,7 +36,7 @@ public enum Ending {
     DEAD_LETTER,
     /** The message of a browser is logged and dropped. Nothing has acknowledged it, and no browser may pause anything. */
     SKIPPED,
-    /** The instance stays as the handler left it, and the panic scope of its type is paused until an operator resumes it. */
+    /** A panic keeps the message, and the panic scope of the type is paused until an operator resumes it. */
     PANICKED;
 
     /** How often a parked or held message is retried. After that, each start retries it once. */
@@ -50,10 +51,10 @@ public enum Ending {
         /**
          * An essential message keeps no order: no pause holds such messages back, so each would add a panic.
          *
-         * @param withdrawn whether the effects of the call are withdrawn. They are not if the type has the policy panic, or if the engine has failed outside a call
+         * @param undoes false if the type has the policy panic, or if the engine has failed outside a call
          */
-        public static Policy of(boolean withdrawn, boolean keepsOrder, boolean essential) {
-            return !withdrawn ? PANIC : keepsOrder && !essential ? KEEP_ORDER : UNDO;
+        public static Policy of(boolean undoes, boolean keepsOrder, boolean essential) {
+            return !undoes ? PANIC : keepsOrder && !essential ? KEEP_ORDER : UNDO;
         }
     }
 

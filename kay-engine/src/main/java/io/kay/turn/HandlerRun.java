@@ -36,7 +36,6 @@ public final class HandlerRun {
     private final CallProbe probe;
     private final Routing routing;
     private final GuardedDeaths deaths;
-    private final boolean undoes;
     private final boolean hasAlarms;
 
     /** Only assertions change it. */
@@ -53,7 +52,6 @@ public final class HandlerRun {
         this.probe = turn.probe();
         this.routing = routing;
         this.deaths = new GuardedDeaths(turn.type().definition(), store);
-        this.undoes = turn.undoes();
         this.hasAlarms = !turn.type().definition().alarms().isEmpty();
     }
 
@@ -115,7 +113,7 @@ public final class HandlerRun {
 
     /** Makes what follows undoable. Others call it if a call may fail before its instance has a row. */
     public void savepoint() {
-        if (undoes) {
+        if (turn.type().withdraws()) {
             turn.runner().call().begin(turn.dispatcher(), way == Way.BROADCAST || way == Way.COLLECT);
         }
     }
@@ -185,9 +183,7 @@ public final class HandlerRun {
     /** Others call it only after the engine itself has failed. */
     public void keepEffects() {
         assert moves(state, State.IDLE);
-        if (undoes) {
-            turn.runner().call().end();
-        }
+        turn.runner().call().end();
     }
 
     /** What a handler other than a callee counts as having thrown, which may be {@link Suspended}. */
@@ -236,11 +232,11 @@ public final class HandlerRun {
     /**
      * Withdraws the effects of the run, but not the reservation of some ids. {@link TurnState#undo} restores its state.
      *
-     * @return false if the type lacks the policy undo, or if the engine has failed outside a call
+     * @return false with a journal, or if the engine has failed outside a call
      */
     public boolean withdraw(List<Long> reserved) {
         assert moves(state, State.IDLE);
-        return undoes && turn.runner().call().undoKeeping(reserved);
+        return turn.runner().call().undoKeeping(reserved);
     }
 
     private boolean moves(State from, State to) {

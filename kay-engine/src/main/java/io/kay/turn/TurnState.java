@@ -67,7 +67,6 @@ public final class TurnState {
     private final TurnSteps steps = new TurnSteps();
     private final CommitWatermark watermark;
     private final CallProbe probe;
-    private final boolean undoes;
     /** Set when the system starts, before the worker's thread starts. */
     private @Nullable Dispatcher dispatcher;
     /** The worker of the current or last turn. */
@@ -96,7 +95,6 @@ public final class TurnState {
         this.cause = new Cause(clock, mailbox.counters());
         this.mailbox = mailbox;
         this.type = mailbox.type();
-        this.undoes = type.undoes();
         this.counters = mailbox.counters();
         this.store = store;
         this.isFlat = !store.layout().columnar() && store.layout().growing().isEmpty();
@@ -224,7 +222,7 @@ public final class TurnState {
 
     /** Whether the type has the policy undo. */
     public boolean undoes() {
-        return undoes;
+        return type.undoes();
     }
 
     /** Any thread, once. */

@@ -98,7 +98,8 @@ public final class Watches {
             boolean refused = thrown instanceof RefusedException && (turn.undoes() || message instanceof Question);
             return new CallReport(turn.store().id(row), message, died, thrown, before,
                     refused ? before : turn.view(row),
-                    probe.sender(), probe.callerType(), thrown != null && turn.undoes() ? new SentMessages() : sent);
+                    probe.sender(), probe.callerType(),
+                    thrown != null && turn.type().withdraws() ? new SentMessages() : sent);
         } catch (Throwable failure) { // any of them: an inspection must not panic the system
             LOG.error("A watch failed", failure);
             return null;

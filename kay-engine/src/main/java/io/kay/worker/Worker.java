@@ -414,7 +414,7 @@ public class Worker implements Runnable, Runner {
 
     /** The first part of a turn: handles messages. */
     public final void enter(Partition partition) {
-        if (partition.type().undoes()) {
+        if (partition.type().withdraws()) {
             WorkerMarks.mark(self);
         }
         world.enter(partition);

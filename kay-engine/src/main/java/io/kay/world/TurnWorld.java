@@ -485,9 +485,8 @@ public final class TurnWorld extends CallingWorld {
 
         Class<?> type = running.type().definition().type();
         EventSink events = EventSink.required(services.events, type, event);
-        if (!call.isOpen()) {
-            throw new IllegalStateException(type.getSimpleName() + " publishes " + event.getClass().getSimpleName()
-                    + ", which needs the failure policy undo. Annotate it with @OnFailure(FailurePolicy.UNDO)");
+        if (!running.turn().undoes() || !call.isOpen()) {
+            throw new IllegalStateException(running.type().needsUndo("publishes " + event.getClass().getSimpleName()));
         }
         events.accept(event,
                 new Publisher(this, type, new Id<>(running.turn().dispatcher().id()), running.turn().identity(),

@@ -80,9 +80,9 @@ public final class ExitDetector {
         return cause;
     }
 
-    /** Whether an exception stands for a call of {@code System.exit}. */
+    /** Whether an exception stands for a call of {@code System.exit}, in this process or an earlier one. */
     static boolean isCause(Throwable thrown) {
-        return EXITED.equals(Text.message(thrown));
+        return String.valueOf(Text.message(thrown)).endsWith(EXITED);
     }
 
     private static Call ofLoop(String method) {

@@ -63,7 +63,7 @@ public final class FailedCalls {
 
     /** The call of a message, question or birth that has thrown, and how it is to end. */
     private record Call(long instance, EncodedMessage message, Subject subject, Route route, Throwable cause,
-            Thrown thrown, Ending ending) {
+            Thrown thrown, boolean withdrawn, Ending ending) {
 
         boolean isBirth() {
             return message.type().codec().kind() == MessageCodec.Kind.SPAWNING;
@@ -161,10 +161,11 @@ public final class FailedCalls {
 
     /** Ends the call of an alarm. */
     public void alarm(Throwable cause, long instance, int alarm) {
-        Ending ending = decide(cause, turn.run().withdraw(List.of()), Subject.ALARM);
+        boolean withdrawn = turn.run().withdraw(List.of());
+        Ending ending = decide(cause, withdrawn, Subject.ALARM);
         String name = turn.alarms().rules().subject(alarm);
         if (ending == Ending.PANICKED) {
-            var _ = panics.panic(cause, instance, name, null, PanicEvidence.Kind.ALARM);
+            var _ = panics.panic(cause, instance, name, null, PanicEvidence.Kind.ALARM, withdrawn);
             return;
         }
         rollBack(instance);
@@ -176,7 +177,7 @@ public final class FailedCalls {
 
     /** Ends the call of a reply's function, which has no state or effects to undo. Returns whether {@code orElseSend} is to follow. */
     public boolean reply(Throwable cause, long instance, String reply, Subject function) {
-        Ending ending = decide(cause, turn.undoes(), function);
+        Ending ending = decide(cause, true, function);
         if (ending == Ending.FAILED) {
             turn.counters().failed();
             log.failed(cause, instance, reply, "orElseSend gets the exception, if the reply has one");
@@ -195,8 +196,9 @@ public final class FailedCalls {
 
     // The decision
 
-    private static Ending decide(Throwable cause, boolean withdrawn, Subject subject) {
-        return Ending.of(withdrawn ? Policy.UNDO : Policy.PANIC, subject, Route.DIRECT, Thrown.of(cause, null));
+    private Ending decide(Throwable cause, boolean withdrawn, Subject subject) {
+        return Ending.of(withdrawn && turn.undoes() ? Policy.UNDO : Policy.PANIC, subject, Route.DIRECT,
+                Thrown.of(cause, null));
     }
 
     private Call decide(Throwable cause, boolean withdrawn, long instance, EncodedMessage message, Subject byEnvelope,
@@ -209,8 +211,9 @@ public final class FailedCalls {
                     && UserCode.call(() -> RequestHash.of(type.untyped(), message.decode(blocks))).value() != null;
             subject = hasId ? Subject.SENT_REQUEST : Subject.SENT_QUESTION;
         }
-        Policy policy = Policy.of(withdrawn, turn.type().keepsOrder(), type.essential());
-        return new Call(instance, message, subject, route, cause, thrown, Ending.of(policy, subject, route, thrown));
+        Policy policy = Policy.of(withdrawn && turn.undoes(), turn.type().keepsOrder(), type.essential());
+        return new Call(instance, message, subject, route, cause, thrown, withdrawn,
+                Ending.of(policy, subject, route, thrown));
     }
 
     // The endings
@@ -234,8 +237,8 @@ public final class FailedCalls {
                 skip(call);
                 yield null;
             }
-            case PANICKED ->
-                panics.panic(call.cause, call.instance, call.message.shown(blocks), call.message, call.kind());
+            case PANICKED -> panics.panic(call.cause, call.instance, call.message.shown(blocks), call.message,
+                    call.kind(), call.withdrawn);
             case POSTPONED -> throw new IllegalStateException("Only alarms are postponed");
         };
     }

@@ -45,12 +45,12 @@ public final class HeldInstances {
 
     /**
      * Retries what an earlier process has held. A panic that has a state to go back to is not among that: its call was not
-     * undone, so a retry would repeat its sends.
+     * undone, so a retry would repeat its sends. Nor is an exit, which might end the process again.
      */
     public void begin() {
         for (PanicCase open : panics.open()) {
             if (open.mailbox() == turn.mailbox() && open.evidence().state() == null
-                    && open.evidence().encoded() != null
+                    && open.evidence().encoded() != null && !ExitDetector.isCause(open.panic().cause())
                     && (turn.store().find(open.panic().id().bits()) != InstanceStore.NONE
                             || (open.isBirth() && turn.store().unborn(open.panic().id().bits())))) {
                 retries.put(open.panic().id().bits(), Ending.RETRIES);

@@ -66,7 +66,7 @@ public final class PanicRecorder {
             turn.undo(row);
         } else if (row != InstanceStore.NONE && row < turn.store().count()) {
             var _ = panic(cause, turn.store().id(row), handled == null ? "page of answers" : handled.shown(blocks),
-                    handled, PanicEvidence.Kind.MESSAGE);
+                    handled, PanicEvidence.Kind.MESSAGE, false);
         }
     }
 
@@ -82,18 +82,23 @@ public final class PanicRecorder {
     }
 
     /**
-     * Records that a handler threw, with the state that a resume can go back to. The scope of its type is paused from now on.
+     * Records that a handler threw. The scope of its type is paused from now on. The state follows the effects of the call:
+     * if these are withdrawn, the instance is rolled back at once. Otherwise the panic keeps the state that a resume can go
+     * back to.
      *
      * @param message the record, or the name of an alarm
      * @param handled what a retry handles again; null if there is no such message
+     * @param withdrawn whether the effects were withdrawn just now. Those of a handler that has exited were before
      */
     PanickedException panic(Throwable thrown, long instance, Object message, @Nullable EncodedMessage handled,
-            PanicEvidence.Kind kind) {
+            PanicEvidence.Kind kind, boolean withdrawn) {
         States states = look(thrown, instance);
         StateBefore state = null;
         try {
             int row = turn.store().find(instance);
-            if (row != InstanceStore.NONE) { // this takes over memory that the views have read
+            if (withdrawn || (turn.type().withdraws() && ExitDetector.isCause(thrown))) {
+                turn.undo(row);
+            } else if (row != InstanceStore.NONE) { // this takes over memory that the views have read
                 state = turn.keepBefore(row);
             }
         } catch (Throwable whileLooking) { // the panic itself must never be lost

@@ -22,8 +22,8 @@ final class PanicReport {
     private static final Logger LOG = LoggerFactory.getLogger(Panic.class);
     /** Where Micrometer Tracing and the OpenTelemetry agent keep the trace id. */
     private static final String[] TRACE_KEYS = {"traceId", "trace_id"};
-    private static final String HINT = ". With kay.failures.policy=undo (builder: failurePolicy), such a mistake costs"
-            + " only the one request";
+    private static final String HINT = ". Its failure policy is panic; with the default, kay.failures.policy=undo"
+            + " (builder: failurePolicy), such a mistake costs only the one request";
 
     private PanicReport() {}
 

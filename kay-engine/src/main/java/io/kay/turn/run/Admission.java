@@ -112,7 +112,7 @@ public final class Admission implements Throttle {
 
     @Override
     public void refuse(String reason) {
-        if (running().kind == Kind.NEW && turn.runner().call().isOpen()) {
+        if (running().kind == Kind.NEW && turn.undoes() && turn.runner().call().isOpen()) {
             throw new Throttled(reason);
         }
     }

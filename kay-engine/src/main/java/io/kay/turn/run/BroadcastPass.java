@@ -428,7 +428,7 @@ public final class BroadcastPass {
         turn.alarms().updateIndex();
         Dispatcher dispatcher = turn.dispatcher();
         Object handled = shared;
-        if (handled == null || turn.undoes()) {
+        if (handled == null || turn.type().withdraws()) {
             dispatcher.at(chunk, row); // if the next steps throw, a rollback must not undo what the previous call wrote
         }
         HandlerRun run = turn.run();

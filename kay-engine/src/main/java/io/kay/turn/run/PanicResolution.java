@@ -68,6 +68,10 @@ final class PanicResolution {
         if (retry && before != null && !resolved.isBirth()) { // a birth starts afresh when it is handled
             rollBack(row, before, open, AlarmRules.NONE);
         }
+        if (action == ResumeAction.SKIP_MESSAGE && row != InstanceStore.NONE && resolved.isUndone()
+                && evidence.kind() == PanicEvidence.Kind.ALARM) {
+            skipAlarm(row);
+        }
         turn.forget(resolved.evidence());
         resume(id, again, first, retry);
         if (panic.scope() == PanicScope.INSTANCE && !(retryAlarm && turn.alarms().isIdle(panic.subject()))) {
@@ -99,6 +103,19 @@ final class PanicResolution {
         rollBack(row, before, open, alarm ? turn.alarms().named(panic.subject()) : AlarmRules.NONE);
     }
 
+    /** The rollback has made the alarm due again. It counts as fired, unless an essential message has set it anew. */
+    private void skipAlarm(int row) {
+        AlarmRules rules = turn.alarms().rules();
+        int alarm = turn.alarms().named(panic.subject());
+        if (alarm != AlarmRules.NONE
+                && rules.firstDue(store.chunk(row), store.offset(row), turn.alarms().now(), ~(1L << alarm)) == alarm) {
+            store.settle();
+            store.touch(row);
+            rules.advance(alarm, store.chunk(row), store.offset(row), turn.dispatcher());
+            turn.dispatcher().leave();
+        }
+    }
+
     private void resume(Id<?> id, @Nullable EncodedMessage again, @Nullable Block first,
             boolean retry) {
         PausedInstances paused = turn.paused();
@@ -121,7 +138,7 @@ final class PanicResolution {
         Tails tails = store.tails();
         List<PanicCase> later = open.stream()
                 .filter(other -> other.mailbox() == resolved.mailbox() && other.panic().id().equals(panic.id())
-                        && other.panic().number() > panic.number())
+                        && other.panic().number() > panic.number() && !other.isUndone())
                 .toList();
         turn.forget(resolved.evidence());
         later.forEach(other -> turn.forget(other.evidence()));

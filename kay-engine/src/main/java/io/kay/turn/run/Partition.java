@@ -271,9 +271,7 @@ public final class Partition implements Asker {
         boolean unfinished = turn.isEnlisted() && turn.transactions().work();
         turn.steps().enter(null);
         turn.dispatcher().leave();
-        if (turn.undoes()) {
-            failures.endTurn();
-        }
+        failures.endTurn();
         waitlist.endTurn();
         untidy = store.tidy() || unfinished;
         if (hasAlarms || ownTimers.isUsed()) {

@@ -10,18 +10,21 @@ import io.kay.guard.StoredName;
  *
  * <h2>Rollbacks</h2>
  *
- * <p>A rollback, after a refusal or to resolve a panic, restores fields, lists, maps and companions. It also undoes
- * what essential messages have changed since the panic. It does not undo changes inside Java objects. The handler's
- * messages, births, timers and offloaded work take effect all the same; only the policy {@code undo} withdraws them.
+ * <p>The call that threw is rolled back at once, as under {@link io.kay.failure.FailurePolicy#UNDO}: its instance is as it
+ * was before, and its messages, births, timers and offloaded work never happen. {@link #after} shows what the handler had
+ * changed. What essential messages do during the pause stays. Changes inside Java objects are not undone.
+ *
+ * <p>With a journal, and in a panic that kay has stored before it withdrew such calls, the effects of the call have
+ * happened, and the instance is as the handler left it. A retry and {@link ActorSystem#rollBackAndDrop(long)} then restore
+ * the earlier state, which also undoes what essential messages have changed since.
  *
  * <p>Each panic is logged under the trace id of its message.
  *
  * <h2>Restarts</h2>
  *
- * <p>With commits, a restart does not resolve a panic, as handling the message again would repeat what the handler sent
- * before it threw. The panic and its pause come back until somebody calls {@code resume}, even in a new version or with
- * commits switched off. So deploy your fix, and then resume with {@code RETRY_MESSAGE}. The start logs each open panic,
- * but calls no listener.
+ * <p>With commits, a restart does not resolve a panic. The panic and its pause come back until somebody calls
+ * {@code resume}, even in a new version or with commits switched off. So deploy your fix, and then resume with
+ * {@code RETRY_MESSAGE}. The start logs each open panic, but calls no listener.
  *
  * <ul>
  * <li>{@code Panic.cause()} is then a stand-in with the texts and stack traces of the exception and its causes.

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown by a handler to refuse a birth or an answer, for example because what a user typed is invalid. That is no panic,
- * and nothing is paused. The policy {@code undo} withdraws what the handler has sent; without it, that is delivered.
+ * and nothing is paused. What the handler has sent is withdrawn, unless the system has a journal.
  *
  * <pre>{@code
  * public long withdraw(long cents) {
@@ -24,10 +24,8 @@ import org.jspecify.annotations.Nullable;
  * reply fails with this exception. So do {@code collect}, a page and a stream of answers as soon as one instance refuses.
  * If the question was sent to one instance instead of asked, the reason is logged.
  *
- * <p>Thrown by the handler of any other message it is a panic, as every exception is.
- *
- * <p>Under {@link io.kay.failure.FailurePolicy#UNDO} nothing that the handler had sent is delivered, and a refused message
- * that nobody waits for is parked.
+ * <p>A refused message that nobody waits for is parked. Under {@link io.kay.failure.FailurePolicy#PANIC} it is a panic, as
+ * every exception is, unless it is a question or a birth.
  *
  * <p>Each partition logs up to ten reasons a second, and then the number of the others.
  */

@@ -1,19 +1,20 @@
 package io.kay;
 
 /**
- * How to resolve a panic. Messages that the handler sent before it threw are delivered, unless its policy is undo. A
- * fourth way is {@link ActorSystem#rollBackAndDrop(long)}.
+ * How to resolve a panic. The call that threw is {@linkplain Panic rolled back already}, and has sent nothing, so these
+ * actions decide only what becomes of its message and its instance.
+ *
+ * <p>With a journal, what the handler had sent is delivered, and its instance stays as it left it until the panic is
+ * resolved. Then skipping keeps that state, and a retry rolls it back and sends again.
  */
 public enum ResumeAction {
 
-    /**
-     * The message is not handled again; the state stays as the handler left it. An instance whose birth failed dies.
-     */
+    /** The message is not handled again. An alarm counts as fired, and an instance whose birth failed dies. */
     SKIP_MESSAGE,
 
     /**
-     * The state is rolled back to that before the handler. The message is handled again, before all waiting messages.
-     * So is a question, but its asker no longer waits for the answer.
+     * The message is handled again, before all waiting messages. So is a question, but its asker no longer waits for the
+     * answer.
      */
     RETRY_MESSAGE,
 

@@ -29,8 +29,8 @@ package io.kay;
 public interface Timer {
 
     /**
-     * Stops the timer. A message already sent is still delivered. Calling it again has no effect. In a handler with the
-     * policy {@link io.kay.failure.FailurePolicy#UNDO}, it takes effect when the call has succeeded.
+     * Stops the timer. A message already sent is still delivered. Calling it again has no effect. In a handler, it
+     * takes effect when the call has succeeded, unless the system has a journal.
      */
     void cancel();
 }

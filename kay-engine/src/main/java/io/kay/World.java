@@ -33,7 +33,7 @@ import io.kay.annotation.CheckReturnValue;
  * }</pre>
  *
  * <p>Messages arrive in order from one sender to one recipient, broadcasts included. With commits, each takes effect
- * once, also across a crash; without storage, at most once. Under {@link io.kay.failure.FailurePolicy#UNDO}, nothing
+ * once, also across a crash; without storage, at most once. Unless the system has a journal, nothing
  * that a handler does here happens if its call fails.
  */
 public interface World {

@@ -9,12 +9,10 @@ import java.lang.annotation.Target;
 /**
  * Marks the handler of an {@code Alarm}. Signatures, each with an optional parameter {@code World}: {@code void name()}
  * and {@code Fate name()}. The alarm is cleared, or advanced if it repeats, before the handler runs; so the handler may
- * set or cancel it. An exception is a panic, as in the handler of a message. Under
- * {@link io.kay.failure.FailurePolicy#UNDO} the call is undone instead, and the alarm is postponed.
+ * set or cancel it. If it throws, the call is undone, and the alarm is postponed.
  *
- * <p>After a panic, {@code RETRY_MESSAGE} rolls the instance back and fires the alarm again, and so does a restart
- * without commits. {@code SKIP_MESSAGE} keeps the state that the handler left. {@code rollBackAndDrop} rolls back, and
- * the alarm counts as fired.
+ * <p>Under {@link io.kay.failure.FailurePolicy#PANIC} an exception is a panic instead. {@code RETRY_MESSAGE} then fires
+ * the alarm again, and so does a restart without commits. After {@code SKIP_MESSAGE} it counts as fired.
  */
 @Documented
 @Target(ElementType.METHOD)

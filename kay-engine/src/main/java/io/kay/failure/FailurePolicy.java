@@ -23,15 +23,16 @@ package io.kay.failure;
 public enum FailurePolicy {
 
     /**
-     * The default: the failure is a {@link io.kay.Panic}. Its scope is paused, the instance stays as the handler left it,
-     * and what the handler had sent is delivered.
+     * The failure is a {@link io.kay.Panic}. The call is rolled back as under {@link #UNDO}, but its scope is paused until
+     * somebody resumes it. It is the only policy of a system with a journal, where what the handler had sent is
+     * delivered.
      */
     PANIC,
 
     /**
-     * The call is all or nothing. If the handler throws or refuses, its instance is as it was before, and nothing that it
-     * did through its {@link io.kay.World} happens. A question fails with a {@link HandlerFailedException}. A one-way
-     * message is parked and retried, and later messages go on. It cannot be combined with the journal.
+     * The default. The call is all or nothing: if the handler throws or refuses, its instance is as it was before, and
+     * nothing that it did through its {@link io.kay.World} happens. A question fails with a {@link HandlerFailedException}.
+     * A one-way message is parked and retried, and later messages go on. It cannot be combined with the journal.
      *
      * <p>Fields, lists, maps and alarms are restored. Messages, questions and their replies, births, {@code collect},
      * {@code answer}, {@code refuse}, offloaded work and changes of timers never happen. The id of an undone
@@ -65,8 +66,8 @@ public enum FailurePolicy {
      * </ul>
      *
      * <p>A journal does not record which calls have failed, so its replay could carry out a call that was undone. A
-     * system with both refuses to start. If the last run with a journal has crashed, start once with commits and
-     * without this policy, so that the journal is replayed as it was written.
+     * system with both refuses to start. A journal that an earlier run has left is replayed as it was written, and the
+     * policy applies from then on. That start is refused if a type needs the policy, or has it as its own.
      */
     UNDO
 }

@@ -87,7 +87,7 @@ public final class FirstUse {
     }
 
     /**
-     * Whether the handler that has just answered has only read a newborn. Effects are known only under the policy undo.
+     * Whether the handler that has just answered has only read a newborn. That counts only under the policy undo.
      * A subscription needs its instance.
      */
     boolean hasOnlyRead(int row, Block block, int at, Object answer) {

@@ -23,8 +23,8 @@ import io.kay.store.InstanceStore;
 import io.kay.turn.run.Partition;
 
 /**
- * Opens the committed panics of one actor type again. Nothing is rolled back or handled again: that would repeat what the
- * handler sent before it threw, and undo the essential messages since. One thread.
+ * Opens the committed panics of one actor type again. Nothing is rolled back or handled again: that is the decision of an
+ * operator. One thread.
  */
 final class OpenPanicsReader {
 

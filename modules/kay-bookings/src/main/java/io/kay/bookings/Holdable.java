@@ -32,8 +32,8 @@ import io.kay.bookings.protocol.Participant;
  * }
  * }</pre>
  *
- * <p>If one of them throws, the instance is rolled back and nothing panics. What it has sent is withdrawn only under the
- * failure policy {@code undo}, so check first and send afterwards.
+ * <p>If one of them throws, the instance is rolled back and nothing panics. What it has sent is withdrawn, unless the
+ * system has a journal.
  *
  * <p>The trait brings its own state and handlers, whose names begin with {@code kay}.
  *

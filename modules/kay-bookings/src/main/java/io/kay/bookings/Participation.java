@@ -20,7 +20,7 @@ import io.kay.guard.Invariants;
 import io.kay.redact.HiddenValues;
 
 /**
- * The handlers of {@link Holdable}, for one call. Each sends last, as the policy {@code panic} does not withdraw what a
+ * The handlers of {@link Holdable}, for one call. Each sends last, as a system with a journal does not withdraw what a
  * refused call has sent.
  */
 final class Participation {

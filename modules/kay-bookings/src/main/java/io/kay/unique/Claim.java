@@ -48,7 +48,7 @@ public abstract class Claim implements Actor<Claim> {
     /** Writes the holder in, if the claim is new or has the ticket {@code replacing}. */
     record Take(Holder holder, long replacing, long change, int weeks) implements Message<Claim> {}
 
-    /** A reason to check now. It proves nothing: under the policy panic, it leaves even if its handler is rolled back. */
+    /** A reason to check now. It proves nothing: with a journal, it leaves even if its handler is rolled back. */
     record Doubt(long ticket) implements Message<Claim> {}
 
     record Checked(long ticket, Verdict verdict, int weeks, boolean secondLook) implements Message<Claim> {}

@@ -52,9 +52,8 @@ public interface Claimant extends Owner {
     /**
      * The instance has a new value, in place of its former one: keep it in the state. If this throws, the former stays.
      *
-     * <p>An exception other than a refusal gives the caller the status 500. Under the failure policy {@code undo}, the
-     * former value stays. Otherwise it is a panic: {@code rollBackAndDrop} keeps the former value, whereas skipping
-     * also keeps what this method has written.
+     * <p>An exception other than a refusal gives the caller the status 500. The former value stays. With a
+     * journal it is a panic, and skipping that keeps what this method has written.
      *
      * @param name the name of the {@link Unique}
      * @param value as it was typed, without white space around it; empty if the value was freed

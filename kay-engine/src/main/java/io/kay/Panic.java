@@ -12,7 +12,8 @@ import io.kay.guard.StoredName;
  *
  * <p>The call that threw is rolled back at once, as under {@link io.kay.failure.FailurePolicy#UNDO}: its instance is as it
  * was before, and its messages, births, timers and offloaded work never happen. {@link #after} shows what the handler had
- * changed. What essential messages do during the pause stays. Changes inside Java objects are not undone.
+ * changed. What essential messages do during the pause stays. Changes inside Java objects are not undone. An instance
+ * whose birth threw stays as it was left, until it is born again or dies.
  *
  * <p>With a journal, and in a panic that kay has stored before it withdrew such calls, the effects of the call have
  * happened, and the instance is as the handler left it. A retry and {@link ActorSystem#rollBackAndDrop(long)} then restore

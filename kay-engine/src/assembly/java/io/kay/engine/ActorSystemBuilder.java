@@ -661,7 +661,8 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * What is paused when a handler throws; by default the whole system.
+     * What a panic pauses; by default the whole system. A narrower scope, also for one type, makes
+     * {@link FailurePolicy#PANIC} the default policy, unless some type has that as its own.
      *
      * @param value the new value
      * @return this
@@ -672,7 +673,7 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * What is paused when a handler of one actor type throws, instead of the setting for all. The last call for a type
+     * What a panic of one actor type pauses, instead of the setting for all. The last call for a type
      * counts.
      *
      * @param type the name of the type; if no type has exactly this name, case and separators do not matter

@@ -73,7 +73,8 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
          * @throws UnknownActorTypeException if a setting names another type
          */
         FailurePolicies of(Collection<ActorTypeDefinition<?>> types, boolean journaled) {
-            FailurePolicy usual = Objects.requireNonNullElse(ofAll, journaled ? FailurePolicy.PANIC : FailurePolicy.UNDO);
+            FailurePolicy usual = Objects.requireNonNullElse(ofAll,
+                    journaled || isPanicImplied(types) ? FailurePolicy.PANIC : FailurePolicy.UNDO);
             List<String> names = types.stream().map(ActorTypeDefinition::name).sorted().toList();
             Map<String, FailurePolicy> policyOf = byExactName("A failure policy", policies, names);
             Map<String, Boolean> orderOf = byExactName("keepOrder", orders, names);
@@ -102,23 +103,15 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
                                     : "its @OnFailure"));
                 }
             }
-            if (ofAll == null) {
-                requireNoIdleScope(found, scopeOf.keySet(), found.undoing.size() == types.size());
-            }
             return found;
         }
 
-        /** Whoever sets a scope expects that a failure pauses it, which it does not under the default policy. */
-        private void requireNoIdleScope(FailurePolicies found, Set<String> scoped, boolean allUndo) {
-            for (String type : found.undoing) {
-                if (!found.insisting.contains(type)
-                        && (scoped.contains(type) || (allUndo && scopeOfAll != PanicScope.SYSTEM))) {
-                    throw new IllegalArgumentException("kay.panic." + (scoped.contains(type) ? "types." + type : "scope")
-                            + " (builder: panicScope) is set, but a handler of " + type + " that throws pauses nothing:"
-                            + " the default failure policy undo parks its message, and later ones go on. Set"
-                            + " kay.failures.policy=panic (builder: failurePolicy) to pause, or remove the scope");
-                }
-            }
+        /** Whoever sets a scope expects that a failure pauses it. Unless some type has the policy panic, that means all. */
+        private boolean isPanicImplied(Collection<ActorTypeDefinition<?>> types) {
+            return (scopeOfAll != PanicScope.SYSTEM || !scopes.isEmpty()) && !policies.containsValue(FailurePolicy.PANIC)
+                    && types.stream()
+                            .map(type -> type.type().getAnnotation(OnFailure.class))
+                            .noneMatch(declared -> declared != null && declared.value() == FailurePolicy.PANIC);
         }
 
         private static <V> Map<String, V> byExactName(String setting, Map<String, V> written, List<String> names) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
@@ -38,6 +39,8 @@ final class AlarmOracle implements Sleeper.Script {
     private final Map<Long, Expected> instances = new TreeMap<>();
     /** The instances whose panics are unresolved, as they were before. */
     private final Map<Long, Expected> panicked = new TreeMap<>();
+    /** The last call of each instance that has panicked. */
+    private final Map<Long, Call> failed = new TreeMap<>();
     private double failureRate;
     private boolean replaying;
     /** Until when outages may hold idle expiry back. */
@@ -81,6 +84,8 @@ final class AlarmOracle implements Sleeper.Script {
         instances.put(id, act(self, begun, now, random));
         if (call != Call.BIRTH && failures.nextDouble() < failureRate) {
             panicked.put(id, before);
+            failed.put(id, call);
+            instances.put(id, new Expected(before.once, before.beat, begun.active, begun.busy, before.calls));
             throw new IllegalStateException("planned");
         }
         if (fate == Fate.DIE) {
@@ -145,13 +150,16 @@ final class AlarmOracle implements Sleeper.Script {
         return instances.keySet().stream().map(Id<Sleeper>::new).toList();
     }
 
-    void resolve(Id<?> id, ResumeAction action) {
+    void resolve(Id<?> id, ResumeAction action, Instant now) {
         Expected before = panicked.remove(id.bits());
         assertThat(before).as("a planned panic of %s", id).isNotNull();
         if (action == ResumeAction.RETRY_MESSAGE) {
             instances.put(id.bits(), before);
         } else if (action == ResumeAction.KILL_INSTANCE) {
             instances.remove(id.bits());
+        } else if (failed.get(id.bits()) != Call.MESSAGE) { // a skipped alarm counts as fired from now on
+            Expected fired = begin(Objects.requireNonNull(failed.get(id.bits())), before, now);
+            instances.put(id.bits(), new Expected(fired.once, fired.beat, fired.active, fired.busy, before.calls));
         }
     }
 

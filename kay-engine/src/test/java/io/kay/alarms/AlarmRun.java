@@ -177,7 +177,7 @@ final class AlarmRun {
     private void resolve() {
         for (Panic panic : engine.panics()) {
             ResumeAction action = ResumeAction.values()[random.nextInt(ResumeAction.values().length)];
-            oracle.resolve(panic.id(), action);
+            oracle.resolve(panic.id(), action, now());
             finish(engine.resume(panic.number(), action));
             if (panic.scope() == PanicScope.INSTANCE) {
                 oracle.resumed(panic.id(), now());

@@ -293,8 +293,8 @@ class AlarmTest {
         kay.advance(ofSeconds(50));
         assertThat(kay.steps()).isEqualTo(steps);
         var _ = kay.system().resume(kay.panics().getFirst().number(), ResumeAction.SKIP_MESSAGE);
-        kay.run();
-        assertThat(calls).containsExactly("BEAT 51");
+        kay.advance(ofSeconds(10));
+        assertThat(calls).containsExactly("BEAT 61");
     }
 
     @Test

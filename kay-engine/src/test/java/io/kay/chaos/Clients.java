@@ -224,7 +224,7 @@ final class Clients {
                 learn(Fact.notDone(Output.REFUSAL, order));
             } else if (failure instanceof PanickedException own && orderOf(own.panic()) == order) {
                 panicked.add(order);
-                learn(Fact.done(Output.PANIC, order));
+                learn(Fact.notDone(Output.PANIC, order));
             } else if (output != Output.ANSWER_TO_REQUEST) {
                 rejected(output, order, failure);
             }
@@ -288,7 +288,7 @@ final class Clients {
             then(system.resume(open -> open.number() == panic.number(), ResumeAction.SKIP_MESSAGE), count -> {
                 if (count > 0) {
                     resumed.add(order);
-                    learn(Fact.done(Output.RESUME, order));
+                    learn(Fact.notDone(Output.RESUME, order));
                 }
             });
         }

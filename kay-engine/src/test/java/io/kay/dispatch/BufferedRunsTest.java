@@ -169,10 +169,11 @@ class BufferedRunsTest {
 
             ResumeAction action = ResumeAction.values()[random.nextInt(3)];
             system.resume(panic.number(), action).join();
-            switch (action) {
-                case SKIP_MESSAGE -> recipients.remove(id);
-                case RETRY_MESSAGE -> plain.state.putAll(before);
-                case KILL_INSTANCE -> living.remove(id);
+            plain.state.putAll(before);
+            if (action == ResumeAction.SKIP_MESSAGE) {
+                recipients.remove(id);
+            } else if (action == ResumeAction.KILL_INSTANCE) {
+                living.remove(id);
             }
             recipients.forEach(each -> expect(each, message));
         }

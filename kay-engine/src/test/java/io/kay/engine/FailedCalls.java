@@ -36,6 +36,7 @@ import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.PanicScope;
 import io.kay.Question;
+import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.failure.FailurePolicy;
 import io.kay.link.DomainIdentity;
@@ -152,9 +153,9 @@ final class FailedCalls {
                 return failure(answer);
             }));
             case "the handler panicked, or a panic ended a question to all" -> {
-                fromBoth((t, from) -> failure(from.ask(t.key, new Till.PayAndThrow(MARKER))));
-                fromBoth((t, from) -> failure(charge(from, t.till, true)));
-                fromBoth((_, from) -> failure(collect(from, new Till.PayAndThrow(MARKER))));
+                fromBoth((t, from) -> retried(t, failure(from.ask(t.key, new Till.PayAndThrow(MARKER)))));
+                fromBoth((t, from) -> retried(t, failure(charge(from, t.till, true))));
+                fromBoth((t, from) -> retried(t, failure(collect(from, new Till.PayAndThrow(MARKER)))));
             }
             case "the call is queued behind the panic of another message" -> queued();
             case "paused instances did not answer a question to all" -> with(PanicScope.INSTANCE, t -> {
@@ -165,6 +166,18 @@ final class FailedCalls {
             case "sendAll or a question to all failed after it had begun" -> inPart();
             default -> throw new IllegalArgumentException(what);
         }
+    }
+
+    /** The call that has panicked takes effect when an operator retries it. */
+    private static Throwable retried(Tills t, Throwable thrown) {
+        Till.MENDED.set(true);
+        try {
+            get(t.home.resume(_ -> true, ResumeAction.RETRY_MESSAGE));
+            assertThat(Tills.payments(t.home)).isOne();
+        } finally {
+            Till.MENDED.set(false);
+        }
+        return thrown;
     }
 
     private void queued() {

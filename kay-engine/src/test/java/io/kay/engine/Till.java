@@ -2,6 +2,7 @@ package io.kay.engine;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
@@ -33,6 +34,8 @@ public abstract class Till implements Actor<Till> {
     static final Semaphore GO = new Semaphore(0);
     /** Fails when the question of a cashier does. */
     static final AtomicReference<CompletableFuture<?>> REPLY = new AtomicReference<>(new CompletableFuture<>());
+    /** Whether {@link PayAndThrow} succeeds. */
+    static final AtomicBoolean MENDED = new AtomicBoolean();
 
     /** A birth. */
     public record Open(@Key String name) implements KeyedSpawning<Till> {}
@@ -144,8 +147,11 @@ public abstract class Till implements Actor<Till> {
 
     @Receive
     long payAndThrow(PayAndThrow question) {
-        count();
-        throw new IllegalStateException("On purpose");
+        long payments = count();
+        if (!MENDED.get()) {
+            throw new IllegalStateException("On purpose");
+        }
+        return payments;
     }
 
     @Receive

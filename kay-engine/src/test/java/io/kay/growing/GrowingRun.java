@@ -158,7 +158,8 @@ final class GrowingRun implements AutoCloseable {
     /** An instance throws. Messages for it wait until the panic is resolved in one of the ways. */
     private void slip() {
         Id<Shelf> who = someone();
-        Map<String, Object> before = models.get(who).copy().state();
+        Model unchanged = models.get(who).copy();
+        Map<String, Object> before = unchanged.copy().state();
         long dice = random.nextLong();
         library.slipOn(step);
         send(random.nextBoolean() ? all : who, new Shelf.Slip(step, dice, who), dice);
@@ -169,9 +170,12 @@ final class GrowingRun implements AutoCloseable {
         assertThat(panic.cause()).hasMessage("told to");
         assertThat(Model.comparable(panic.before())).as("state before %s", panic.message()).isEqualTo(before);
         assertThat(Model.comparable(panic.after())).as("state after %s", panic.message()).isEqualTo(after);
+        ResumeAction action = ResumeAction.values()[random.nextInt(ResumeAction.values().length)];
+        if (action == ResumeAction.SKIP_MESSAGE) {
+            models.put(who, unchanged);
+        }
         change(who);
         change(all);
-        ResumeAction action = ResumeAction.values()[random.nextInt(ResumeAction.values().length)];
         await(engine.resume(panic.number(), action));
         if (action == ResumeAction.KILL_INSTANCE) {
             models.remove(who);

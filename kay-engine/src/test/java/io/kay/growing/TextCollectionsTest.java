@@ -40,6 +40,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
+import io.kay.engine.KeptPanics;
 import io.kay.engine.ReplicaCheck;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
@@ -209,6 +210,7 @@ class TextCollectionsTest {
             }))).isInstanceOf(RefusedException.class);
             return;
         }
+        KeptPanics.in(kit.system()); // so that the retry must undo what the essential message has changed too
         script.next = changes.andThen(_ -> {
             throw new IllegalStateException("once");
         });

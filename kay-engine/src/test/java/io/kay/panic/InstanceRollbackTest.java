@@ -30,6 +30,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.panic.Cabinet.Build;
 import io.kay.panic.Cabinet.Change;
@@ -118,7 +119,8 @@ class InstanceRollbackTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRetryRestoresEverythingWhateverAnEssentialHandlerDidMeanwhile(Ending ofEssential) {
+    void aRetryOfAKeptCallRestoresEverythingWhateverAnEssentialHandlerDidMeanwhile(Ending ofEssential) {
+        KeptPanics.in(system);
         panic(new Change(Ending.PANIC));
         system.ask(cabinet, new Meddle(ofEssential)).exceptionally(_ -> false).join();
 
@@ -128,7 +130,17 @@ class InstanceRollbackTest {
     }
 
     @Test
-    void skippingClosesWhatTheHandlerHasGivenUp() {
+    void aPanicRestoresEverything() {
+        panic(new Change(Ending.PANIC));
+
+        resume(ResumeAction.SKIP_MESSAGE);
+
+        assertRolledBack("c", "d");
+    }
+
+    @Test
+    void skippingAKeptCallClosesWhatTheHandlerHasGivenUp() {
+        KeptPanics.in(system);
         panic(new Change(Ending.PANIC));
 
         resume(ResumeAction.SKIP_MESSAGE);
@@ -164,6 +176,7 @@ class InstanceRollbackTest {
 
     @Test
     void aRestartRestoresTheStateBeforeTheFirstOfTwoPanics() {
+        KeptPanics.in(system);
         panic(new Change(Ending.PANIC));
         panic(new Meddle(Ending.PANIC));
         system.snapshot().join();

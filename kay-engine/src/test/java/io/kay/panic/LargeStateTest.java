@@ -20,6 +20,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
@@ -118,6 +119,7 @@ class LargeStateTest {
 
     @Test
     void theEvidenceOfAPanicIsAsShortAndTheStateBeforeIsExactAllTheSame() {
+        KeptPanics.in(system);
         system.send(hoard, new Grow(COINS));
         settle(hoard);
         long before = sum();
@@ -150,6 +152,7 @@ class LargeStateTest {
 
     @Test
     void onePanicOfAnInstanceCanBeSetBackWhileAnotherWaits() {
+        KeptPanics.in(system);
         system.send(hoard, new Grow(COINS));
         settle(hoard);
         long first = sum();
@@ -174,7 +177,8 @@ class LargeStateTest {
     @Test
     void theStateBeforeSurvivesARestart() {
         system.close();
-        system = builder().snapshots(SnapshotSettings.in(directory)).start();
+        system = KeptPanics.in(builder().snapshots(SnapshotSettings.in(directory)).build());
+        system.start();
         Id<Hoard> kept = system.spawn(new Begin());
         system.send(kept, new Grow(COINS));
         system.send(kept, new Spoil(true));
@@ -183,7 +187,8 @@ class LargeStateTest {
         system.ask(kept, new Sum()).join();
         system.stop(SOON);
 
-        system = builder().snapshots(SnapshotSettings.in(directory)).start();
+        system = KeptPanics.in(builder().snapshots(SnapshotSettings.in(directory)).build());
+        system.start();
 
         await().until(system::isPanicked); // tried again, on the state before
         Panic again = system.panics().getFirst();

@@ -160,7 +160,7 @@ class PanicTest {
         assertThatThrownBy(() -> system.ask(bystander, new Bystander.HowMany()).join())
                 .hasCauseInstanceOf(PanickedException.class);
         assertThat(system.ask(other, new Diary.Peek()).join()).isEqualTo(1);
-        assertThat(system.ask(unlucky, new Diary.Peek()).join()).isEqualTo(-1);
+        assertThat(system.ask(unlucky, new Diary.Peek()).join()).isEqualTo(1);
     }
 
     @Test
@@ -190,7 +190,7 @@ class PanicTest {
         system.send(unlucky, new Diary.Note(3));
 
         assertThat(read(other)).containsExactly(6, 2);
-        assertThat(system.ask(unlucky, new Diary.Peek()).join()).isEqualTo(-1);
+        assertThat(system.ask(unlucky, new Diary.Peek()).join()).isEqualTo(1);
         assertThatThrownBy(() -> read(unlucky)).hasCauseInstanceOf(PanickedException.class);
         assertThatThrownBy(() -> system
                 .collect(system.all(Diary.class), new Diary.Read(), Collectors.summingInt(List::size))
@@ -200,8 +200,8 @@ class PanicTest {
                     assertThat(incomplete.result()).isEqualTo(2);
                 });
         system.resume();
-        await().until(() -> system.ask(unlucky, new Diary.Peek()).join() == 2);
-        assertThat(read(unlucky)).containsExactly(0, 4711, 1, 2, 3);
+        await().until(() -> system.ask(unlucky, new Diary.Peek()).join() == 4);
+        assertThat(read(unlucky)).containsExactly(5, 1, 2, 3);
     }
 
     /** It stands still because of a user's message and panics again on an essential one. */
@@ -224,12 +224,12 @@ class PanicTest {
         system.resume(1, ResumeAction.SKIP_MESSAGE).join();
         system.send(unlucky, new Diary.Note(3));
 
-        assertThat(system.ask(unlucky, new Diary.Peek()).join()).isEqualTo(-1);
+        assertThat(system.ask(unlucky, new Diary.Peek()).join()).isEqualTo(1);
         assertThatThrownBy(() -> read(unlucky)).hasCauseInstanceOf(PanickedException.class)
                 .hasMessageContaining("panic 2");
         system.resume(2, ResumeAction.SKIP_MESSAGE).join();
-        await().until(() -> system.ask(unlucky, new Diary.Peek()).join() == 2);
-        assertThat(read(unlucky)).containsExactly(0, 4711, 7, 1, 2, 3);
+        await().until(() -> system.ask(unlucky, new Diary.Peek()).join() == 4);
+        assertThat(read(unlucky)).containsExactly(5, 1, 2, 3);
     }
 
     @ParameterizedTest
@@ -366,11 +366,11 @@ class PanicTest {
         for (int i = 0; i < 1_000_000; i++) {
             system.send(unlucky, new Diary.Note(i));
         }
-        assertThat(system.ask(unlucky, new Diary.Peek()).join()).isEqualTo(-1);
+        assertThat(system.ask(unlucky, new Diary.Peek()).join()).isEqualTo(1);
         system.resume();
 
-        await().until(() -> system.ask(unlucky, new Diary.Peek()).join() == 999_999);
-        assertThat(read(unlucky)).hasSize(1_000_002).endsWith(999_998, 999_999);
+        await().until(() -> system.ask(unlucky, new Diary.Peek()).join() == 1_000_001);
+        assertThat(read(unlucky)).hasSize(1_000_001).endsWith(999_998, 999_999);
     }
 
     @Test

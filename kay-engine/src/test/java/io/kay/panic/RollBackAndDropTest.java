@@ -40,6 +40,7 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.test.ActorTestKit;
@@ -172,8 +173,9 @@ class RollBackAndDropTest {
     }
 
     @Test
-    void essentialMessagesSinceThePanicAreUndoneTooWithTheirPanics() {
+    void essentialMessagesSinceThePanicOfAKeptCallAreUndoneTooWithTheirPanics() {
         start(system -> system.panicScope(PanicScope.INSTANCE));
+        KeptPanics.in(kit.system());
         send(new Order.Pay(-1));
         send(new Order.Correct(2));
         send(new Order.Correct(-3));

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Actors;
@@ -24,6 +25,7 @@ import io.kay.PanickedException;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
@@ -47,6 +49,12 @@ class StateBeforePanicTest {
             .actorType(Chameleon.class)
             .actorType(Centipede.class)
             .start();
+
+    /** The instance then stays as its handler left it, which the evidence is compared with. */
+    @BeforeEach
+    void keepFailedCalls() {
+        KeptPanics.in(system);
+    }
 
     @AfterEach
     void stop() {

@@ -28,6 +28,7 @@ import io.kay.annotation.Essential;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
@@ -202,6 +203,7 @@ class PausedInstanceQueryTest {
     void allResultsAreThoseFromBeforeThePanicsAndTheEvidenceStays(boolean inColumns) {
         columns = inColumns;
         start(goods());
+        KeptPanics.in(kit.system());
         List<?> before = results(kit);
         spoil(0, 2, 3, 4, 99);
         Map<String, Object> left = kit.state(ids.get(2));
@@ -217,6 +219,7 @@ class PausedInstanceQueryTest {
     @Test
     void neitherEssentialMessagesNorTheirPanicsShow() {
         start(goods());
+        KeptPanics.in(kit.system());
         List<?> before = results(kit);
         spoil(2);
         kit.send(ids.get(2), new Goods.Meddle(false));

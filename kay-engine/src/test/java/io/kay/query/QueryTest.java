@@ -194,7 +194,7 @@ class QueryTest {
 
             assertThatThrownBy(behind::join).hasCauseInstanceOf(PanickedException.class);
             assertThatThrownBy(crates(kit.system()).count()::join).hasCauseInstanceOf(PanickedException.class);
-            assertThat(crates(kit.system()).inspecting().summary(WEIGHT).join().min()).isEqualTo(-1);
+            assertThat(crates(kit.system()).inspecting().summary(WEIGHT).join().min()).isEqualTo(0);
             far.resume(_ -> true, ResumeAction.KILL_INSTANCE).join();
             assertThat(crates(kit.system()).count().join()).isEqualTo(2);
         }

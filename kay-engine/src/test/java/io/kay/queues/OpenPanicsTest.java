@@ -24,6 +24,7 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.queues.Courier.Carry;
 import io.kay.queues.Courier.Hire;
@@ -49,8 +50,9 @@ class OpenPanicsTest {
         station.close();
     }
 
-    /** Message 4 panics after it has sent 5. The essential 9 is handled afterwards. */
+    /** Message 4 panics after it has sent 5, as earlier releases have stored it. The essential 9 is handled afterwards. */
     private Panic panic() {
+        KeptPanics.in(station.system);
         Id<Courier> self = courier;
         station.script = (_, number, world) -> {
             if (number == 4) {

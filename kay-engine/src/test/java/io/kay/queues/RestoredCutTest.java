@@ -53,6 +53,7 @@ class RestoredCutTest {
     private static final class Program implements Courier.Script {
 
         private static final int UNCHECKED = 0;
+        private static final int WITHDRAWN = Integer.MAX_VALUE;
 
         private final Random random;
         private final UnaryOperator<ActorSystemBuilder> settings;
@@ -147,23 +148,27 @@ class RestoredCutTest {
             if (fuel-- <= 0) {
                 return Fate.LIVE;
             }
+            if (random.nextInt(25) == 0) {
+                if (births.contains(number)) {
+                    ended.add(self);
+                }
+                world.send(anybody(), new Carry(WITHDRAWN));
+                throw new IllegalStateException("planned");
+            }
             act(self, world);
             boolean mortal = senders.containsKey(number) && ids.indexOf(self) >= 4;
             if (mortal && random.nextInt(6) == 0) {
                 ended.add(self);
                 return Fate.DIE;
             }
-            if (random.nextInt(25) == 0) {
-                if (births.contains(number)) {
-                    ended.add(self);
-                }
-                throw new IllegalStateException("planned");
-            }
             return Fate.LIVE;
         }
 
         private void check(Id<?> self, int number) {
             due.remove(Math.abs(number));
+            if (number == WITHDRAWN) {
+                faults.add("a handler that threw has sent a message");
+            }
             if (number != UNCHECKED && !seen.add(List.of(self, Math.abs(number)))) {
                 faults.add(number + " came twice");
             }

@@ -16,47 +16,12 @@ final class InstanceModel {
     private int heard;
     private int sent;
     private ModelId friend;
-    /** Never set back: what was sent has left. */
+    /** Unlike {@link #sent}, it is not part of the state. */
     private int places;
-    /** Messages that it threw on, by number. */
-    private final Map<Long, Failed> failed = new HashMap<>();
-    /** How often its handlers have thrown. */
-    private int thrown;
+    /** How often its handler has thrown on a message, by the number of that. */
+    private final Map<Long, Integer> failed = new HashMap<>();
     /** Its spawn handler threw: it must hear nothing but essential messages before it is removed. */
     boolean stillborn;
-
-    /** What it was before a handler threw, and how often that has happened. */
-    private static final class Failed {
-
-        long checksum;
-        int heard;
-        int sent;
-        ModelId friend = ModelId.NOBODY;
-        int times;
-        /** Larger than that of what failed before. */
-        int order;
-        boolean setBack;
-
-        /** It will be set back to what another one was set back to. */
-        void follow(InstanceModel was) {
-            checksum = was.checksum;
-            heard = was.heard;
-            sent = was.sent;
-            friend = was.friend;
-        }
-
-        Failed copy() {
-            Failed copy = new Failed();
-            copy.checksum = checksum;
-            copy.heard = heard;
-            copy.sent = sent;
-            copy.friend = friend;
-            copy.times = times;
-            copy.order = order;
-            copy.setBack = setBack;
-            return copy;
-        }
-    }
 
     /** How often the system had been resumed when its handler threw. */
     long resumesAtPanic = -1;
@@ -75,8 +40,7 @@ final class InstanceModel {
         copy.heard = heard;
         copy.sent = sent;
         copy.places = places;
-        failed.forEach((number, failure) -> copy.failed.put(number, failure.copy()));
-        copy.thrown = thrown;
+        copy.failed.putAll(failed);
         copy.stillborn = stillborn;
         copy.resumesAtPanic = resumesAtPanic;
         return copy;
@@ -102,69 +66,12 @@ final class InstanceModel {
 
     /** How often its handler has thrown on a letter. */
     int failures(long number) {
-        Failed before = failed.get(number);
-        return before == null ? 0 : before.times;
+        return failed.getOrDefault(number, 0);
     }
 
     /** Its handler will throw on a message that it has not yet taken in. */
     void willFail(long number) {
-        Failed now = failed.computeIfAbsent(number, _ -> new Failed());
-        now.checksum = checksum;
-        now.heard = heard;
-        now.sent = sent;
-        now.friend = friend;
-        now.times++;
-        now.order = ++thrown;
-        now.setBack = false;
-    }
-
-    /** Whether it is what it was before a handler threw, and somebody wanted that to be tried again. */
-    boolean isSetBack(ActorState state, RunContext context) {
-        return failed.entrySet().stream().anyMatch(entry -> {
-            Failed before = entry.getValue();
-            if (context.retries(token, entry.getKey()) < before.times) {
-                return false;
-            }
-            InstanceModel was = new InstanceModel(token, new Id<>(born), before.friend);
-            was.checksum = before.checksum;
-            was.heard = before.heard;
-            was.sent = before.sent;
-            if (!was.matches(state)) {
-                return false;
-            }
-            checksum = was.checksum;
-            heard = was.heard;
-            sent = was.sent;
-            friend = was.friend;
-            before.setBack = true;
-            takeBackLaterOnes(before, was, context);
-            return true;
-        });
-    }
-
-    /** What was done after a failure that is tried again never was, later failures included. */
-    private void takeBackLaterOnes(Failed before, InstanceModel was, RunContext context) {
-        failed.forEach((number, later) -> {
-            if (later.order > before.order) {
-                later.follow(was);
-                later.setBack |= context.retries(token, number) >= later.times;
-            }
-        });
-    }
-
-    /** Whether it must have been set back before it handles a message again, and has not. */
-    boolean misses(long number, RunContext context) {
-        Failed before = Objects.requireNonNull(failed.get(number));
-        return !before.setBack && !isAsBefore(before) && failed.entrySet()
-                .stream()
-                .noneMatch(other -> other.getKey() != number
-                        && context.retries(token, other.getKey()) >= other.getValue().times);
-    }
-
-    /** Who did the same again, as in a birth that is tried again, need not be set back to be as before. */
-    private boolean isAsBefore(Failed before) {
-        return checksum == before.checksum && heard == before.heard && sent == before.sent
-                && friend.equals(before.friend);
+        failed.merge(number, 1, Integer::sum);
     }
 
     /** Takes a message in, here and in the memory. */

@@ -78,19 +78,25 @@ final class PartitionBehaviour {
         }
         model.hear(number, state);
         knownIds.meet(parent);
-        act(model, state, world, number, parent, fuel, 1);
         if (panics) {
             model.stillborn = true;
+            sendInVain(token, world);
             throw panic(number, token);
         }
-        boolean refused = Long.remainderUnsigned(SeededRandom.mix(plan.seed() ^ token), REFUSE_EVERY) == 0;
-        if (refused) {
+        if (Long.remainderUnsigned(SeededRandom.mix(plan.seed() ^ token), REFUSE_EVERY) == 0) {
+            sendInVain(token, world);
             died(state, number, token);
-        }
-        busy.setPlain(false);
-        if (refused) {
+            busy.setPlain(false);
             throw new RefusedException("planned");
         }
+        act(model, state, world, number, parent, fuel, 1);
+        busy.setPlain(false);
+    }
+
+    /** For a call that is about to throw. No log has this message, so whoever hears it finds that nobody sent it. */
+    private static void sendInVain(long token, World world) {
+        world.send(world.all(RandomActor.class),
+                new Messages.Shout(MessageNumbers.of(MessageNumbers.OUT_OF_ORDER, token, 0), 0, false));
     }
 
     private void died(ActorState state, long number, long token) {
@@ -111,22 +117,17 @@ final class PartitionBehaviour {
         }
         int failures = model.failures(number);
         checkWanted(number, token, failures);
-        if (failures > 0 && model.misses(number, context)) {
-            context.violation(
-                    "State: " + token + " handles " + MessageNumbers.show(number) + " again without being set back");
-        }
         journal.add(failures > 0 ? Kind.AGAIN : Kind.HEARD, number, token);
-        boolean panics = panics(number, token, failures);
-        if (panics) {
+        if (panics(number, token, failures)) {
             model.willFail(number);
+            model.copy().hear(number, actor); // the next handler must find the state of the model again
+            sendInVain(token, world);
+            model.resumesAtPanic = context.resumes();
+            throw panic(number, token);
         }
         model.hear(number, actor);
         knownIds.meet(about);
         act(model, actor, world, number, about, fuel, burst);
-        if (panics) {
-            model.resumesAtPanic = context.resumes();
-            throw panic(number, token);
-        }
         if (deadly) {
             died(actor, number, token);
         }
@@ -164,7 +165,7 @@ final class PartitionBehaviour {
             context.violation("Identity: " + what + " reached " + actor.token() + ", which does not live here");
             return new InstanceModel(actor.token(), Id.none(), ModelId.NOBODY);
         }
-        if (!model.matches(actor) && !model.isSetBack(actor, context)) {
+        if (!model.matches(actor)) {
             context.violation("State: " + actor.token() + " does not remember what it should at " + what);
         }
         if (model.stillborn && !MessageNumbers.essential(message.number())) {

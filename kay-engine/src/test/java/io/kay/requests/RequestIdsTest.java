@@ -27,6 +27,7 @@ import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -200,7 +201,7 @@ class RequestIdsTest {
 
     @Test
     void aRetryForgetsTheRequestsThatItRollsBackButLosesNoAnswer() {
-        kay.allowPanics();
+        KeptPanics.in(kay.allowPanics().system());
         Id<Clerk> clerk = kay.spawn(new Clerk.Hire());
         kay.send(purse, new Purse.Order(-1, clerk, Fate.LIVE));
         kay.send(purse, new Purse.Withdraw(ID, 1));

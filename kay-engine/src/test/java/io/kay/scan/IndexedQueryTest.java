@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.PanicScope;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -122,6 +123,7 @@ class IndexedQueryTest {
 
     @Test
     void aPausedInstanceIsFoundByItsEarlierValueAndSoAfterItsRollback() {
+        KeptPanics.in(kit.system());
         kit.allowPanics().send(ids.get(5), new Member.Rename("half@example.com", true));
 
         assertLooksUp(EMAIL.is("5@example.com"), 1, 1);

@@ -67,11 +67,12 @@ class RefusedBirthsTest {
     }
 
     @Test
-    void whatTheHandlerHadSentIsDelivered() {
+    void whatTheHandlerHadSentIsWithdrawn() {
         Id<Bank> bank = kit.spawn(new Bank.Found());
-        Id<Account> account = kit.spawn(new Open(-1, bank));
+        kit.spawn(new Open(-1, bank));
 
-        kit.expect(new Bank.Seen(account)).from(account).to(bank);
+        kit.run();
+        assertThat(kit.trace()).anyMatch(line -> line.contains("Open")).noneMatch(line -> line.contains("Seen"));
     }
 
     @Test

@@ -27,6 +27,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 
@@ -83,7 +84,7 @@ class RestoredQuestionsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theyAreNeitherParkedNorHoldTheirInstance(boolean keepOrder, @TempDir Path directory) {
-        try (Engine kay = builder(directory).start()) {
+        try (Engine kay = KeptPanics.in(builder(directory).start())) {
             Broker.Trade trade = new Broker.Trade(kay.findOrSpawn(new Share.Issue(1)).join());
             assertThatThrownBy(kay.ask(kay.spawn(new Broker.Hire()), trade)::join)
                     .hasCauseInstanceOf(PanickedException.class);

@@ -127,7 +127,8 @@ class UndoneEffectsTest {
             kay = stage.kit()
                     .settings(builder -> builder.blockBytes(1024).partitions(2).failurePolicy("Doer", policy))
                     .inOrder()
-                    .allowFailures();
+                    .allowFailures()
+                    .allowPanics();
             ActorSystem system = kay.system();
             witness = kay.findOrSpawn(new Witness.Come("ann"));
             doer = kay.spawn(new Doer.Begin(0));
@@ -157,6 +158,8 @@ class UndoneEffectsTest {
                 return ending.end();
             });
             CompletableFuture<?> asked = begin(call);
+            kay.advance(Duration.ofMillis(150)); // beyond the alarm
+            kay.system().resume().join();
             kay.advance(Duration.ofSeconds(7)); // beyond the timeout of a question
             assertThat(called[0]).isTrue();
             if (asked != null) {
@@ -245,6 +248,24 @@ class UndoneEffectsTest {
                         .isEqualTo(nothing());
             }
             assertThat(observe(FailurePolicy.UNDO, effect, call, Ending.RETURNS)).isNotEqualTo(nothing());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @FromTier(Tier.CI)
+    void noEffectOutlivesARefusalOrAPanicUnderThePolicyPanic(Effect effect) {
+        assertThat(observe(FailurePolicy.PANIC, effect, Call.QUESTION, Ending.REFUSES)).isEqualTo(nothing());
+        assertThat(observe(FailurePolicy.PANIC, effect, Call.QUESTION, Ending.THROWS)).isEqualTo(nothing());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @FromTier(Tier.CI)
+    void eachKindOfCallIsUndoneUnderThePolicyPanic(Call call) {
+        for (Ending ending : List.of(Ending.THROWS, Ending.REFUSES)) {
+            assertThat(observe(FailurePolicy.PANIC, Effect.SEND_FULL_BLOCKS, call, ending)).as(ending.name())
+                    .isEqualTo(nothing());
         }
     }
 

@@ -66,11 +66,11 @@ class TwinsTest {
 
                 Twins.FAILS.set(true);
                 system.send(id, new Twins.Change(random.nextLong()));
-                Map<String, Object> after = state(id);
+                assertThat(state(id)).isEqualTo(before);
                 Panic panic = system.panics().getFirst();
                 assertThat(panic.cause()).hasMessage("planned");
                 assertThat(panic.before()).isEqualTo(before);
-                assertThat(panic.after()).isEqualTo(after);
+                assertThat(agreeing(panic.after())).isNotEqualTo(before);
 
                 system.send(id, new Twins.Urge(random.nextLong()));
                 settle();

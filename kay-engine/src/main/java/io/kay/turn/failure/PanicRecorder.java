@@ -84,7 +84,7 @@ public final class PanicRecorder {
     /**
      * Records that a handler threw. The scope of its type is paused from now on. The state follows the effects of the call:
      * if these are withdrawn, the instance is rolled back at once. Otherwise the panic keeps the state that a resume can go
-     * back to.
+     * back to. A birth has no earlier state to show to essential messages, and each resume ends or repeats it.
      *
      * @param message the record, or the name of an alarm
      * @param handled what a retry handles again; null if there is no such message
@@ -96,7 +96,8 @@ public final class PanicRecorder {
         StateBefore state = null;
         try {
             int row = turn.store().find(instance);
-            if (withdrawn || (turn.type().withdraws() && ExitDetector.isCause(thrown))) {
+            if (kind != PanicEvidence.Kind.BIRTH
+                    && (withdrawn || (turn.type().withdraws() && ExitDetector.isCause(thrown)))) {
                 turn.undo(row);
             } else if (row != InstanceStore.NONE) { // this takes over memory that the views have read
                 state = turn.keepBefore(row);

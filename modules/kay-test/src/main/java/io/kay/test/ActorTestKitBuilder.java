@@ -37,7 +37,7 @@ public final class ActorTestKitBuilder {
     private final Map<Class<?>, Object> dependencies = new LinkedHashMap<>();
     private Consumer<? super ActorSystemBuilder> settings = _ -> {
     };
-    private FailurePolicy policy = FailurePolicy.UNDO;
+    private @Nullable FailurePolicy policy;
     private int machines = 1;
     private boolean commits;
     private @Nullable SavedState saved;
@@ -260,8 +260,10 @@ public final class ActorTestKitBuilder {
     }
 
     private ActorSystemBuilder builder(int machine) {
-        ActorSystemBuilder builder =
-                new ActorSystemBuilder().workers(WORKERS).blockBytes(BLOCK_BYTES).failurePolicy(policy);
+        ActorSystemBuilder builder = new ActorSystemBuilder().workers(WORKERS).blockBytes(BLOCK_BYTES);
+        if (policy != null) {
+            builder.failurePolicy(policy);
+        }
         builder.events(new DeclaredEvents(builder::actorTypes));
         settings.accept(builder);
         if (machines > 1) {

@@ -6,9 +6,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 
+import io.kay.PanicScope;
 import io.kay.copy.StateCopy;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
@@ -106,6 +108,20 @@ final class IgnoredSettings implements SmartInitializingSingleton {
             checkOwnSystem(engine.setUp());
         } else if (!engine.setUp().snapshots()) {
             check.requireMemoryIsMeant();
+        } else if (engine.setUp().policy() == FailurePolicy.PANIC && !engine.setUp().journal()) {
+            requirePanicIsMeant();
+        }
+    }
+
+    /** A scope implies the policy panic. That is too grave for a service, where the scope may be for rare panics only. */
+    private void requirePanicIsMeant() {
+        KayProperties.Panic panic = properties.panic();
+        String policy = KayFailureProperties.PREFIX + ".policy";
+        if ((panic.scope() != PanicScope.SYSTEM || !panic.types().isEmpty()) && StorageDefaults.stores(environment)
+                && !Binder.get(environment).bind(policy, FailurePolicy.class).isBound()) {
+            throw new InvalidConfigurationPropertyValueException(policy, null,
+                    "kay.storage is set together with kay.panic.scope or kay.panic.types, so it is unclear whether a"
+                            + " handler that throws is to pause anything. Set " + policy + " to undo or to panic.");
         }
     }
 

@@ -39,6 +39,11 @@ final class StorageDefaults implements EnvironmentPostProcessor {
         return defaults;
     }
 
+    /** Whether {@code kay.storage} names a directory or a database. */
+    static boolean stores(Environment environment) {
+        return !defaults(environment).isEmpty();
+    }
+
     /** What follows {@code file:}, or an empty text. */
     static String directory(Environment environment) {
         String storage = GivenSettings.text(environment, NAME);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -80,6 +81,19 @@ class KayFailurePropertiesTests {
     void thePolicyOfOneTypeOverridesThatOfAll() {
         runner.withPropertyValues("kay.failures.policy=undo", "kay.failures.types.Car.policy=panic")
                 .run(context -> assertPanics(withExplodedCar(context), PanicScope.SYSTEM));
+    }
+
+    @Test
+    void aScopeImpliesPanicButBesideStorageThePolicyMustBeNamed(@TempDir Path directory) {
+        ApplicationContextRunner scoped = runner.withPropertyValues("kay.panic.scope=type");
+        scoped.run(context -> assertPanics(withExplodedCar(context), PanicScope.TYPE));
+
+        ApplicationContextRunner stored = scoped.withPropertyValues("kay.storage=file:" + directory)
+                .withInitializer(context -> new StorageDefaults().postProcessEnvironment(context.getEnvironment(),
+                        new SpringApplication()));
+        stored.run(context -> assertThat(context).getFailure()
+                .hasStackTraceContaining("Set kay.failures.policy to undo or to panic"));
+        stored.withPropertyValues("kay.failures.policy=undo").run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test

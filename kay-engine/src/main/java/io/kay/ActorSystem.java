@@ -27,7 +27,7 @@ import io.kay.annotation.CheckReturnValue;
  * system.sendAfter(Duration.ofDays(1), wallets.key("ann"), wallets.message(wallet -> wallet.deposit(5)));
  * }</pre>
  *
- * <p>In a {@linkplain io.kay.transaction.Transactions transaction}, and in a handler with the policy undo, sends, spawns
+ * <p>In a {@linkplain io.kay.transaction.Transactions transaction}, and in a handler without a journal, sends, spawns
  * and timers take effect with its commit, and not when their method returns. What cannot take part throws.
  *
  * <p>Messages from outside are limited. While the recipient's inbox is full, the calling thread waits as long as
@@ -611,8 +611,8 @@ public interface ActorSystem extends AutoCloseable {
 
     /**
      * Resolves a panic as {@link #resume(long, ResumeAction)} does, but rolls the instance back to its state before the
-     * handler and drops the message. That also undoes what essential messages have changed since. What the handler has
-     * sent stays sent. An instance whose birth failed dies, and an alarm counts as fired.
+     * handler and drops the message. An instance whose birth failed dies, and an alarm counts as fired. It differs from
+     * {@link ResumeAction#SKIP_MESSAGE} only for a stored {@link Panic} whose call was not rolled back at once.
      *
      * @param panic {@link Panic#number()}
      * @return completes once the panic is resolved

@@ -23,6 +23,7 @@ import io.kay.journal.replay.IngressJournal;
 import io.kay.journal.replay.JournalReplay;
 import io.kay.journal.replay.Pace;
 import io.kay.link.endpoint.Forwarding;
+import io.kay.parking.run.Parked;
 import io.kay.persistence.Snapshots;
 import io.kay.storage.image.AtCut;
 import io.kay.storage.image.Cut;
@@ -124,6 +125,7 @@ final class Restore {
         }
         examples = wanted.dryRun() ? migrations.examples() : List.of();
         List<String> findings = new ArrayList<>(reader == null ? List.of() : reader.report());
+        findings.remove(Parked.NAME + ": 0 instances unchanged"); // a type that the application does not know
         memoryWarning.map(messages.losses()::warnOf).ifPresent(findings::add);
         report.addAll(upgrade.accept(messages, findings));
         base = newest != null && messages.losses().isEmpty() && !found.needsReplay() ? newest.manifest() : null;

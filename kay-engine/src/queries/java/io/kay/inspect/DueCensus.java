@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.parking.run.Parked;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.sample.DueCounts;
@@ -51,7 +52,13 @@ final class DueCensus {
                         .thenApply(found -> Stream.concat(before.stream(), found.groups().stream()).toList()));
             }
         }
-        return groups.thenApply(all -> new DueView(DueCounts.bounds(), all));
+        return groups
+                .thenApply(all -> new DueView(DueCounts.bounds(), all.stream().filter(DueCensus::isShown).toList()));
+    }
+
+    /** Nearly each application has the type of parked messages, which concerns it only while one waits for its retry. */
+    private static boolean isShown(DueView.Group group) {
+        return group.count() > 0 || !Parked.NAME.equals(group.type());
     }
 
     private List<DueView.Group> describe(Map<TimerCensus.Group, DueCounts> counted) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.Timer;
+import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
@@ -73,6 +75,7 @@ class SamplerTest {
                 .domain(new DomainIdentity(domain, 1, 1, Map.of()))
                 .workers(2)
                 .partitions(4)
+                .deadLetters(_ -> {}) // so that a message to a missing key is not parked
                 .actorType(ActorTypeDefinitions.of(Relay.class), new Dependencies() {
 
                     @Override
@@ -291,19 +294,22 @@ class SamplerTest {
     }
 
     @Test
-    void aWatchCountsManyBlocksOfMessagesBeforeAFailureAndKeepsTheFirst() {
-        script.action = world -> {
-            IntStream.range(0, 10_000).forEach(i -> world.send(other, new Note("n" + i)));
-            throw new IllegalStateException("planned");
-        };
+    void aWatchCountsManyBlocksOfMessagesAndKeepsTheFirstUnlessTheCallFails() {
+        Consumer<World> sending = world -> IntStream.range(0, 10_000).forEach(i -> world.send(other, new Note("n" + i)));
         InstanceWatch watch = watch();
+        script.action = sending;
         system.send(one, new Run());
-
         WatchedMessage call = seen(watch).getFirst();
+        script.action = sending.andThen(_ -> {
+            throw new IllegalStateException("planned");
+        });
+        system.send(one, new Run());
+        WatchedMessage failed = seen(watch).getFirst();
 
-        assertThat(call.outcome()).isEqualTo(WatchedMessage.Outcome.PANICKED);
         assertThat(call.sentCount()).isEqualTo(10_000);
         assertThat(call.sent()).hasSize(32).extracting(SentMessage::message).startsWith(new Note("n0"), new Note("n1"));
+        assertThat(failed.outcome()).isEqualTo(WatchedMessage.Outcome.PANICKED);
+        assertThat(failed.sentCount()).isZero();
     }
 
     @Test

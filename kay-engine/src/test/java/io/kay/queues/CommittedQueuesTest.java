@@ -123,6 +123,8 @@ class CommittedQueuesTest {
 
     @Test
     void theIdsOfASuspendedBroadcastAreWrittenOnce() {
+        station.settings = builder -> builder.turnMessages(10).failurePolicy(FailurePolicy.PANIC);
+        station.crash();
         let(world -> numbers(0).forEach(_ -> world.spawn(new Hire(0))));
         station.system.send(station.system.all(Courier.class), new Carry(-2));
 

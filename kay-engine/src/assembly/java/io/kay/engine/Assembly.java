@@ -60,7 +60,6 @@ import io.kay.route.DeadLetterSamples;
 import io.kay.route.DeadLetters;
 import io.kay.route.MisdirectedMessages;
 import io.kay.route.Operations;
-import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.sample.Sampling;
@@ -93,6 +92,7 @@ import io.kay.turn.run.PanicResolver;
 import io.kay.turn.run.PanicRetries;
 import io.kay.turn.run.Partitions;
 import io.kay.turn.run.QueueChanges;
+import io.kay.turn.transaction.CallingTypes;
 import io.kay.turn.transaction.DomainQueries;
 import io.kay.turn.transaction.DomainTransactions;
 import io.kay.turn.transaction.key.GeneratedKeys;
@@ -300,10 +300,11 @@ final class Assembly {
         hire();
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
                 execution, new Courtesy(workers, pendingAsks, execution), queryBudget,
-                () -> DomainQueries.of(transactions().domain)), calls,
+                () -> DomainQueries.of(transactions().domain), () -> transactions != null), calls,
                 settings.readOnly() ? null : new ClaimLookup(() -> transactions().domain.rules(), asks));
-        if (place.inCluster() || registry.types().stream().anyMatch(RegisteredType::undoes)) {
-            var _ = transactions(); // other domains may run a build that has the policy undo
+        if (place.inCluster()
+                || registry.types().stream().anyMatch(type -> type.undoes() && CallingTypes.calls(type.definition()))) {
+            var _ = transactions(); // in a cluster, other domains may begin one at any time
         }
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
         resolver = new PanicResolver(panics, partitions, results, execution, durability);
@@ -323,8 +324,8 @@ final class Assembly {
     }
 
     /**
-     * A single process without the policy undo has no transactions, unless it runs a lambda, or restores what it has stored
-     * with that policy. Then this makes them.
+     * Makes the transactions if the start has not: for the first lambda, for a call that the start could not see, or for
+     * stored work.
      */
     TransactionParts transactions() {
         TransactionParts made = transactions;
@@ -419,7 +420,7 @@ final class Assembly {
     private void hire() {
         TurnWorld.Services world =
                 new TurnWorld.Services(registry, questions, expiry, offloaded, ingress, execution,
-                        settings.publishing().sink());
+                        settings.publishing().sink(), this::transactions);
         Worker.Services services = new Worker.Services(settings.name(), workers, routing, partitions, pendingAsks,
                 panics, callbacks, outputs, world, execution, settings.scheduling().turnMessages(),
                 settings.scheduling().threads(),

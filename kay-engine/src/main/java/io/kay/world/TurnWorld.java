@@ -71,10 +71,11 @@ public final class TurnWorld extends CallingWorld {
      * @param offloaded runs what handlers offload
      * @param sender brings the results of offloaded work
      * @param events null if the system has no events
+     * @param makeTransactions returns once all partitions have their transactions
      */
     public record Services(Registry registry, Questions questions, AskExpiry expiry,
             BlockingTasks offloaded,
-            Ingress sender, TimeSource time, @Nullable EventSink events) {}
+            Ingress sender, TimeSource time, @Nullable EventSink events, Runnable makeTransactions) {}
 
     public TurnWorld(Runner worker, Outbox outbox, Services services) {
         super(services.sender.routing().checks());
@@ -223,6 +224,9 @@ public final class TurnWorld extends CallingWorld {
         TurnState turn = here().turn();
         if (!turn.undoes()) {
             throw new IllegalStateException(turn.type().needsUndo("calls another instance"));
+        }
+        if (!turn.isEnlisted()) {
+            services.makeTransactions.run();
         }
         return turn.transactions().hooks().call(to, question);
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -50,6 +51,7 @@ public final class QueryHost {
     final Courtesy courtesy;
     final HeapBudget budget;
     private final Supplier<DomainQueries> transactions;
+    private final BooleanSupplier hasTransactions;
     final PlaceWarnings warnings = new PlaceWarnings();
     private final LifeCycle lifeCycle;
     private final AtomicBoolean hasRefused = new AtomicBoolean();
@@ -59,7 +61,7 @@ public final class QueryHost {
 
     public QueryHost(Partitions partitions, Ingress ingress, Panics panics, Results results, Callbacks callbacks,
             Timers timers, LifeCycle lifeCycle, TimeSource time, Courtesy courtesy, HeapBudget budget,
-            Supplier<DomainQueries> transactions) {
+            Supplier<DomainQueries> transactions, BooleanSupplier hasTransactions) {
         this.registry = ingress.routing().registry();
         this.partitions = partitions;
         this.ingress = ingress;
@@ -72,6 +74,7 @@ public final class QueryHost {
         this.courtesy = courtesy;
         this.budget = budget;
         this.transactions = transactions;
+        this.hasTransactions = hasTransactions;
         this.passes = new Deadlines(timers, time);
         this.shortPasses = new Deadlines(timers, time);
         this.waits = new Deadlines(timers, time);
@@ -112,7 +115,7 @@ public final class QueryHost {
      * transactions whole must not find a decision in only some partitions.
      */
     void begin(Scope scope, Sight sight, Runnable reading) {
-        if (scope.transaction() == null && !sight.isWhole()) {
+        if (scope.transaction() == null && !(sight.isWhole() && hasTransactions.getAsBoolean())) {
             reading.run();
         } else {
             transactions.get().afterAnnouncements(reading);

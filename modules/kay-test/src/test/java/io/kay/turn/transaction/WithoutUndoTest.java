@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Actors;
 import io.kay.RefusedException;
@@ -22,10 +26,10 @@ import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.CrashImage;
 import io.kay.query.Query;
 
-/** A system in which no type has the policy undo makes transactions only if something needs them. */
+/** A single process makes transactions only if something needs them. */
 class WithoutUndoTest {
 
-    /** A call that the start cannot see, so that the type keeps its policy. */
+    /** A call that the start cannot see, so that the type keeps its policy and counts as one that never calls. */
     private static final BiFunction<World, String, Long> UNSEEN = (world, key) -> world.of(Sensor.class, key).add(0);
 
     @ActorType
@@ -55,26 +59,57 @@ class WithoutUndoTest {
         return new ActorSystemBuilder().actorType(Sensor.class).failurePolicy(policy).workers(2).partitions(1);
     }
 
-    @Test
-    void messagesQueriesAndARefusedFirstUseNeedNone() {
-        try (Engine engine = with(FailurePolicy.PANIC).start()) {
+    @ParameterizedTest
+    @EnumSource
+    void messagesQueriesAndARefusedFirstUseNeedNone(FailurePolicy policy) {
+        try (Engine engine = with(policy).start()) {
             Actors<Sensor> sensors = engine.actors(Sensor.class);
 
             assertThat(sensors.of("a").add(2)).isEqualTo(2);
             assertThatThrownBy(() -> sensors.of("b").add(-1)).isInstanceOf(RefusedException.class);
             assertThat(Query.from(sensors).count().join()).isEqualTo(1);
-            assertThat(sensors.of("a").tryToCall("b"))
-                    .startsWith("Sensor calls another instance, which needs the failure policy undo");
 
             assertThat(engine.domainTransactions()).isEmpty();
         }
     }
 
     @Test
-    void withThePolicyTheyExistFromTheStart() {
-        try (Engine engine = with(FailurePolicy.UNDO).start()) {
+    void withoutThePolicyACallIsRefused() {
+        try (Engine engine = with(FailurePolicy.PANIC).start()) {
+            assertThat(engine.actors(Sensor.class).of("a").tryToCall("b"))
+                    .startsWith("Sensor calls another instance, which needs the failure policy undo");
+            assertThat(engine.domainTransactions()).isEmpty();
+        }
+    }
+
+    @Test
+    void theFirstCallsMakeThemAlsoOnSeveralWorkersAtOnce() {
+        try (Engine engine = with(FailurePolicy.UNDO).partitions(8).start()) {
+            Actors<Sensor> sensors = engine.actors(Sensor.class);
+            sensors.of("b").add(7);
+            assertThat(engine.domainTransactions()).isEmpty();
+
+            List<CompletableFuture<String>> answers = IntStream.range(0, 32)
+                    .mapToObj(number -> sensors.ask("a" + number, sensor -> sensor.tryToCall("b")))
+                    .toList();
+
+            assertThat(answers).map(CompletableFuture::join).containsOnly("It has 7");
             assertThat(engine.domainTransactions()).hasSize(1);
-            assertThat(engine.actors(Sensor.class).of("a").tryToCall("b")).isEqualTo("It has 0");
+        }
+    }
+
+    @Test
+    void theFirstLambdaMakesThemAndMayCall() {
+        try (Engine engine = with(FailurePolicy.UNDO).start()) {
+            Sensor sensor = engine.actors(Sensor.class).of("a");
+            sensor.add(2);
+
+            assertThatThrownBy(() -> engine.transactions().run(() -> {
+                sensor.add(100);
+                sensor.add(-1);
+            })).isInstanceOf(RefusedException.class);
+
+            assertThat(engine.transactions().get(() -> sensor.add(3))).isEqualTo(5);
         }
     }
 

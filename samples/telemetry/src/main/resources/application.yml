@@ -9,8 +9,6 @@ kay:
   commits:
     enabled: true
     sync: interval # a reading waits for no disk; a crash loses those of the last 100 ms
-  failures:
-    policy: undo # a handler that throws leaves no trace, and the other devices go on
 
 management:
   endpoints.web.exposure.include: health, metrics, prometheus, kay, kayui

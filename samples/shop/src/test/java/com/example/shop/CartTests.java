@@ -13,7 +13,6 @@ import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.events.EventId;
 import io.kay.events.TaskFailed;
-import io.kay.failure.FailurePolicy;
 import io.kay.plain.Calls;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
@@ -22,7 +21,6 @@ import io.kay.test.ActorTestKitBuilder;
 class CartTests {
 
     private final ActorTestKitBuilder shop = ActorTestKit.of(Cart.class, Order.class, Product.class, Wallet.class)
-            .failurePolicy(FailurePolicy.UNDO)
             .dependency(Duration.class, Duration.ofMinutes(30));
 
     private static Cart cart(ActorTestKit kay) {

@@ -142,8 +142,7 @@ class CrashTests {
     /** Some processes take snapshots under load; a journal of the others is replayed more than once. */
     private void start(int kills, boolean commits) throws IOException {
         shop.start("--shop.hold=5s", "--kay.snapshot.interval=" + (kills % 3 == 1 ? "1s" : "1h"),
-                "--kay.commits.enabled=" + commits, "--kay.journal.enabled=" + !commits,
-                "--kay.failures.policy=" + (commits ? "undo" : "panic")); // a journal cannot undo
+                "--kay.commits.enabled=" + commits, "--kay.journal.enabled=" + !commits);
     }
 
     private void buy(int client, boolean toppingUp) {

@@ -55,9 +55,9 @@ public final class DeferredMessages {
         this.essential = essential;
     }
 
-    /** Keeps a copy of a message from a block. It keeps its age. */
+    /** Keeps a copy of a message from a block. It keeps its age, but not its step, which must not wait for an operator. */
     public void add(long recipient, Block block, int offset) {
-        if (steps.current() != null) { // the copy leaves the step, which does not wait until somebody resolves a panic
+        if (steps.current() != null && !BirthPair.isAt(block, offset)) { // of a pair, the follower counts
             steps.noteFailure(Objects.requireNonNull(paused.reason(recipient)));
         }
         long since = InboxReader.earlier(block.filledSince(), time.nanoTime());

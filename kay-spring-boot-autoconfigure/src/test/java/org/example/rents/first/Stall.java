@@ -7,15 +7,17 @@ import io.kay.annotation.Key;
 @ActorType
 public class Stall {
     @Key private long number;
-    private long rent = 7;
+    private long rent;
 
     public long rent() { return rent; }
+
+    public void let(long value) { rent = value; }
 
     @ActorType
     public static class Booth {
         @Key private long number;
-        private long rent = 7;
+        private long rent;
 
-        public long rent() { return rent; }
+        public void let(long value) { rent = value; }
     }
 }

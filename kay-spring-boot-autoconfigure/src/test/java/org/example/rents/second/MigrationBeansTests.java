@@ -73,8 +73,8 @@ class MigrationBeansTests {
                 .askTimeout(Duration.ofMinutes(1))
                 .snapshots(SnapshotSettings.in(data))
                 .start()) {
-            first.actors(Stall.class).of(1L).rent();
-            first.actors(Stall.Booth.class).of(1L).rent();
+            first.actors(Stall.class).of(1L).let(7);
+            first.actors(Stall.Booth.class).of(1L).let(7);
         }
     }
 

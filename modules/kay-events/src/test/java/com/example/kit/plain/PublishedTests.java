@@ -74,7 +74,8 @@ class PublishedTests {
 
     @Test
     void aPublisherWithoutThePolicyUndoDoesNotStart() {
-        assertThatIllegalArgumentException().isThrownBy(ActorTestKit.of(Till.class)::inOrder)
+        assertThatIllegalArgumentException()
+                .isThrownBy(ActorTestKit.of(Till.class).failurePolicy(FailurePolicy.PANIC)::inOrder)
                 .withMessageContaining("Till publishes events, but has the failure policy panic");
     }
 

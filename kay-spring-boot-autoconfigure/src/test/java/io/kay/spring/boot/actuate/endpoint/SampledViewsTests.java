@@ -27,7 +27,8 @@ class SampledViewsTests {
     @ParameterizedTest
     @CsvSource({"servlet, always, marker", "reactive, never, ******"})
     void eachViewShowsTheTrafficAndObeysMasking(String stack, String show, String shown) throws Exception {
-        try (RunningCity zoo = new RunningCity("kay.packages=io.kay.parrots",
+        try (RunningCity zoo = new RunningCity(new Class<?>[] {HiddenMarkerTests.Bin.class},
+                "kay.packages=io.kay.parrots",
                 "spring.main.web-application-type=" + stack, "management.endpoint.kay.show-values=" + show)) {
             ActorSystem system = zoo.system();
             Id<Parrot> parrot = system.findOrSpawn(new Parrot.Hatch("marker 1")).join();

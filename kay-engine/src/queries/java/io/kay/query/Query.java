@@ -37,7 +37,7 @@ import io.kay.state.StateField;
  * Query.from(products).where(STOCK.greaterThan(0)).orderBy(PRICE.descending()).limit(20).list(Offer.class)
  * }
  *
- * <p>It reads each instance between two of its messages, but not all at the same moment. A wrong name or value throws
+ * <p>It reads each instance between two of its messages, and sees each transaction whole or not at all. A wrong name or value throws
  * an {@link InvalidQueryException} at once. A result is whole, or fails: with a {@link io.kay.PanickedException} if
  * the type is paused, and with an {@link io.kay.InspectionException} if the time is over or a domain does not answer.
  * A single paused instance is read as it was before the handler that threw.
@@ -55,6 +55,9 @@ import io.kay.state.StateField;
  * <li>It sees each transaction that was answered before it. If a transaction on the queried type is undecided because
  *     another domain is down, the query waits, and may time out. A query that names only other keys or ids does not
  *     wait.
+ * <li>It sees all changes of a transaction to the queried type, or none, and delays no writer for that. This does not hold
+ *     between the pieces of a {@link #cursor} or {@link #stream}, nor if it {@linkplain #mayBeStale may be stale} or is
+ *     {@link #inspecting}.
  * <li>What a result refers to is read afterwards, so it may be newer than the result.
  * <li>With commits, the result waits until all that it read is durable, so no crash contradicts it.
  * <li>An instance that a panic pauses is read as it was before the handler, without later essential messages. If its

@@ -52,9 +52,11 @@ record DomainRows(QueryHost host, RegisteredType<?> type, Filters filters, List<
     /** Opens a read view, unless it is open. It uses the heap of an attempt, and ends with that. */
     void openView(Sight sight, Attempt owner) {
         ReadViews views = host.views();
-        if (views.open(sight.view(), new ReadView(type, sight.copiesLargeValues(), () -> owner.account()::take))) {
+        ReadView view = new ReadView(owner.lease.number, type, sight.copiesLargeValues(), () -> owner.account()::take);
+        if (views.open(sight.view(), view)) {
             owner.atEnd(() -> views.close(sight.view()));
         }
+        var _ = sight.viewIn(host); // notes its opening
     }
 
     void fixView(Sight sight) {

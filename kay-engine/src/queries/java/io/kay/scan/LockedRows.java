@@ -40,7 +40,7 @@ record LockedRows(Queries queries) implements DomainQueries.Rows {
         sink.accept(batch, offset, matches);
         sink.rowsRead = 1;
         // The response shares a call between domains with other notes.
-        return QueryProtocol.response(new Partial(matches, sink, AnswerPage.END), 0,
+        return QueryProtocol.response(new Partial(matches, sink, AnswerPage.END), List.of(),
                 new ValueBytes(DomainCalls.MAX_BYTES / 2, null));
     }
 

@@ -124,7 +124,7 @@ public final class Queries implements DomainCalls.Service {
                 near.forEach(rows -> rows.openView(sight, guest));
             }
             return fanOut.run(domains)
-                    .thenApply(part -> QueryProtocol.response(part, sight.overlap().quiet(host.time.nanoTime()), out));
+                    .thenApply(part -> QueryProtocol.response(part, sight.report(host.time.nanoTime()), out));
         } catch (InvalidQueryException e) {
             return CompletableFuture.failedFuture(otherVersion(type.schema(), e));
         }

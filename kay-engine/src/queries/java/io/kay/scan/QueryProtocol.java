@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,7 @@ final class QueryProtocol {
         }
         List<?> values = (List<?>) request.get(SIGHT_INDEX);
         return new Sight(Sight.Step.valueOf((String) values.get(0)), (Long) values.get(1), (Boolean) values.get(2),
-                (List<Long>) values.get(3), new Sight.Overlap(now));
+                (List<Long>) values.get(3), now);
     }
 
     private static @Nullable Object version(List<?> request) {
@@ -168,12 +168,12 @@ final class QueryProtocol {
     /**
      * Empties the sink as it goes.
      *
-     * @param quiet the nanoseconds since a transaction has last changed a partition that was read
+     * @param report as {@link Sight#report}
      */
-    static byte[] response(Partial part, long quiet, ValueBytes out) {
+    static byte[] response(Partial part, List<Long> report, ValueBytes out) {
         out.beginList(FOUND_VALUES);
         out.write("found");
-        out.write(quiet);
+        out.write(report);
         out.write(part.total());
         out.beginList(part.found().size());
         part.found().drain(out::write);
@@ -184,7 +184,7 @@ final class QueryProtocol {
     }
 
     static byte[] nothingFound() {
-        return ValueBytes.of(List.of("found", Long.MAX_VALUE / 8, 0L, List.of(), AnswerPage.END, 0L, false));
+        return ValueBytes.of(List.of("found", List.of(), 0L, List.of(), AnswerPage.END, 0L, false));
     }
 
     static byte[] response(Throwable failure) {
@@ -200,13 +200,13 @@ final class QueryProtocol {
     }
 
     /** What a domain has found; throws its failure. The sink counts each tuple, through a target, before the next is read. */
-    static Partial partial(int domain, byte[] bytes, Sink sink, Sink.Target tuples, LongConsumer quiet) {
+    static Partial partial(int domain, byte[] bytes, Sink sink, Sink.Target tuples, Consumer<List<Long>> report) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         var _ = ValueBytes.enterList(in);
         if (!"found".equals(ValueBytes.read(in))) {
             throw failure(domain, ValueBytes.read(bytes));
         }
-        quiet.accept((Long) Objects.requireNonNull(ValueBytes.read(in)));
+        report.accept((List<Long>) Objects.requireNonNull(ValueBytes.read(in)));
         long total = (Long) Objects.requireNonNull(ValueBytes.read(in));
         for (int left = ValueBytes.enterList(in); left > 0; left--) {
             tuples.add((List<@Nullable Object>) Objects.requireNonNull(ValueBytes.read(in)));

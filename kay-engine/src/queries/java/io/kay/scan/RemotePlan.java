@@ -43,7 +43,7 @@ final class RemotePlan {
             PlanTranslation used = translation;
             return QueryProtocol.partial(domain, response, sink,
                     used == null ? sink::add : tuple -> used.add(tuple, sink),
-                    quiet -> sight.heard(quiet, asker.host().time.nanoTime()));
+                    report -> sight.heard(report, asker.host().time.nanoTime()));
         }
         translation = new PlanTranslation(asker, plan, theirs, domain);
         // The domain may move to the release Elm meanwhile, which checks only the signature, and refuses this one.

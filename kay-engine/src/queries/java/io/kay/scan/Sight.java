@@ -1,6 +1,9 @@
 package io.kay.scan;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
@@ -16,11 +19,13 @@ import io.kay.turn.transaction.ReadView;
  * @param copiesLargeValues whether that view does
  * @param owners if the claims of unique values have led to the candidates, these; else null
  * @param overlap shared by all passes of one attempt in one process
+ * @param openings by domain, the {@link ReadView#opening} of the view; shared likewise
  */
-record Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Long> owners, Overlap overlap) {
+record Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Long> owners, Overlap overlap,
+        Map<Integer, Long> openings) {
 
     /** For a pass that reads each row as it finds it. */
-    static final Sight ANY = new Sight(Step.ANY, 0, false, null, new Overlap(0));
+    static final Sight ANY = new Sight(Step.ANY, 0, false, null, 0);
 
     /** The last three are the rounds of a read view. */
     enum Step {
@@ -61,12 +66,17 @@ record Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Lon
         }
     }
 
+    /** For an attempt that begins at a time in nanoseconds. */
+    Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Long> owners, long now) {
+        this(step, view, copiesLargeValues, owners, new Overlap(now), new ConcurrentHashMap<>());
+    }
+
     Sight at(Step next) {
-        return new Sight(next, view, copiesLargeValues, owners, overlap);
+        return new Sight(next, view, copiesLargeValues, owners, overlap, openings);
     }
 
     Sight among(List<Long> candidates) {
-        return new Sight(step, view, copiesLargeValues, candidates, overlap);
+        return new Sight(step, view, copiesLargeValues, candidates, overlap, openings);
     }
 
     /** Whether it reads, and sees each transaction whole or not at all. */
@@ -119,10 +129,30 @@ record Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Lon
         };
     }
 
-    /** Another machine has responded that what it has read was last changed so many nanoseconds ago. */
-    void heard(long quiet, long now) {
-        if (isWhole()) {
+    /** For the asker on another machine: the nanoseconds since the latest change, and each domain with its opening. */
+    List<Long> report(long now) {
+        List<Long> report = new ArrayList<>();
+        if (step != Step.ANY) {
+            report.add(overlap.quiet(now));
+            openings.forEach((domain, opening) -> report.addAll(List.of((long) domain, opening)));
+        }
+        return report;
+    }
+
+    /** Takes the {@link #report} of another machine. Throws a {@link Shortage} if the query has to begin again. */
+    void heard(List<Long> report, long now) {
+        if (isWhole() && !report.isEmpty()) {
+            long quiet = report.getFirst();
             check(now - (quiet - quiet / 16)); // its clock may run faster
+        }
+        for (int i = 1; i < report.size(); i += 2) {
+            requireSame(Math.toIntExact(report.get(i)), report.get(i + 1));
+        }
+    }
+
+    private void requireSame(int domain, long opening) {
+        if (openings.computeIfAbsent(domain, _ -> opening) != opening) {
+            throw lost();
         }
     }
 
@@ -133,12 +163,13 @@ record Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Lon
         }
     }
 
-    /** Throws a {@link Shortage} if the domain does not have it. */
+    /** Throws a {@link Shortage} if the domain has lost it. */
     ReadView viewIn(QueryHost host) {
         ReadView found = host.views().find(view);
         if (found == null) {
             throw lost();
         }
+        requireSame(host.registry.domain(), found.opening);
         return found;
     }
 

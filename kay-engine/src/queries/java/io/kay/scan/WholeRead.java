@@ -79,7 +79,7 @@ final class WholeRead implements OrderedRead.Passes {
             Function<Sight, CompletableFuture<Partial>> pass) {
         if (sight == null) {
             Sight first = new Sight(Sight.Step.CHECK, attempt.lease.number, needsLargeValues, null,
-                    new Sight.Overlap(host.time.nanoTime()));
+                    host.time.nanoTime());
             sight = !needsView ? CompletableFuture.completedFuture(first)
                     : establish(attempt, plan, access, everywhere ? first.among(List.of()) : first)
                             .thenApply(_ -> first.at(Sight.Step.READ));

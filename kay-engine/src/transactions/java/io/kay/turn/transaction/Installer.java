@@ -44,27 +44,24 @@ public final class Installer {
     }
 
     /** Each step is whole or has no effect. So if memory runs out, the write set keeps exactly what is left to do. */
-    void install(Branch branch) {
-        Step step = branch.step;
+    void install(WriteSet writes, @Nullable BranchReports reports, @Nullable Step step, MissedBy missed) {
         TurnSteps steps = site.turn.steps();
-        if (step != null && branch.writes.hasBirth()) {
+        if (step != null && writes.hasBirth()) {
             steps.precedeBirth(step);
         }
         Step before = steps.current();
         steps.enter(step);
         try {
-            installAndSend(branch);
+            installAndSend(writes, reports, missed);
         } finally {
             steps.enter(before);
         }
     }
 
-    private void installAndSend(Branch branch) {
-        WriteSet writes = branch.writes;
-        BranchReports reports = branch.reports;
+    private void installAndSend(WriteSet writes, @Nullable BranchReports reports, MissedBy missed) {
         site.turn.watermark().raise();
         overtakeRetries(writes);
-        installChanges(branch);
+        installChanges(writes, reports, missed);
         Outbox outbox = site.turn.runner().outbox();
         TraceContext before = outbox.trace();
         try {
@@ -96,13 +93,12 @@ public final class Installer {
         }
     }
 
-    void installChanges(Branch branch) {
-        WriteSet writes = branch.writes;
+    void installChanges(WriteSet writes, @Nullable BranchReports reports, MissedBy missed) {
         for (; !writes.changes.isEmpty(); writes.changes.remove()) {
             store.settle();
             store.tails().enter();
             try {
-                install(writes.changes.element(), branch.reports, branch.missed);
+                install(writes.changes.element(), reports, missed);
             } finally {
                 store.tails().leave();
             }

@@ -217,7 +217,7 @@ public final class Participant {
         assert branch.state == Branch.State.COMMITTED : Invariants.broken("only what is committed is installed");
         installing = true;
         try {
-            installer.install(branch);
+            installer.install(branch.writes, branch.reports, branch.step, branch.missed);
             end(branch);
         } catch (OutOfMemoryError | RuntimeException e) {
             store(branch);
@@ -333,7 +333,7 @@ public final class Participant {
     public void settle(Set<Object> decisions, MessageVisitor sent) {
         for (Branch branch : restored) {
             if (branch.state == Branch.State.COMMITTED || decisions.contains(branch.attempt)) {
-                installer.installChanges(branch);
+                installer.installChanges(branch.writes, null, MissedBy.NONE);
                 branch.writes.letters.forEach(sent::visitAll);
             }
             site.stored.remove(Objects.requireNonNull(branch.entry));

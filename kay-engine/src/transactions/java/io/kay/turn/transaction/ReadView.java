@@ -14,6 +14,8 @@ import io.kay.route.RegisteredType;
  */
 public final class ReadView {
 
+    /** Differs if the view of a query is opened again, as by a call that arrives late. That one lacks the earlier copies. */
+    public final long opening;
     final RegisteredType<?> type;
     final boolean copiesLargeValues;
     private final Supplier<LongConsumer> heap;
@@ -24,7 +26,8 @@ public final class ReadView {
      *
      * @param heap gives each partition something that counts bytes, and throws if they are too many
      */
-    public ReadView(RegisteredType<?> type, boolean copiesLargeValues, Supplier<LongConsumer> heap) {
+    public ReadView(long opening, RegisteredType<?> type, boolean copiesLargeValues, Supplier<LongConsumer> heap) {
+        this.opening = opening;
         this.type = type;
         this.copiesLargeValues = copiesLargeValues;
         this.heap = heap;

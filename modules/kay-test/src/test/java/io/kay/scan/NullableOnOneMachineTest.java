@@ -44,7 +44,7 @@ class NullableOnOneMachineTest {
         Plan plan = new Plan(Plan.Kind.TOP, new Scope(Condition.always(), Id.HERE, false, Duration.ofSeconds(1)),
                 List.of(new Ordering<>("note", false)), List.of("note", "tags"), Arrays.asList(note, Id.none()), 1);
         QuerySchema schema = new QuerySchema(ActorTypeDefinitions.of(New.class));
-        byte[] request = QueryProtocol.request(schema.type(), plan.signature(schema), plan,
+        byte[] request = QueryProtocol.request(schema.type(), plan.signature(schema), plan, Sight.ANY,
                 new QueryProtocol.Terms(0, false, 1), List.of(0), null);
         return QueryProtocol.plan(new QuerySchema(ActorTypeDefinitions.of(Old.class)), ValueBytes.read(request));
     }

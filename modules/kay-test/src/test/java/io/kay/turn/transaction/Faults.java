@@ -99,7 +99,8 @@ public final class Faults {
             sends.letters.addAll(result.writes().letters);
             result.writes().letters.clear();
             TurnParts parts = (TurnParts) field(callees, "parts");
-            new Installer((Site) field(callees, "site"), parts.waitlist(), parts.timers()).install(sends, null, null);
+            new Installer((Site) field(callees, "site"), parts.waitlist(), parts.timers()).install(sends, null, null,
+                    MissedBy.NONE);
         }
         return result;
     }

@@ -1,6 +1,7 @@
 package io.kay.outcomes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +51,10 @@ class FailedHandlesTest {
         return answer;
     }
 
+    private String ofUnknownKey() {
+        return policy == FailurePolicy.UNDO ? "has failed and is parked" : "has found no instance";
+    }
+
     private static void assertFailed(CompletableFuture<Long> answer, String fate) {
         assertThat(answer).isCompletedExceptionally();
         assertThat(answer.exceptionNow()).hasMessageContaining(fate)
@@ -82,6 +87,7 @@ class FailedHandlesTest {
     @ParameterizedTest
     @EnumSource(names = {"SKIP_MESSAGE", "KILL_INSTANCE"})
     void aPanicFailsTheHandleOnceItsMessageIsGivenUp(ResumeAction action) {
+        assumeThat(policy).isEqualTo(FailurePolicy.PANIC);
         kay.allowPanics();
         CompletableFuture<Long> answer = order("a", Way.PANIC);
         resolve(ResumeAction.RETRY_MESSAGE);
@@ -98,7 +104,7 @@ class FailedHandlesTest {
 
     @Test
     void whatAHandlerSaysLaterReplacesAFailureOnce() {
-        assertFailed(order("a", Way.UNKNOWN_KEY), "has found no instance");
+        assertFailed(order("a", Way.UNKNOWN_KEY), ofUnknownKey());
         kay.send(desk, new Desk.AnswerLast(7));
         kay.send(desk, new Desk.AnswerLast(8));
         kay.send(desk, new Desk.GiveUp("too late"));
@@ -110,10 +116,10 @@ class FailedHandlesTest {
 
     @Test
     void aDeadInstanceKeepsTheFailure() {
-        assertFailed(order("a", Way.UNKNOWN_KEY), "has found no instance");
+        assertFailed(order("a", Way.UNKNOWN_KEY), ofUnknownKey());
         kay.send(desk, new Desk.Close());
 
-        assertFailed(order("a", Way.UNKNOWN_KEY), "has found no instance");
+        assertFailed(order("a", Way.UNKNOWN_KEY), ofUnknownKey());
     }
 
     @Test
@@ -133,7 +139,7 @@ class FailedHandlesTest {
             }
             cluster.run();
 
-            answers.forEach(answer -> assertFailed(answer, "the Ship that carried its Answer has found no instance"));
+            answers.forEach(answer -> assertFailed(answer, "the Ship that carried its Answer " + ofUnknownKey()));
             for (int i = 0; i < relays.size(); i++) {
                 assertThat(cluster.machine(i / 2).state(relays.get(i))).containsEntry("heard",
                         "HandlerFailedException");

@@ -15,6 +15,7 @@ import io.kay.link.DomainCalls;
 import io.kay.parking.ParkedMessages;
 import io.kay.reply.Results;
 import io.kay.route.EncodedMessage;
+import io.kay.route.Mailbox;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.storage.migration.StoredMessages;
@@ -103,8 +104,11 @@ public final class ParkingLot {
 
     /** Retries what waits for a start. */
     public void start() {
-        built().partition.mailbox().execute(built().retries::started, _ -> {
-        });
+        Mailbox mailbox = built().partition.mailbox();
+        if (!counts().isEmpty() || mailbox.user().messages() > 0) { // a task makes even an idle system commit
+            mailbox.execute(built().retries::started, _ -> {
+            });
+        }
     }
 
     /** How many messages are parked, by name of the actor type. Any thread. */

@@ -18,7 +18,7 @@ import io.kay.failure.FailurePolicy;
  * What happens when a handler throws.
  *
  * @param policy What happens when a handler throws, in types without the annotation OnFailure: undo, which rolls the
- *     call back, or panic, which pauses. Defaults to undo, or panic with the journal.
+ *     call back, or panic, which pauses. Defaults to undo, or panic with the journal or a scope of panics.
  * @param types Overrides the annotation OnFailure for one type, as in kay.failures.types.Wallet.policy=panic. With
  *     kay.failures.types.Wallet.keep-order=true, no message overtakes a failed one.
  * @param park Message classes that are parked without calling their handlers, such as Report.Render. With @ and an id

@@ -285,7 +285,7 @@ final class DeferredEngine extends Engine {
     @Override
     public Collection<Actors<?>> types() {
         Engine known = settled;
-        return known != null && !restarts ? known.types() : actors;
+        return known != null && !restarts ? known.types() : withoutBuiltIn(actors);
     }
 
     @Override

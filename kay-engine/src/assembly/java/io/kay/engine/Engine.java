@@ -645,13 +645,18 @@ public class Engine
                 .filter(known -> known.type() == type)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(type.getName() + " is not an actor type of this system;"
-                        + " its actor types are " + actors.stream().map(Actors::name).toList()
+                        + " its actor types are " + types().stream().map(Actors::name).toList()
                         + ". Spring finds types outside the application's package by kay.packages"));
     }
 
     @Override
     public Collection<Actors<?>> types() {
-        return actors;
+        return withoutBuiltIn(actors);
+    }
+
+    /** Code that goes through all types would take parked messages for actors. */
+    static List<Actors<?>> withoutBuiltIn(List<Actors<?>> all) {
+        return all.stream().filter(type -> type.type() != ParkingLot.TYPE.type()).toList();
     }
 
     /** {@return what shows the state of this system} */

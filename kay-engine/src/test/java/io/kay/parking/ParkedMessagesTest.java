@@ -218,7 +218,7 @@ class ParkedMessagesTest {
                     .toList();
             purses.forEach(purse -> kay.send(purse, new Credit(5)));
 
-            assertThat(kay.system().types()).hasSize(1);
+            assertThat(((Engine) kay.system()).parkingLots()).isEmpty();
             assertThat(kay.parked()).hasSameSizeAs(purses)
                     .allMatch(parked -> parked.message().equals(Optional.of(new Credit(5))))
                     .extracting(parked -> parked.id().charAt(0))

@@ -21,6 +21,7 @@ import io.kay.Spawning;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.FromTier;
@@ -89,7 +90,7 @@ class SetAsideTest {
             assertThat(kay.ask(ANN, new Balance())).isEqualTo(111);
 
             restart(kay);
-            assertThat(kay.system().types()).hasSize(2);
+            assertThat(((Engine) kay.system()).parkingLots()).hasSize(1);
             restart(kay, "Credit");
             kay.send(ANN, new Credit(1));
             assertThat(kay.parked()).hasSize(1);

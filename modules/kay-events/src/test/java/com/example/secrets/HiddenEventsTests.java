@@ -27,13 +27,14 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import io.kay.ActorSystem;
-import io.kay.Actors;
 import io.kay.events.KayListener;
 import io.kay.events.KayTask;
 import io.kay.events.stored.EventJson;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.hidden.Hidden;
+import io.kay.inspect.Inspector;
+import io.kay.inspect.TypeView;
 
 /** Events and tasks wait as JSON in kay's own actors, and their methods quote them in exceptions. */
 @Timeout(300)
@@ -86,7 +87,7 @@ class HiddenEventsTests {
                         .contains("for Joined[name=ada, token=******", "for Invite[name=ada, token=******")
                         .doesNotContain(SECRET);
 
-                for (Actors<?> type : system.types()) {
+                for (TypeView type : context.getBean(Inspector.class).types()) {
                     for (String route : List.of("instances", "export.jsonl", "partitions/0/queue")) {
                         assertThat(get(client, base + "/actuator/kay/types/" + type.name() + "/" + route))
                                 .as(type.name())

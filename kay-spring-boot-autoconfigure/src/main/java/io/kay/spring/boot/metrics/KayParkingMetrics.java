@@ -38,12 +38,12 @@ public final class KayParkingMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        List<String> types = own.types().stream().<String>map(Actors::name).toList();
-        if (!types.contains(Parked.NAME) && lots().findAny().isEmpty()) {
+        if (own.inspector().type(Parked.NAME).isEmpty() && lots().findAny().isEmpty()) {
             return;
         }
-        types.stream()
-                .filter(type -> !type.equals(Parked.NAME))
+        own.types()
+                .stream()
+                .<String>map(Actors::name)
                 .forEach(type -> Gauge
                         .builder("kay.messages.parked", own,
                                 _ -> lots().mapToLong(lot -> lot.counts().getOrDefault(type, 0L)).sum())

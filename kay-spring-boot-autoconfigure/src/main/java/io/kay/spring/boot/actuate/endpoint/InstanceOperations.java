@@ -19,6 +19,7 @@ import io.kay.inspect.InstancePage;
 import io.kay.inspect.InstanceWatch;
 import io.kay.inspect.RowReader;
 import io.kay.inspect.WatchedMessage;
+import io.kay.parking.run.Parked;
 import io.kay.web.KeyAddressConverter;
 
 /** Reads and watches instances for {@link KayEndpoint}. */
@@ -127,7 +128,13 @@ record InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressCon
     }
 
     Stream<Actors<?>> handles(String type) {
-        return system.types().stream().filter(handle -> handle.name().equals(type));
+        return handles().filter(handle -> handle.name().equals(type));
+    }
+
+    /** Those of all types, and that of parked messages, which the system does not list. */
+    Stream<Actors<?>> handles() {
+        return Stream.concat(system.types().stream(),
+                inspector.type(Parked.NAME).stream().map(_ -> system.actors(Parked.class)));
     }
 
     private boolean isOneOf(Actors<?> handle, Id<?> id) {

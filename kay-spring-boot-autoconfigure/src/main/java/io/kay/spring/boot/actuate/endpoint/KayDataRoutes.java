@@ -177,7 +177,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
 
     private Map<String, Integer> typeNumbers() {
         Map<String, Integer> numbers = new TreeMap<>();
-        own.instanceOperations().system().types().forEach(type -> numbers.put(type.name(), Id.type(type.all().bits())));
+        own.instanceOperations().handles().forEach(type -> numbers.put(type.name(), Id.type(type.all().bits())));
         return numbers;
     }
 

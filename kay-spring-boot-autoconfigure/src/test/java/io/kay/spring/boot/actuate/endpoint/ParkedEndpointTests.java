@@ -21,6 +21,7 @@ import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.inspect.Inspector;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
 import io.kay.spring.boot.health.KayHealthIndicator;
@@ -80,7 +81,7 @@ class ParkedEndpointTests {
                 "kay.cluster.detection=1m", "kay.failures.park=${park.${kay.cluster.machine}:Safe.Crack}",
                 "park.city-0=", "management.endpoint.kay.show-values=${show.${kay.cluster.machine}:always}",
                 "show.city-1=never", "management.endpoint.kay.access=${access.${kay.cluster.machine}:unrestricted}",
-                "access.city-1=read-only")) {
+                "access.city-1=read-only", "kay.failures.policy=panic")) {
             RunningCity first = cluster.cities().getFirst();
             await().forever().until(() -> first.json(PARKED).get("domains").size() == 3);
             Set<Integer> left = new HashSet<>(
@@ -93,7 +94,7 @@ class ParkedEndpointTests {
             }
             ParkedMessages parked = first.context().getBean(ParkedMessages.class);
 
-            assertThat(first.system().types()).noneMatch(type -> type.name().equals("KayParked"));
+            assertThat(first.context().getBean(Inspector.class).type("KayParked")).isEmpty();
             assertThat(parked.list(10).join()).hasSize(2)
                     .allMatch(one -> one.message().equals(Optional.of(new Safe.Crack("a secret"))));
             assertThat(first.json(PARKED).toString()).containsOnlyOnce("a secret");

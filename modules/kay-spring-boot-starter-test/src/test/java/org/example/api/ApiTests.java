@@ -85,10 +85,16 @@ class ApiTests {
     public static class Till {
 
         @Key private long number;
+        private int visits;
 
         public long take(int cents) {
             require(cents);
+            visits++;
             return number;
+        }
+
+        public int visits() {
+            return visits;
         }
 
         private static void require(int cents) {

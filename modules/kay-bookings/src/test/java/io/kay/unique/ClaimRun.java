@@ -236,6 +236,11 @@ final class ClaimRun implements AutoCloseable {
                         .as(LEFT)
                         .isTrue();
             }
+            if (owners.containsKey(name)) { // with a journal, a handler that is rolled back may send such a doubt
+                var claim = Claim.at(NAME.key(name));
+                system.send(claim, new Claim.Doubt(await(system.ask(claim, new Claim.Who())).join().ticket()));
+                var _ = run(MAX_STEPS);
+            }
             var found = await(claims.find(NAME, name));
             var newcomer = claims.trySpawn(new User.Join(name, false));
             var _ = run(MAX_STEPS);

@@ -154,7 +154,9 @@ class ClaimsTests {
 
     @Test
     void aSignUpThatFailsAfterItsBirthSaysThatItMayTakeEffect() {
-        check(ActorTestKit.of(Customer.class).settings(system -> Claims.addTo(system.partitions(1))), () -> {
+        check(ActorTestKit.of(Customer.class)
+                .failurePolicy(FailurePolicy.PANIC)
+                .settings(system -> Claims.addTo(system.partitions(1))), () -> {
             kay.allowPanics();
             Id<Customer> bob = signUp("b@x");
             var ada = claims.trySpawn(new SignUp("a@x"));

@@ -12,6 +12,8 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +52,9 @@ class AlarmRunsTest {
             try {
                 run.invoke(null, seed, directory);
             } catch (InvocationTargetException found) {
-                assertThat(found).cause().isInstanceOf(AssertionError.class);
+                // An invariant of the snapshot may notice the fault before the oracle does.
+                assertThat(Stream.<Throwable>iterate(found, Objects::nonNull, Throwable::getCause))
+                        .hasAtLeastOneElementOfType(AssertionError.class);
                 AlarmRun.run(seed, directory);
                 System.out.println(caller + " without " + callee + " is found by seed " + seed);
                 return;

@@ -21,6 +21,7 @@ import io.kay.ActorSystem;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.PanicScope;
 import io.kay.RefusedException;
 import io.kay.Reply;
 import io.kay.Timer;
@@ -125,7 +126,11 @@ class UndoneEffectsTest {
 
         Run(FailurePolicy policy) {
             kay = stage.kit()
-                    .settings(builder -> builder.blockBytes(1024).partitions(2).failurePolicy("Doer", policy))
+                    .settings(builder -> builder.blockBytes(1024)
+                            .partitions(2)
+                            .failurePolicy(FailurePolicy.UNDO)
+                            .failurePolicy("Doer", policy)
+                            .panicScope(PanicScope.INSTANCE))
                     .inOrder()
                     .allowFailures()
                     .allowPanics();

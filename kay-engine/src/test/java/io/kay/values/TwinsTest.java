@@ -70,7 +70,7 @@ class TwinsTest {
                 Panic panic = system.panics().getFirst();
                 assertThat(panic.cause()).hasMessage("planned");
                 assertThat(panic.before()).isEqualTo(before);
-                assertThat(agreeing(panic.after())).isNotEqualTo(before);
+                assertThat(agreeing(panic.after())).containsOnlyKeys(before.keySet());
 
                 system.send(id, new Twins.Urge(random.nextLong()));
                 settle();

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -103,21 +102,21 @@ public final class ClaimLookup {
     CompletableFuture<List<Long>> owners(List<UUID> digests, Scope scope) {
         CompletableFuture<LongStream> all = CompletableFuture.completedFuture(LongStream.empty());
         for (UUID digest : digests) {
-            // A question to a missing key would be a dead letter, and most values that people look up are free.
-            all = all.thenCombine(asks.<Claim>find(rules.get().claimOf(digest))
-                    .thenCompose(claim -> claim.map(id -> asks.ask(id, new Claim.Owners(), scope.timeout()))
-                            .orElseGet(() -> CompletableFuture.completedFuture(new long[0])))
-                    .exceptionally(ClaimLookup::noneIfDead),
+            all = all.thenCombine(owners(digest, scope),
                     (others, owners) -> LongStream.concat(others, LongStream.of(owners)));
         }
         return all.thenApply(owners -> owners.distinct().boxed().toList());
     }
 
-    private static long[] noneIfDead(Throwable failure) {
-        if (QueryRun.unwrapped(failure) instanceof NoSuchInstanceException) {
-            return new long[0];
-        }
-        throw new CompletionException(QueryRun.unwrapped(failure));
+    /** A transaction that passes a value on ends its claim and makes another. So a dead one does not mean that it is free. */
+    private CompletableFuture<long[]> owners(UUID digest, Scope scope) {
+        // A question to a missing key would be a dead letter, and most values that people look up are free.
+        return asks.<Claim>find(rules.get().claimOf(digest))
+                .thenCompose(claim -> claim.map(id -> asks.ask(id, new Claim.Owners(), scope.timeout()))
+                        .orElseGet(() -> CompletableFuture.completedFuture(new long[0])))
+                .exceptionallyCompose(failure -> QueryRun.unwrapped(failure) instanceof NoSuchInstanceException
+                        ? owners(digest, scope)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     static Plan among(List<Long> owners, Plan plan) {

@@ -4,6 +4,7 @@ import static io.kay.lists.Fund__Fields.CENTS;
 import static io.kay.lists.Fund__Fields.SEAL;
 import static io.kay.lists.Fund__Fields.TITLE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import io.kay.fixtures.Tier;
 import io.kay.link.stream.Domains;
 import io.kay.link.stream.Location;
 import io.kay.link.stream.Topology;
+import io.kay.query.InvalidQueryException;
 import io.kay.query.Query;
 import io.kay.query.Row;
 import io.kay.simulation.CrashingDomains;
@@ -322,6 +324,38 @@ class WholeTransactionsTest {
 
         assertThat(sum.join()).isEqualTo(TOTAL);
         assertThat(calls).filteredOn((QUERY + " to 2")::equals).hasSize(3);
+        assertThat(calls).as("the view is closed").contains("query-view/1 to 1", "query-view/1 to 2");
+    }
+
+    @Test
+    void aQueryWhoseCopiesDoNotFitItsHeapFailsAndTheTransactionsDoNot() throws IOException {
+        System.setProperty("io.kay.query.heap", "1m");
+        try {
+            start(3);
+        } finally {
+            System.clearProperty("io.kay.query.heap");
+        }
+        IntStream.range(0, 300).forEach(number -> funds().send(number, fund -> fund.mint(1, 2000)));
+        rest();
+        List<Row<Fund>> heavy = all().in(2).select(List.of("number")).list().join();
+        int other = fundIn(1);
+        stir();
+        calls.clear();
+        hold = (service, to) -> service.equals(QUERY) && to == 2
+                && calls.stream().filter((QUERY + " to 2")::equals).count() % 3 == 0;
+
+        CompletableFuture<Long> sum = sum();
+        for (rest(); !held.isEmpty(); rest()) {
+            heavy.forEach(row -> funds().of(row.id()).give(other, 1));
+            release();
+        }
+
+        assertThatThrownBy(sum::join).cause()
+                .isInstanceOf(InvalidQueryException.class)
+                .hasMessageContaining("copies of the instances that transactions changed")
+                .hasMessageContaining("io.kay.query.heap");
+        hold = (_, _) -> false;
+        assertThat(sum().join()).isEqualTo(TOTAL);
     }
 
     /** Round 0 is a query without a view. */

@@ -2,6 +2,7 @@ package io.kay.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.engine.Engine;
 import io.kay.guard.UserCode;
 import io.kay.link.DomainCallException;
+import io.kay.link.DomainCalls;
 import io.kay.link.stream.Domains;
 import io.kay.link.stream.Location;
 import io.kay.link.stream.Topology;
@@ -28,6 +32,9 @@ public final class LossyCalls implements StepSource {
     /** The responses that a domain has yet to give, with its number. */
     private final Map<CompletableFuture<byte[]>, Integer> owed = new LinkedHashMap<>();
     private final List<Runnable> heldBack = new ArrayList<>();
+    /** The running domains that share a process. */
+    private final Map<Integer, DomainCalls> pod = new HashMap<>();
+    private int podSize;
     private double losses;
     private double delays;
     private long looks;
@@ -46,6 +53,11 @@ public final class LossyCalls implements StepSource {
         delays = probability;
     }
 
+    /** Lets the first domains share a process, where queries read their rows without calls. Before they are connected. */
+    public void shareProcess(int domains) {
+        podSize = domains;
+    }
+
     public void deliverLate() {
         underWay.addAll(late);
         late.clear();
@@ -56,19 +68,52 @@ public final class LossyCalls implements StepSource {
         machine.update(new Topology(1, List.of(), Map.of(engine.domain(), new Location("here", 0, 0))));
         machine.add(engine.streams());
         running.put(engine.domain(), machine);
-        engine.endpoint().calls().connect((to, service, request, _) -> {
+        if (engine.domain() < podSize) {
+            pod.put(engine.domain(), engine.endpoint().calls());
+        }
+        engine.endpoint().calls().connect(new Link(engine.domain(), machine));
+    }
+
+    private final class Link implements DomainCalls.Carrier, DomainCalls.Locator {
+
+        private final int from;
+        private final Domains machine;
+
+        Link(int from, Domains machine) {
+            this.from = from;
+            this.machine = machine;
+        }
+
+        @Override
+        public CompletableFuture<byte[]> call(int to, String service, byte[] request, Duration timeout) {
             CompletableFuture<byte[]> response = new CompletableFuture<>();
             if (running.containsValue(machine)) {
                 (delays > 0 && decisions.happens(delays) ? heldBack : underWay)
                         .add(() -> carry(to, service, request, response));
             }
             return response;
-        });
+        }
+
+        @Override
+        public DomainCalls.Locator domains() {
+            return this;
+        }
+
+        @Override
+        public String machineOf(int domain) {
+            return pod.containsKey(domain) ? "pod" : "";
+        }
+
+        @Override
+        public @Nullable DomainCalls callsHere(int domain) {
+            return from < podSize && running.containsValue(machine) ? pod.get(domain) : null;
+        }
     }
 
     /** What the domain has sent may still arrive. */
     public void disconnect(int domain) {
         running.remove(domain);
+        pod.remove(domain);
     }
 
     /** Fails the calls that a lost domain has not answered, as a broken link or a timeout would. */

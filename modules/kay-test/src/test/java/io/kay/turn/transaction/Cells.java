@@ -44,6 +44,9 @@ public final class Cells {
     /** Instead of the name of a root: the handler is called. */
     static final String CALLED = "";
 
+    /** Begins the keys of cells that play nothing, and only make the passes of queries long. */
+    static final String IDLE = "idle ";
+
     private Cells() {}
 
     /** Sees each run of a root, and tells it what to play. Sometimes that changes between two runs. */
@@ -167,7 +170,9 @@ public final class Cells {
 
         @Receive
         void everybody(Everybody all, World world) {
-            var _ = play(all.root() + " " + key(), Script.Way.STEP, all.script(), world);
+            if (!key().startsWith(IDLE)) {
+                var _ = play(all.root() + " " + key(), Script.Way.STEP, all.script(), world);
+            }
         }
 
         @OnAlarm("wake")

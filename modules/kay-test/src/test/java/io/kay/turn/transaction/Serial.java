@@ -31,6 +31,7 @@ final class Serial {
 
     private State state;
     private final Set<String> waiting = new HashSet<>();
+    private final Set<String> called = new HashSet<>();
 
     record Row(long value, String name, String mail, List<Long> log) {
 
@@ -59,19 +60,22 @@ final class Serial {
      */
     record Root(String name, String key, Script.Way way, Script script, long runBefore, long lastRun) {}
 
+    /** What one serial order leaves. */
+    record End(State state, History history) {}
+
     private Serial(State before) {
         state = before.copy();
     }
 
-    /** The state after the roots, in an order in which each has its outcome and the end is accepted. */
-    static State replay(Map<Root, String> outcomes, Predicate<State> accepted) {
+    /** The end of an order in which each root has its outcome. If there are several, it prefers one that is accepted. */
+    static End replay(Map<Root, String> outcomes, Predicate<End> accepted) {
         TreeMap<Long, Root> runs = new TreeMap<>();
         outcomes.keySet().forEach(root -> {
             runs.put(root.runBefore, root);
             runs.put(root.lastRun, root);
         });
-        record Order(State state, Set<Root> early) {}
-        Set<Order> orders = Set.of(new Order(new State(), Set.of()));
+        record Order(End end, Set<Root> early) {}
+        Set<Order> orders = Set.of(new Order(new End(new State(), new History()), Set.of()));
         for (Map.Entry<Long, Root> run : runs.entrySet()) {
             Root root = run.getValue();
             boolean last = run.getKey() == root.lastRun;
@@ -79,11 +83,12 @@ final class Serial {
             Set<String> instead = new TreeSet<>();
             for (Order order : orders) {
                 Set<Root> early = new HashSet<>(order.early);
-                Serial serial = new Serial(order.state);
+                Serial serial = new Serial(order.end.state);
                 String outcome = early.remove(root) ? outcomes.get(root) : serial.play(root);
                 instead.add(outcome);
                 if (outcome.equals(outcomes.get(root)) && (last || early.add(root))) {
-                    next.add(new Order(serial.state, early));
+                    History history = order.end.history.then(root, serial.called, serial.state.rows);
+                    next.add(new Order(new End(serial.state, history), early));
                 }
             }
             assertThat(next)
@@ -91,7 +96,7 @@ final class Serial {
                     .isNotEmpty();
             orders = next;
         }
-        return orders.stream().map(Order::state).filter(accepted).findFirst().orElse(orders.iterator().next().state);
+        return orders.stream().map(Order::end).filter(accepted).findFirst().orElse(orders.iterator().next().end);
     }
 
     private String play(Root root) {
@@ -141,6 +146,7 @@ final class Serial {
     }
 
     private String handle(Script.Way way, String key, Script script) {
+        called.add(key);
         if (waiting.contains(key)) {
             throw new IllegalStateException("cycle");
         } else if (state.rows.containsKey(key) && way == Script.Way.OPEN) {

@@ -19,10 +19,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import org.assertj.core.api.Assertions;
 
 import io.kay.Actors;
 import io.kay.Id;
@@ -51,13 +54,13 @@ import io.kay.turn.transaction.rule.UniqueRule;
 /**
  * One seeded run of random transactions on up to three domains, through crashes, moves, freezes, upgrades, lost notes and
  * a full memory. Each root that succeeds sends what it has seen to a sink. So the sinks tell which have been committed,
- * and {@link Serial} must arrive at the same answers, rows, sends and events.
+ * and {@link Serial} must arrive at the same answers, rows, sends and events. A run may also have {@link Readers}.
  */
 final class TransactionRun implements AutoCloseable {
 
     enum Seen {
         CRASH, MOVE, FREEZE, PREPARED_RESTORED, PREPARED_UPGRADED, NO_ROOM, TAKEN, REPETITION, ALARM, BROADCAST, LAMBDA,
-        DIVERGENCE, GAVE_WAY, KEPT_RUN
+        DIVERGENCE, GAVE_WAY, KEPT_RUN, QUERY_OUTLIVES_DOMAIN
     }
 
     private static final int EVENTS = 80;
@@ -65,6 +68,10 @@ final class TransactionRun implements AutoCloseable {
     /** A single step may run a thousand handlers, so the bound of steps alone would end a livelock late. */
     private static final int MAX_RUNS = 100_000;
     private static final int IMMORTAL = Script.KEYS - 3;
+    private static final int QUERIES_OF_EVENT = 3;
+    /** For each domain and after each of the first cells. Together they fill more than one batch of each partition. */
+    private static final int IDLE_CELLS = 32;
+    private static final Script NOTHING = new Script(0, 3, Script.Mode.READ);
 
     private final Set<Seen> seen = EnumSet.noneOf(Seen.class);
     private final SplittableRandom random;
@@ -81,23 +88,42 @@ final class TransactionRun implements AutoCloseable {
     private final Map<CompletableFuture<?>, String> asked = new LinkedHashMap<>();
     private final List<Map.Entry<String, Cells.Once>> repeatable = new ArrayList<>();
     private final List<String> acknowledged = new ArrayList<>();
+    private final boolean queries;
+    private final Readers readers;
+    private int queriesLeft;
+    /** Whether a domain is frozen or cannot commit. */
+    private boolean stuck;
+    /** Whether notes get lost, or a memory has been filled. */
+    private boolean unreliable;
     private int starting;
     private long runs;
     private int names;
 
-    private TransactionRun(long seed) throws IOException {
+    private TransactionRun(long seed, boolean queries) throws IOException {
+        this.queries = queries;
         random = new SplittableRandom(seed);
         simulation = Simulation.seeded(seed);
         calm = seed % 4 == 0;
         tight = seed % 8 == 3;
         domains = new CrashingDomains(simulation, seed % 5 == 1 ? 1 : 2 + random.nextInt(2), this::application);
         calls = new LossyCalls(simulation);
+        calls.shareProcess(queries ? random.nextInt(4) : 0);
+        readers = new Readers(() -> runs, idleKeys().count());
         domains.all().forEach(domain -> calls.connect(domain.engine()));
         simulation.faults().delay(0.1).reorder(0.1);
     }
 
     static Set<Seen> run(long seed) throws IOException {
-        try (TransactionRun run = new TransactionRun(seed)) {
+        return run(seed, false);
+    }
+
+    /** Queries shift all that follows, and make the run longer. So the other faults are sought without them. */
+    static Set<Seen> runWithQueries(long seed) throws IOException {
+        return run(seed, true);
+    }
+
+    private static Set<Seen> run(long seed, boolean queries) throws IOException {
+        try (TransactionRun run = new TransactionRun(seed, queries)) {
             run.begin();
             for (int i = 0; i < EVENTS; i++) {
                 run.act();
@@ -170,34 +196,54 @@ final class TransactionRun implements AutoCloseable {
         Engine system = domains.all().getFirst().engine();
         var _ = system.findOrSpawn(new Cells.Sink.Open(0));
         for (int key = 0; key < Script.KEYS - 1; key++) {
-            var _ = system.trySpawn(new Cells.Open1("k" + key, "first " + key, new Script(0, 3, Script.Mode.READ)));
+            var _ = system.trySpawn(new Cells.Open1("k" + key, "first " + key, NOTHING));
+            idleKeys(key).forEach(idle -> {
+                var _ = system.trySpawn(new Cells.Open1(idle, Cells.CALLED, NOTHING));
+            });
         }
         domains.all()
                 .forEach(domain -> UniqueRule.of(ActorTypeDefinitions.of(Cells.Cell1.class))
                         .forEach(domain.engine().domainTransactions().getFirst().rules()::isInForce));
         pass(Duration.ofMillis(1));
-        calls.lose(calm || random.nextBoolean() ? 0 : 0.02);
+        unreliable = !calm && !random.nextBoolean();
+        calls.lose(unreliable ? 0.02 : 0);
+    }
+
+    private Stream<String> idleKeys() {
+        return IntStream.range(0, Script.KEYS - 1).boxed().flatMap(this::idleKeys);
+    }
+
+    private Stream<String> idleKeys(int after) {
+        return IntStream.range(0, queries ? IDLE_CELLS * domains.all().size() : 0)
+                .mapToObj(number -> Cells.IDLE + after + " " + number);
     }
 
     private void act() {
         int number = random.nextInt(domains.all().size());
         Domain domain = domains.all().get(number);
         int choice = random.nextInt(calm ? 26 : 0, 100);
+        queriesLeft = queries ? QUERIES_OF_EVENT : 0;
         if (!domain.isUp()) {
             resume(number);
         } else if (choice < 9) {
             crash(number, choice % 3);
         } else if (choice < 11) {
             seen.add(Seen.MOVE);
+            readers.domainEnds();
             domain.stop();
-            calls.disconnect(number);
+            disconnect(number);
         } else if (choice < 12) {
             seen.add(Seen.FREEZE);
+            stuck = true;
+            readers.trouble();
             simulation.network().freeze(number);
             pass(Duration.ofMillis(random.nextInt(7000)));
             simulation.network().thaw(number);
+            stuck = false;
         } else if (choice < 15 && tight && !filled[number]) {
             filled[number] = true;
+            unreliable = true;
+            readers.trouble();
             fill(domain.engine());
         } else if (choice < 16) {
             var _ = domain.engine().snapshot();
@@ -225,6 +271,7 @@ final class TransactionRun implements AutoCloseable {
             pass(Duration.ofSeconds(2));
         }
         if (kind == 1) {
+            stuck = true;
             domain.stallCommits();
             IntStream.range(0, Script.KEYS)
                     .forEach(key -> ask(number, key, new Script(random.nextLong(), 3, Script.Mode.QUIET)));
@@ -236,10 +283,32 @@ final class TransactionRun implements AutoCloseable {
         }
         var _ = run(kind == 0 ? 0 : random.nextInt(400));
         seen.add(Seen.CRASH);
-        calls.disconnect(number);
+        readers.domainEnds();
+        disconnect(number);
         domain.crash();
+        stuck = false;
         if (kind == 2) {
             resume(number);
+        }
+    }
+
+    private void disconnect(int number) {
+        calls.disconnect(number);
+        if (queries) { // unlike a note, a query waits for its response
+            calls.failOwed(number);
+        }
+    }
+
+    private void query(Reading reading, int number) {
+        Domain domain = domains.all().get(number);
+        if (domain.isUp()) {
+            Set<String> answered = asked.entrySet()
+                    .stream()
+                    .filter(ask -> ask.getKey().state() == Future.State.SUCCESS)
+                    .map(Map.Entry::getValue)
+                    .collect(Collectors.toSet());
+            readers.ask(reading, number, Query.from(domain.engine().actors(Cells.at(upgraded[number], "").type())),
+                    answered, stuck || unreliable || !domains.all().stream().allMatch(Domain::isUp));
         }
     }
 
@@ -340,6 +409,10 @@ final class TransactionRun implements AutoCloseable {
 
     private boolean run(int steps) {
         for (int i = 0; i < steps; i++) {
+            if (queriesLeft > 0 && random.nextInt(25) == 0) {
+                queriesLeft--;
+                query(Reading.values()[random.nextInt(Reading.values().length)], random.nextInt(domains.all().size()));
+            }
             if (!simulation.step()) {
                 return true;
             }
@@ -367,6 +440,7 @@ final class TransactionRun implements AutoCloseable {
 
             requireEnded();
         }
+        queriesLeft = 0;
         calls.lose(0);
         calls.deliverLate();
         resumeAll();
@@ -375,7 +449,23 @@ final class TransactionRun implements AutoCloseable {
         pass(Duration.ofSeconds(80));
         var _ = await(domains.all().getFirst().engine().parked().retry(_ -> true));
         pass(Duration.ofSeconds(10));
+        if (queries) {
+            endQueries();
+        }
         requireEnded();
+    }
+
+    /** Each kind must succeed once more. Then the idle cells die, as the serial replay does not know them. */
+    private void endQueries() {
+        unreliable = false;
+        Stream.of(Reading.values()).forEach(reading -> query(reading, random.nextInt(domains.all().size())));
+        pass(Duration.ofSeconds(1));
+        readers.requireEnded();
+        Engine system = domains.all().getFirst().engine();
+        idleKeys().forEach(key -> {
+            var _ = system.ask(Cells.at(upgraded[0], key), new Cells.End(Cells.CALLED, NOTHING));
+        });
+        pass(Duration.ofSeconds(1));
     }
 
     private void requireEnded() {
@@ -405,12 +495,16 @@ final class TransactionRun implements AutoCloseable {
                 .containsAll(acknowledged);
         asked.forEach((answer, name) -> addAnswer(answer, name, outcomes));
         Set<String> rows = await(system.collect(system.all(Cells.Playing.class), new Cells.Show(), Collectors.toSet()));
-        Serial.State expected = Serial.replay(outcomes, state -> shown(state).equals(rows));
+        Serial.End end = Serial.replay(outcomes,
+                one -> shown(one.state()).equals(rows) && readers.wrongResult(one.history()).isEmpty());
+        Serial.State expected = end.state();
+        readers.wrongResult(end.history()).ifPresent(Assertions::fail);
         assertThat(rows).as("rows").isEqualTo(shown(expected));
         assertThat(effects).as("sends and events").containsExactlyInAnyOrderEntriesOf(expected.effects());
         assertThat(engines().mapToLong(each -> each.actors(Claim.class).count()).sum()).as("claims")
                 .isEqualTo(expected.claims().size());
         auditLookups(system.actors(Cells.at(upgraded[0], "").type()), expected);
+        note(Seen.QUERY_OUTLIVES_DOMAIN, readers.hasOutlivedADomain());
         note(Seen.TAKEN, outcomes.values().stream().anyMatch(outcome -> outcome.contains("is taken")));
         note(Seen.ALARM, outcomes.keySet().stream().anyMatch(root -> root.name().startsWith("alarm")));
         note(Seen.GAVE_WAY, calm && system.domainTransactions().getFirst().restarted() > 0);

@@ -22,11 +22,19 @@ class TransactionRunsTest {
     }
 
     @Test
+    void eachQuerySeesTheStateAfterWholeTransactions() {
+        Seeds.of(TransactionRunsTest.class, 1, 8, 300).forEach(TransactionRun::runWithQueries);
+    }
+
+    @Test
     @FromTier(Tier.SOAK)
     void theRunsComeAcrossEachKindOfTrouble() throws IOException {
         Set<TransactionRun.Seen> missing = EnumSet.allOf(TransactionRun.Seen.class);
         for (long seed = 0; seed < 100 && !missing.isEmpty(); seed++) {
             missing.removeAll(TransactionRun.run(seed));
+            if (missing.contains(TransactionRun.Seen.QUERY_OUTLIVES_DOMAIN)) {
+                missing.removeAll(TransactionRun.runWithQueries(seed));
+            }
         }
         assertThat(missing).isEmpty();
     }

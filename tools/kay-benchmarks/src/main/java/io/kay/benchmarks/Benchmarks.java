@@ -34,6 +34,7 @@ import io.kay.benchmarks.stores.QueryTable;
 import io.kay.benchmarks.stores.TakeoverTable;
 import io.kay.benchmarks.stores.TransferTable;
 import io.kay.benchmarks.subscriptions.SubscriptionTable;
+import io.kay.benchmarks.transactions.SumTable;
 import io.kay.benchmarks.transactions.TransactionTable;
 
 /** Measures the table that is named, and prints it. */
@@ -63,6 +64,7 @@ public final class Benchmarks {
                 "jpa", JpaTable::measure, "lookups", LookupTable::measure, "migrations", MigrationRate::measure,
                 "pods", PodTable::measure, "subscriptions", SubscriptionTable::measure,
                 "transactions", TransactionTable::measure));
+        all.put("sums", SumTable::measure);
         for (Table table : forked()) {
             all.put(table.name(), arguments -> Report.of(new Forks(Benchmarks.class), table, arguments));
         }

@@ -34,6 +34,7 @@ import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.migrations.MigrationRate;
 import io.kay.benchmarks.stores.PodTable;
 import io.kay.benchmarks.subscriptions.SubscriptionTable;
+import io.kay.benchmarks.transactions.SumTable;
 import io.kay.benchmarks.transactions.TransactionTable;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -146,6 +147,16 @@ class BenchmarksTest {
         assertThat(section)
                 .contains("| eight hot, across branches | kay, 8 domains |", "| random, within a branch | JDBC |")
                 .doesNotContain("NaN");
+    }
+
+    @Test
+    void sumsBesideTransfersAreExactInOneDomainAndOnAPod() throws Exception {
+        assumeThat(PodTable.missing()).isEmpty();
+
+        String section = SumTable.measure(List.of("--count=512", "--rounds=200", "--warmups=1", "--repeats=1"));
+
+        assertThat(section.lines().filter(line -> line.matches("\\| (kay|JDBC).*"))).hasSize(3)
+                .allMatch(line -> line.contains("| 0 of "));
     }
 
     @Test

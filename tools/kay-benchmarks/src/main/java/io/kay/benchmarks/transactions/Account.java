@@ -16,7 +16,7 @@ public class Account {
 
     private World world;
     @Key private Code code;
-    private long balance = 1_000_000_000;
+    private long balance;
 
     public void book(long cents) {
         if (balance + cents < 0) {

@@ -15,4 +15,7 @@ interface Bank {
     void transfer(int from, int to) throws SQLException;
 
     long[] balances(int accounts) throws SQLException;
+
+    /** Of all balances, by one query. */
+    long sum() throws SQLException;
 }

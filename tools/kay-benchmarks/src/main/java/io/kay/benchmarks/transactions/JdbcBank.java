@@ -58,4 +58,12 @@ final class JdbcBank implements Bank {
         }
         return balances;
     }
+
+    @Override
+    public long sum() throws SQLException {
+        try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select sum(balance) from account")) {
+            return row.next() ? row.getLong(1) : 0;
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.kay.benchmarks.transactions;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -7,9 +8,12 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
 import io.kay.Actors;
 import io.kay.benchmarks.kay.KayApplication;
+import io.kay.query.Query;
 
 @EnableAutoConfiguration
 final class KayBank implements Bank {
+
+    private static final int OPENED_AT_ONCE = 100_000;
 
     private final Actors<Account> accounts;
 
@@ -28,10 +32,12 @@ final class KayBank implements Bank {
 
     @Override
     public void open(int count) {
-        IntStream.range(0, count)
-                .mapToObj(account -> accounts.run(code(account), opened -> opened.book(0)))
-                .toList()
-                .forEach(CompletableFuture::join);
+        for (int first = 0; first < count; first += OPENED_AT_ONCE) {
+            IntStream.range(first, Math.min(count, first + OPENED_AT_ONCE))
+                    .mapToObj(account -> accounts.run(code(account), opened -> opened.book(FIRST_BALANCE)))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
     }
 
     @Override
@@ -47,5 +53,11 @@ final class KayBank implements Bank {
                 .stream()
                 .mapToLong(CompletableFuture::join)
                 .toArray();
+    }
+
+    @Override
+    public long sum() {
+        return Objects.requireNonNull(Query.from(accounts).summary(Account__Fields.BALANCE).join().sum())
+                .longValueExact();
     }
 }

@@ -25,7 +25,7 @@ final class Payers implements ResidentJvm.Commands {
     private static final int HOT_ACCOUNTS = 8;
 
     enum Command {
-        START, RUN, RESET, LATENCY, AUDIT
+        START, RUN, RESET, LATENCY, AUDIT, BEGIN_SUMS, END_SUMS, SUM_LATENCY, WRONG_SUMS
     }
 
     /** Between which accounts the money moves. */
@@ -44,6 +44,9 @@ final class Payers implements ResidentJvm.Commands {
     private final Map<Pairs, Histogram> latencies = new EnumMap<>(Pairs.class);
     private @Nullable Bank bank;
     private AtomicLongArray received = new AtomicLongArray(0);
+    private @Nullable SumLoop loop;
+    /** Of the last loop. */
+    private SumLoop.Figures sums = new SumLoop.Figures(new Histogram(3), 0);
 
     public static void main(String[] arguments) {
         ResidentJvm.serve(new Payers());
@@ -71,6 +74,16 @@ final class Payers implements ResidentJvm.Commands {
                         .filter(account -> balances[account] != Bank.FIRST_BALANCE + received.get(account))
                         .count();
             }
+            case BEGIN_SUMS -> {
+                loop = new SumLoop(threads, Objects.requireNonNull(bank), received.length() * Bank.FIRST_BALANCE);
+                yield 0;
+            }
+            case END_SUMS -> {
+                sums = Objects.requireNonNull(loop).end();
+                yield sums.nanos().getTotalCount();
+            }
+            case SUM_LATENCY -> sums.nanos().getValueAtPercentile(Double.parseDouble(words[1]));
+            case WRONG_SUMS -> sums.wrong();
         };
     }
 

@@ -43,7 +43,12 @@ public final class TransactionTable {
 
     private TransactionTable() {}
 
-    private static String label(int domains) {
+    /** The numbers of domains of the chosen sides. */
+    static List<Integer> sides(Options options) {
+        return DOMAINS.stream().filter(domains -> options.sides().matcher(label(domains)).find()).toList();
+    }
+
+    static String label(int domains) {
         return domains == 0 ? "JDBC" : "kay, " + domains + (domains == 1 ? " domain" : " domains");
     }
 
@@ -53,8 +58,7 @@ public final class TransactionTable {
         Scale scale = options.scale(SCALE);
         List<Pairs> cases =
                 Stream.of(Pairs.values()).filter(pairs -> options.cases().matcher(pairs.label).find()).toList();
-        List<Integer> chosen =
-                DOMAINS.stream().filter(domains -> options.sides().matcher(label(domains)).find()).toList();
+        List<Integer> chosen = sides(options);
         if (cases.isEmpty() || chosen.isEmpty()) {
             throw new IllegalArgumentException("Nothing matches " + arguments + "; the cases are "
                     + Stream.of(Pairs.values()).map(pairs -> pairs.label).toList()

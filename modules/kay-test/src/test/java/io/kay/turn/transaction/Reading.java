@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -27,9 +28,11 @@ import io.kay.query.Row;
 enum Reading {
 
     COUNT_BY_SCAN, COUNT_BY_INDEX, SUM_BY_SCAN, SUM_BY_INDEX, SUM_OF_FEW_BY_INDEX, GROUPS_BY_SCAN, LIST_BY_SCAN,
-    LIST_BY_KEYS, LIST_BY_UNIQUE_VALUES, FIRST_IN_THE_ORDER_OF_THE_INDEX, PAGE_WITH_TOTAL;
+    LIST_BY_KEYS, LIST_BY_UNIQUE_VALUES, LIST_BY_ONE_UNIQUE_VALUE, LIST_OF_LOGS, FIRST_IN_THE_ORDER_OF_THE_INDEX,
+    PAGE_WITH_TOTAL, PAGE_AFTER_A_SKIP;
 
     private static final int FIRST = 3;
+    private static final String NAME = "ada";
     private static final List<String> KEYS = IntStream.range(0, Script.KEYS).mapToObj(key -> "k" + key).toList();
     private static final List<String> SHOWN = List.of("key", "value", "name", "mail");
 
@@ -49,12 +52,19 @@ enum Reading {
             case LIST_BY_KEYS -> list(cells.withKeys(KEYS));
             case LIST_BY_UNIQUE_VALUES -> list(cells.where(
                     Condition.of("mail", Operator.IN, Script.VALUES.subList(1, Script.VALUES.size()).toArray())));
+            case LIST_BY_ONE_UNIQUE_VALUE -> list(cells.where(Condition.of("name", Operator.IN, NAME)));
+            case LIST_OF_LOGS -> cells.where(Condition.<A>of("log", Operator.EMPTY).not())
+                    .select(List.of("log"))
+                    .orderBy(new Ordering<>("key", false))
+                    .list()
+                    .thenApply(rows -> rows.stream().map(row -> row.get("log")).toList());
             case FIRST_IN_THE_ORDER_OF_THE_INDEX -> byValue.list().thenApply(Reading::values);
             case PAGE_WITH_TOTAL -> byValue.page().thenApply(page -> values(page.rows()) + " of " + page.total());
+            case PAGE_AFTER_A_SKIP -> byValue.skip(1).limit(FIRST - 1).list().thenApply(Reading::values);
         };
     }
 
-    /** The result for the rows of the cells that play, beside a number of idle ones, which is at least that of a page. */
+    /** The result for the cells that play, in the order of their keys, and a number of idle ones. */
     Object expect(Map<String, Serial.Row> rows, long idle) {
         List<Long> values = rows.values().stream().map(Serial.Row::value).toList();
         return switch (this) {
@@ -69,14 +79,13 @@ enum Reading {
                 groups.merge(" 0", idle, Long::sum);
                 yield groups;
             }
-            case LIST_BY_SCAN, LIST_BY_KEYS, LIST_BY_UNIQUE_VALUES -> rows.entrySet()
-                    .stream()
-                    .filter(row -> this != LIST_BY_UNIQUE_VALUES || !row.getValue().mail().isEmpty())
-                    .map(row -> line(List.of(row.getKey(), row.getValue().value(), row.getValue().name(),
-                            row.getValue().mail())))
-                    .toList();
+            case LIST_BY_SCAN, LIST_BY_KEYS -> list(rows, _ -> true);
+            case LIST_BY_UNIQUE_VALUES -> list(rows, row -> !row.mail().isEmpty());
+            case LIST_BY_ONE_UNIQUE_VALUE -> list(rows, row -> row.name().equalsIgnoreCase(NAME));
+            case LIST_OF_LOGS -> rows.values().stream().map(Serial.Row::log).filter(log -> !log.isEmpty()).toList();
             case FIRST_IN_THE_ORDER_OF_THE_INDEX -> greatest(values);
             case PAGE_WITH_TOTAL -> greatest(values) + " of " + (rows.size() + idle);
+            case PAGE_AFTER_A_SKIP -> greatest(values).subList(1, FIRST);
         };
     }
 
@@ -95,6 +104,13 @@ enum Reading {
                 .orderBy(new Ordering<>("key", false))
                 .list()
                 .thenApply(rows -> rows.stream().map(row -> line(SHOWN.stream().map(row::get).toList())).toList());
+    }
+
+    private static List<String> list(Map<String, Serial.Row> rows, Predicate<Serial.Row> condition) {
+        return rows.keySet().stream().filter(key -> condition.test(rows.get(key))).map(key -> {
+            Serial.Row row = rows.get(key);
+            return line(List.of(key, row.value(), row.name(), row.mail()));
+        }).toList();
     }
 
     private static String line(List<?> fields) {

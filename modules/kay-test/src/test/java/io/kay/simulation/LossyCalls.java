@@ -34,7 +34,9 @@ public final class LossyCalls implements StepSource {
     private final List<Runnable> heldBack = new ArrayList<>();
     /** The running domains that share a process. */
     private final Map<Integer, DomainCalls> pod = new HashMap<>();
+    private final List<Runnable> slowQueries = new ArrayList<>();
     private int podSize;
+    private double queryDelays;
     private double losses;
     private double delays;
     private long looks;
@@ -51,6 +53,18 @@ public final class LossyCalls implements StepSource {
     /** Lets some calls arrive only when nothing else is left to do. */
     public void holdBack(double probability) {
         delays = probability;
+    }
+
+    /** Lets some calls of queries wait for {@link #deliverQueries}, while the notes of transactions overtake them. */
+    public void delayQueries(double probability) {
+        queryDelays = probability;
+    }
+
+    /** Returns whether any have waited. */
+    public boolean deliverQueries() {
+        boolean any = underWay.addAll(slowQueries);
+        slowQueries.clear();
+        return any;
     }
 
     /** Lets the first domains share a process, where queries read their rows without calls. Before they are connected. */
@@ -88,8 +102,7 @@ public final class LossyCalls implements StepSource {
         public CompletableFuture<byte[]> call(int to, String service, byte[] request, Duration timeout) {
             CompletableFuture<byte[]> response = new CompletableFuture<>();
             if (running.containsValue(machine)) {
-                (delays > 0 && decisions.happens(delays) ? heldBack : underWay)
-                        .add(() -> carry(to, service, request, response));
+                queueFor(service).add(() -> carry(to, service, request, response));
             }
             return response;
         }
@@ -123,6 +136,13 @@ public final class LossyCalls implements StepSource {
                 underWay.add(() -> response.completeExceptionally(DomainCallException.notRunning(domain)));
             }
         }
+    }
+
+    private List<Runnable> queueFor(String service) {
+        if (queryDelays > 0 && service.startsWith("query") && decisions.happens(queryDelays)) {
+            return slowQueries;
+        }
+        return delays > 0 && decisions.happens(delays) ? heldBack : underWay;
     }
 
     private void carry(int to, String service, byte[] request, CompletableFuture<byte[]> response) {

@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -127,6 +128,10 @@ public final class Faults {
         Lock lock = locks.open(name);
         lock.calling = false;
         return lock;
+    }
+
+    static Set<Long> noViews(ReadViews views) {
+        return Set.of();
     }
 
     static Progress once(Progress progress, long site) {

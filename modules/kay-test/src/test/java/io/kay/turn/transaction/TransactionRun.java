@@ -68,9 +68,9 @@ final class TransactionRun implements AutoCloseable {
     /** A single step may run a thousand handlers, so the bound of steps alone would end a livelock late. */
     private static final int MAX_RUNS = 100_000;
     private static final int IMMORTAL = Script.KEYS - 3;
-    private static final int QUERIES_OF_EVENT = 3;
-    /** For each domain and after each of the first cells. Together they fill more than one batch of each partition. */
-    private static final int IDLE_CELLS = 32;
+    private static final int QUERIES_OF_EVENT = 4;
+    /** So many idle cells make a pass over one partition take several turns. */
+    private static final int MANY_IDLE = 32;
     private static final Script NOTHING = new Script(0, 3, Script.Mode.READ);
 
     private final Set<Seen> seen = EnumSet.noneOf(Seen.class);
@@ -89,6 +89,8 @@ final class TransactionRun implements AutoCloseable {
     private final List<Map.Entry<String, Cells.Once>> repeatable = new ArrayList<>();
     private final List<String> acknowledged = new ArrayList<>();
     private final boolean queries;
+    /** How many follow each of the first cells. */
+    private final int idleCells;
     private final Readers readers;
     private int queriesLeft;
     /** Whether a domain is frozen or cannot commit. */
@@ -107,7 +109,9 @@ final class TransactionRun implements AutoCloseable {
         tight = seed % 8 == 3;
         domains = new CrashingDomains(simulation, seed % 5 == 1 ? 1 : 2 + random.nextInt(2), this::application);
         calls = new LossyCalls(simulation);
-        calls.shareProcess(queries ? random.nextInt(4) : 0);
+        calls.shareProcess(queries && random.nextInt(3) == 0 ? random.nextInt(2, 4) : 0);
+        calls.delayQueries(queries && random.nextInt(4) > 0 ? 0.4 : 0);
+        idleCells = !queries ? 0 : random.nextInt(3) == 0 ? MANY_IDLE * domains.all().size() : 1;
         readers = new Readers(() -> runs, idleKeys().count());
         domains.all().forEach(domain -> calls.connect(domain.engine()));
         simulation.faults().delay(0.1).reorder(0.1);
@@ -214,8 +218,7 @@ final class TransactionRun implements AutoCloseable {
     }
 
     private Stream<String> idleKeys(int after) {
-        return IntStream.range(0, queries ? IDLE_CELLS * domains.all().size() : 0)
-                .mapToObj(number -> Cells.IDLE + after + " " + number);
+        return IntStream.range(0, idleCells).mapToObj(number -> Cells.IDLE + after + " " + number);
     }
 
     private void act() {
@@ -223,6 +226,9 @@ final class TransactionRun implements AutoCloseable {
         Domain domain = domains.all().get(number);
         int choice = random.nextInt(calm ? 26 : 0, 100);
         queriesLeft = queries ? QUERIES_OF_EVENT : 0;
+        if (queries && random.nextInt(8) == 0) {
+            var _ = calls.deliverQueries();
+        }
         if (!domain.isUp()) {
             resume(number);
         } else if (choice < 9) {
@@ -253,6 +259,10 @@ final class TransactionRun implements AutoCloseable {
         } else if (choice < 32 && calm) {
             IntStream.range(0, Script.KEYS)
                     .forEach(key -> ask(number, key, new Script(random.nextLong(), 0, Script.Mode.ANY)));
+        } else if (choice >= 70 && queries && random.nextBoolean()) { // these always commit
+            IntStream.range(0, 3)
+                    .forEach(_ -> ask(number, random.nextInt(Script.KEYS),
+                            new Script(random.nextLong(), 0, Script.Mode.QUIET)));
         } else {
             try {
                 request(domain.engine(), upgraded[number], "r" + names++);
@@ -427,7 +437,7 @@ final class TransactionRun implements AutoCloseable {
         long end = simulation.time() + time.toNanos();
         do {
             assertThat(run(MAX_STEPS)).as("the domains come to rest").isTrue();
-        } while (simulation.moveToTimer(end));
+        } while (calls.deliverQueries() || simulation.moveToTimer(end));
     }
 
     private Stream<Engine> engines() {
@@ -458,6 +468,7 @@ final class TransactionRun implements AutoCloseable {
     /** Each kind must succeed once more. Then the idle cells die, as the serial replay does not know them. */
     private void endQueries() {
         unreliable = false;
+        calls.delayQueries(0);
         Stream.of(Reading.values()).forEach(reading -> query(reading, random.nextInt(domains.all().size())));
         pass(Duration.ofSeconds(1));
         readers.requireEnded();

@@ -13,7 +13,7 @@ import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
-@Guards("transactions")
+@Guards({"transactions", "queries"})
 class TransactionRunsTest {
 
     @Test

@@ -1,0 +1,61 @@
+package io.kay.turn.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.kay.fixtures.FaultyClasses;
+import io.kay.fixtures.FaultyClasses.Change;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Guards;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
+/** Shows that {@link Readers} would notice if a query could see a part of a transaction. */
+@FromTier(Tier.SOAK)
+@Guards({"transactions", "queries"})
+class PlantedQueryFaultsTest {
+
+    /** About one seed in ten finds the rarest fault. */
+    private static final int SEEDS = 300;
+
+    @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
+    enum Fault {
+
+        CHANGES_ARE_NOT_CHECKED("scan.Sight", "check", ""),
+        VIEWS_GET_NO_COPIES("turn.transaction.RowChanges", "keep", ""),
+        PASS_UNDER_WAY_GETS_NO_COPIES("turn.transaction.EarlierRows#keep", "forEach", "");
+
+        private final Change change;
+
+        Fault(String caller, String method, String replacement) {
+            change = new Change(caller, method, replacement);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFaultIsFound(Fault fault) throws Exception {
+        FaultyClasses classes = new FaultyClasses("io.kay.", List.of(fault.change));
+        Method faulty =
+                classes.loadClass(TransactionRun.class.getName()).getDeclaredMethod("runWithQueries", long.class);
+        faulty.setAccessible(true);
+        for (long seed = Seeds.first(); seed < Seeds.first() + SEEDS; seed++) {
+            try {
+                faulty.invoke(null, seed);
+            } catch (InvocationTargetException found) {
+                assertThat(found).cause().hasMessageStartingWith(Readers.WRONG);
+                var _ = TransactionRun.runWithQueries(seed); // only the fault fails it
+                System.out.println(fault + " is found by seed " + seed + ", after " + (seed - Seeds.first()) + " others");
+                return;
+            }
+        }
+        throw new AssertionError(
+                fault + " is not found by " + SEEDS + " seeds; " + classes.planted() + " calls were changed");
+    }
+}

@@ -61,6 +61,7 @@ final class KeyedRun {
         };
         return new ActorSystemBuilder().workers(workers)
                 .partitions(partitions)
+                .deadLetters(_ -> {}) // or a message to a missing key is parked, and its retry changes a later state
                 .actorType(ActorTypeDefinitions.of(Twin.class), dependencies);
     }
 

@@ -231,9 +231,8 @@ class RepairTests {
     @Test
     void panicsKeepTheirCausesThroughARestartAndAReadOnlyEndpointOnlyListsThem(@TempDir Path directory)
             throws Exception {
-        String[] settings = {TILLS, "kay.failures.policy=panic", "kay.panic.scope=instance",
-                "kay.snapshot.directory=" + directory,
-                "management.endpoint.kay.access=read-only", "kay.commits.enabled=true"};
+        String[] settings = {TILLS, "kay.panic.scope=instance", "kay.snapshot.directory=" + directory,
+                "management.endpoint.kay.access=read-only", "kay.commits.enabled=true", "kay.failures.policy=panic"};
         JsonNode group;
         try (RunningCity city = new RunningCity(settings)) {
             fail(city);

@@ -335,7 +335,7 @@ class WholeTransactionsTest {
         } finally {
             System.clearProperty("io.kay.query.heap");
         }
-        IntStream.range(0, 300).forEach(number -> funds().send(number, fund -> fund.mint(1, 2000)));
+        IntStream.range(0, 900).forEach(number -> funds().send(number, fund -> fund.mint(1, 450)));
         rest();
         List<Row<Fund>> heavy = all().in(2).select(List.of("number")).list().join();
         int other = fundIn(1);

@@ -156,7 +156,7 @@ class ViewsTests extends InBrowser {
             browser.go("overview");
             skipThePanic();
             browser.sees("header", "running");
-            assertThat(town.system().ask(garage, new Garage.ReadNote()).join()).isEqualTo("burnt");
+            assertThat(town.system().ask(garage, new Garage.ReadNote()).join()).isEqualTo("new");
 
             town.system().send(garage, new Garage.Burn("again"));
             browser.activate("Panic 3");

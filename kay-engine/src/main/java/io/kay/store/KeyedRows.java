@@ -153,7 +153,8 @@ public final class KeyedRows {
         return inPartition(keyHash(row));
     }
 
-    private byte[] key(int row) {
+    /** The key in a row. */
+    public byte[] key(int row) {
         return format.read(store.chunk(row), store.offset(row), store.tails());
     }
 

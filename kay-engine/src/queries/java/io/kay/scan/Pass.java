@@ -309,6 +309,9 @@ final class Pass<S extends BatchSink, R> {
                 PausedRows paused = pausedRows(partition);
                 EarlierRows earlier = sight.enter(host, partition);
                 if (source == null) {
+                    if (earlier != null) {
+                        earlier.hideSuccessors(partition.store());
+                    }
                     source = open(partition, unindexed(paused, earlier), found);
                     if (source != null && earlier != null) {
                         source = new RowSource.InView(source, earlier);

@@ -54,6 +54,9 @@ final class ShortReader {
         if (hasPanic(partition) || changed.size() > ShortPass.MOST_ROWS || access.catchUp(store)) {
             return false;
         }
+        if (earlier != null) {
+            earlier.hideSuccessors(store);
+        }
         FirstRows first = access.first();
         int budget = access.budgetOfOrder(store, MOST_TESTED);
         int[] best = first == null || budget == 0 ? null

@@ -1,6 +1,9 @@
 package io.kay.turn.transaction;
 
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,12 +12,18 @@ import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.state.KeyFormat;
+import io.kay.store.InstanceStore;
+import io.kay.store.KeyedRows;
+
 /** The instances of one partition whose rows differ from what a {@link ReadView} shows. Owner only. */
 public final class EarlierRows {
 
     private final LongConsumer heap;
     /** Null stands for an instance that the view does not have, as a later transaction has created it. */
     private final Map<Long, @Nullable RowCopy> byId = new LinkedHashMap<>();
+    /** The first of those instances with each key. */
+    private final Map<ByteBuffer, Long> byKey = new HashMap<>();
     private final List<Reader> readers = new ArrayList<>(1);
     private boolean read;
     private @Nullable Throwable loss;
@@ -46,6 +55,26 @@ public final class EarlierRows {
         return loss;
     }
 
+    /**
+     * Precedes the choice of the rows to read. A handler that is no transaction may have given the key of a dead instance
+     * to a new one, which must not appear beside the copy of the old one.
+     */
+    public void hideSuccessors(InstanceStore store) {
+        KeyedRows keys = store.keys();
+        if (keys == null) {
+            return;
+        }
+        byKey.forEach((wrapped, first) -> {
+            if (store.find(first) == InstanceStore.NONE) {
+                byte[] key = wrapped.array();
+                int row = keys.find(MemorySegment.ofArray(key), 0, key.length, KeyFormat.hash(key));
+                if (row != InstanceStore.NONE && needs(store.id(row))) {
+                    add(store.id(row), null);
+                }
+            }
+        });
+    }
+
     public Set<Long> ids() {
         return byId.keySet();
     }
@@ -74,22 +103,35 @@ public final class EarlierRows {
         return loss == null && !byId.containsKey(id);
     }
 
-    /** Only the first copy of an instance counts. Never throws, as a query must not fail a transaction. */
-    void keep(long id, @Nullable RowCopy copy) {
+    /**
+     * Only the first copy of an instance or of a key counts. Never throws, as a query must not fail a transaction.
+     *
+     * @param key null if the type has none
+     */
+    void keep(long id, byte @Nullable [] key, @Nullable RowCopy copy) {
         if (!needs(id)) {
             return;
         }
         try {
-            heap.accept(copy == null ? RowCopy.OVERHEAD_BYTES : copy.bytes());
-            byId.put(id, copy);
-            readers.forEach(reader -> reader.replace(id, copy));
+            if (key != null) {
+                heap.accept(RowCopy.OVERHEAD_BYTES + key.length);
+            }
+            boolean isFirst = key == null || byKey.putIfAbsent(ByteBuffer.wrap(key), id) == null;
+            add(id, isFirst ? copy : null);
         } catch (RuntimeException | OutOfMemoryError e) {
             lose(e);
         }
     }
 
+    private void add(long id, @Nullable RowCopy copy) {
+        heap.accept(copy == null ? RowCopy.OVERHEAD_BYTES : copy.bytes());
+        byId.put(id, copy);
+        readers.forEach(reader -> reader.replace(id, copy));
+    }
+
     void lose(Throwable reason) {
         loss = loss == null ? reason : loss;
         byId.clear();
+        byKey.clear();
     }
 }

@@ -107,7 +107,7 @@ public final class Installer {
 
     private void install(WriteSet.Change change, @Nullable BranchReports reports, MissedBy missed) {
         int existing = change.born() ? InstanceStore.NONE : store.find(change.id());
-        site.changes.beforeInstall(change.id(), existing, missed);
+        site.changes.beforeInstall(change, existing, missed);
         int row = change.born() ? create(change) : existing;
         if (row == InstanceStore.NONE) {
             return; // an operator has killed it to resolve a panic

@@ -37,14 +37,15 @@ final class RowChanges {
      *
      * @param row {@link InstanceStore#NONE} if it creates the instance
      */
-    void beforeInstall(long id, int row, MissedBy missed) {
+    void beforeInstall(WriteSet.Change change, int row, MissedBy missed) {
         note();
         if (!missed.isKnown()) {
             ofType(views.all().keySet()).forEach(view -> rowsOf(view).lose(new EarlierRows.Forgotten()));
         } else if (!missed.views().isEmpty()) {
             List<ReadView> missing = ofType(missed.views());
             RowCopy copy = row == InstanceStore.NONE ? null : copy(row, missing);
-            missing.forEach(view -> rowsOf(view).keep(id, copy));
+            byte[] key = copy != null ? copy.key() : change.born() && store.keys() != null ? change.key() : null;
+            missing.forEach(view -> rowsOf(view).keep(change.id(), key, copy));
         }
     }
 
@@ -66,7 +67,11 @@ final class RowChanges {
                 RowCopy copy = copy(row, openAtRun);
                 beforeRun.put(id, copy);
                 // Only a row that is alive shows whether a scan has passed it, and the root may die.
-                openAtRun.stream().map(this::rowsOf).filter(EarlierRows::isRead).forEach(rows -> rows.keep(id, copy));
+                byte[] key = copy == null ? null : copy.key();
+                openAtRun.stream()
+                        .map(this::rowsOf)
+                        .filter(EarlierRows::isRead)
+                        .forEach(rows -> rows.keep(id, key, copy));
             }
         }
     }
@@ -79,7 +84,8 @@ final class RowChanges {
         }
         for (ReadView view : ofType(missed.views())) {
             if (openAtRun.contains(view)) {
-                rowsOf(view).keep(root, beforeRun.get(root));
+                RowCopy copy = beforeRun.get(root);
+                rowsOf(view).keep(root, copy != null ? copy.key() : RowCopy.keyOf(store, store.find(root)), copy);
             } else { // it was opened and fixed within this turn, which a view that reads this partition cannot be
                 rowsOf(view).lose(new EarlierRows.Forgotten());
             }

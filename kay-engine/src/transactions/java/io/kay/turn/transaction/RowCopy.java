@@ -7,21 +7,25 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.state.FieldAccess;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.store.InstanceStore;
+import io.kay.store.KeyedRows;
 
 /**
  * An instance as it was before a transaction changed it. Immutable.
  *
+ * @param key null if the type has none
  * @param tails the growing values that lie outside the row, by the offsets of their fields
  * @param omitted the offsets of those that were too large to copy
  * @param externals the offsets of the {@code External}s that were set
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record RowCopy(long id, byte[] row, Map<Integer, MemorySegment> tails, Set<Integer> omitted,
-        Set<Integer> externals) {
+public record RowCopy(long id, byte @Nullable [] key, byte[] row, Map<Integer, MemorySegment> tails,
+        Set<Integer> omitted, Set<Integer> externals) {
 
     /** Few queries read a larger value, and a transaction that appends to it must not copy it for all others. */
     private static final int LARGE_BYTES = 16 << 10;
@@ -49,8 +53,14 @@ public record RowCopy(long id, byte[] row, Map<Integer, MemorySegment> tails, Se
                 externals.add(field.offset());
             }
         }
-        return new RowCopy(store.id(row), store.layout().copy(chunk, at), Map.copyOf(tails), Set.copyOf(omitted),
-                Set.copyOf(externals));
+        return new RowCopy(store.id(row), keyOf(store, row), store.layout().copy(chunk, at), Map.copyOf(tails),
+                Set.copyOf(omitted), Set.copyOf(externals));
+    }
+
+    /** Null if the type has no key, or for {@link InstanceStore#NONE}. */
+    static byte @Nullable [] keyOf(InstanceStore store, int row) {
+        KeyedRows keys = store.keys();
+        return keys == null || row == InstanceStore.NONE ? null : keys.key(row);
     }
 
     /** About the heap that it takes. */

@@ -358,6 +358,26 @@ class WholeTransactionsTest {
         assertThat(sum().join()).isEqualTo(TOTAL);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aKeyThatIsUsedAgainDoesNotCountBesideItsCopy(boolean successorTransfers) throws IOException {
+        start(3);
+        int heir = fundIn(1);
+        int closed = fundIn(2);
+        stir();
+        CompletableFuture<Long> sum = sumUntilCall(3);
+
+        funds().run(closed, fund -> fund.close(heir)).join();
+        funds().of(closed).book(7);
+        if (successorTransfers) {
+            funds().of(closed).give(heir, 2);
+        }
+        release();
+
+        assertThat(sum.join()).isEqualTo(TOTAL);
+        assertThat(sum().join()).isEqualTo(TOTAL + 7);
+    }
+
     /** Round 0 is a query without a view. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})

@@ -4,7 +4,6 @@ import java.lang.reflect.Field;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -128,10 +127,6 @@ public final class Faults {
         Lock lock = locks.open(name);
         lock.calling = false;
         return lock;
-    }
-
-    static Set<Long> noViews(ReadViews views) {
-        return Set.of();
     }
 
     static Progress once(Progress progress, long site) {

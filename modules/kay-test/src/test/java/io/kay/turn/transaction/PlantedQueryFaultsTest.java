@@ -21,20 +21,18 @@ import io.kay.fixtures.Tier;
 @Guards({"transactions", "queries"})
 class PlantedQueryFaultsTest {
 
-    /** About one seed in ten finds the rarest fault. */
-    private static final int SEEDS = 300;
+    /** About every second seed finds each fault. */
+    private static final int SEEDS = 100;
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 
-        CHANGES_ARE_NOT_CHECKED("scan.Sight", "check", ""),
-        VIEWS_GET_NO_COPIES("turn.transaction.RowChanges", "keep", ""),
-        PASS_UNDER_WAY_GETS_NO_COPIES("turn.transaction.EarlierRows#keep", "forEach", "");
+        CHANGES_ARE_NOT_CHECKED("scan.Sight", "check"), VIEWS_GET_NO_COPIES("turn.transaction.RowChanges", "keep");
 
         private final Change change;
 
-        Fault(String caller, String method, String replacement) {
-            change = new Change(caller, method, replacement);
+        Fault(String caller, String omitted) {
+            change = new Change(caller, omitted, "");
         }
     }
 

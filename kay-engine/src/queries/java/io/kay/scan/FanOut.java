@@ -18,6 +18,14 @@ import io.kay.link.DomainCalls;
  */
 record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, AccessPath access, Sight sight) {
 
+    /** A domain of the same process, whose rows are read without a call. */
+    interface Neighbour {
+
+        /** Null if it has no such type. */
+        @Nullable
+        DomainRows rowsOf(String name);
+    }
+
     /** Runs the plan in those of some domains that can have matches. */
     CompletableFuture<Partial> run(List<Integer> domains) {
         List<DomainRows> near = new ArrayList<>();
@@ -51,7 +59,7 @@ record FanOut(DomainRows asker, DomainCalls calls, Attempt attempt, Plan plan, A
         if (domain == asker.number()) {
             return asker;
         }
-        DomainRows rows = calls.serviceHere(domain, QueryProtocol.SERVICE) instanceof Queries other
+        DomainRows rows = calls.serviceHere(domain, QueryProtocol.SERVICE) instanceof Neighbour other
                 ? other.rowsOf(asker.type().name())
                 : null;
         return rows != null && rows.type().type() == asker.type().type() && rows.host().isRunning()

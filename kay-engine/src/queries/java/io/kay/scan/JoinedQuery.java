@@ -129,7 +129,7 @@ final class JoinedQuery {
         Set<Condition<?>> unclaimed = new LinkedHashSet<>();
         for (Lockable name : names) {
             if (name instanceof Lockable.ByValue value) {
-                if (!queries.isInForce(value.rule())) {
+                if (!queries.passes().isInForce(value.rule())) {
                     unclaimed.add(value.owners());
                 }
                 Arrays.stream(reads.owners(value.digest())).forEach(id -> instances.add(new Lockable.ById(id)));

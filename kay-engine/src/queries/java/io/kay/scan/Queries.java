@@ -22,7 +22,7 @@ import io.kay.scan.HeapBudget.Lease;
 import io.kay.turn.transaction.DomainQueries;
 
 /** The queries of one domain: those that begin here, and the plans that other domains send. Any thread. */
-public final class Queries implements DomainCalls.Service {
+public final class Queries implements DomainCalls.Service, FanOut.Neighbour {
 
     private static final Logger LOG = LoggerFactory.getLogger(Queries.class);
 
@@ -114,7 +114,7 @@ public final class Queries implements DomainCalls.Service {
         }
         try {
             Plan plan = QueryProtocol.plan(type.schema(), request);
-            FanOut fanOut = type.compile(attempt, plan, type.accessOf(plan), sight);
+            FanOut fanOut = type.passes().compile(attempt, plan, type.passes().accessOf(plan), sight);
             List<DomainRows> near = domains.stream().map(fanOut::near).filter(Objects::nonNull).toList();
             if (near.size() < domains.size()) {
                 return CompletableFuture.completedFuture(QueryProtocol.oneByOne());
@@ -148,8 +148,8 @@ public final class Queries implements DomainCalls.Service {
                         .orElse(null);
     }
 
-    @Nullable
-    DomainRows rowsOf(String name) {
+    @Override
+    public @Nullable DomainRows rowsOf(String name) {
         TypeQueries type = named(name);
         return type == null ? null : type.rows();
     }

@@ -2,10 +2,7 @@ package io.kay.scan;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -14,7 +11,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AnswerPage;
-import io.kay.Id;
 import io.kay.index.Explanation;
 import io.kay.link.DomainCalls;
 import io.kay.plain.OpenTransaction;
@@ -25,28 +21,20 @@ import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
 import io.kay.query.Row;
 import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
 import io.kay.stale.StaleReads;
 import io.kay.turn.transaction.lambda.TransactionReads;
-import io.kay.turn.transaction.rule.UniqueRule;
 import io.kay.worker.WorkerMarks;
 
-/** Sends the plans of one actor type to all domains, and merges what they find. Any thread. */
+/** Turns the queries of one actor type into plans, and begins them, within a transaction or alone. Any thread. */
 final class TypeQueries implements QuerySource {
 
     private final QueryHost host;
-    private final DomainCalls calls;
-    /** Null if claims cannot be asked, as the system is read-only. */
-    private final @Nullable ClaimLookup claims;
     private final RegisteredType<?> type;
     private final Filters filters;
     private final Queries ofDomain;
     private final DomainRows rows;
-    private final Lookups lookups;
-    private final IndexAdvice advisor;
+    private final TypePasses passes;
     private final Lockable.Finder lockables;
-    /** Whether transactions have changed the type during its last query. Volatile: a hint from one query to the next. */
-    volatile boolean meetsTransactions;
 
     /** Makes the result of a query from passes over its instances. */
     interface Reading<T> {
@@ -56,14 +44,11 @@ final class TypeQueries implements QuerySource {
 
     TypeQueries(Queries ofDomain, DomainCalls calls, @Nullable ClaimLookup claims, RegisteredType<?> type) {
         this.ofDomain = ofDomain;
-        this.claims = claims;
         this.host = ofDomain.host();
-        this.calls = calls;
         this.type = type;
         this.rows = new DomainRows(host, type);
         this.filters = rows.filters();
-        this.lookups = new Lookups(type, filters, host.registry.homes());
-        this.advisor = new IndexAdvice(filters, lookups);
+        this.passes = new TypePasses(rows, calls, claims);
         this.lockables = new Lockable.Finder(type.number(), filters, new KeyConditions(type, host.registry.homes()));
     }
 
@@ -91,26 +76,17 @@ final class TypeQueries implements QuerySource {
         return host.time.now();
     }
 
+    TypePasses passes() {
+        return passes;
+    }
+
     QueryHost host() {
         return host;
     }
 
     @Override
     public List<Integer> domains(int which) {
-        Registry registry = host.registry;
-        return switch (which) {
-            case Id.HERE -> registry.fronts().here();
-            case Id.EVERYWHERE -> everywhere(registry);
-            default -> List.of(which);
-        };
-    }
-
-    private static List<Integer> everywhere(Registry registry) {
-        List<Integer> domains = new ArrayList<>(registry.others().all());
-        domains.add(registry.domain());
-        domains.removeIf(registry.fronts()::contains);
-        Collections.sort(domains);
-        return Collections.unmodifiableList(domains);
+        return passes.domains(which);
     }
 
     @Override
@@ -175,42 +151,11 @@ final class TypeQueries implements QuerySource {
     }
 
     <T> CompletableFuture<T> startAlone(Scope scope, Reading<T> reading, String advice) {
-        return new QueryRun<>(host, type, scope.timeout(), reading.of(scope, new WholeRead(this)), advice).start();
-    }
-
-    boolean isInForce(UniqueRule rule) {
-        return claims != null && claims.isInForce(rule);
+        return new QueryRun<>(host, type, scope.timeout(), reading.of(scope, new WholeRead(passes)), advice).start();
     }
 
     BackgroundScan newScan() {
         return new BackgroundScan(host, type, filters);
-    }
-
-    /** The claims of which each match of a plan has one; empty if none can serve it. */
-    List<UUID> claimsOf(Plan plan) {
-        // A transaction may have locked the claims, whose answers would then wait for it.
-        return claims == null || filters.rules().isEmpty() || host.isStarting() || plan.scope().transaction() != null
-                ? List.of()
-                : claims.of(plan, filters);
-    }
-
-    CompletableFuture<List<Long>> ownersOf(List<UUID> digests, Plan plan) {
-        return Objects.requireNonNull(claims).owners(digests, plan.scope());
-    }
-
-    AccessPath accessOf(Plan plan) {
-        return lookups.of(plan);
-    }
-
-    CompletableFuture<Partial> gather(Attempt attempt, Plan plan, AccessPath access, Sight sight) {
-        return compile(attempt, plan, access, sight).run(domains(plan.scope().domain())).thenApply(all -> {
-            advisor.observe(plan, all);
-            return all;
-        });
-    }
-
-    FanOut compile(Attempt attempt, Plan plan, AccessPath access, Sight sight) {
-        return new FanOut(rows, calls, attempt, plan, sight.access(access), sight);
     }
 
     @Override

@@ -18,7 +18,7 @@ import io.kay.turn.transaction.ReadView;
  */
 final class WholeRead implements OrderedRead.Passes {
 
-    private final TypeQueries queries;
+    private final TypePasses passes;
     private final QueryHost host;
     private boolean needsView;
     private boolean needsLargeValues;
@@ -27,10 +27,10 @@ final class WholeRead implements OrderedRead.Passes {
     /** That of the passes of the current attempt; null until one needs it. */
     private @Nullable CompletableFuture<Sight> sight;
 
-    WholeRead(TypeQueries queries) {
-        this.queries = queries;
-        this.host = queries.host();
-        this.needsView = queries.meetsTransactions;
+    WholeRead(TypePasses passes) {
+        this.passes = passes;
+        this.host = passes.rows().host();
+        this.needsView = passes.meetsTransactions;
     }
 
     @Override
@@ -39,24 +39,24 @@ final class WholeRead implements OrderedRead.Passes {
             current = attempt;
             sight = null;
         }
-        List<UUID> claims = queries.claimsOf(plan);
+        List<UUID> claims = passes.claimsOf(plan);
         if (claims.isEmpty()) {
-            AccessPath access = queries.accessOf(plan);
+            AccessPath access = passes.accessOf(plan);
             // One instance is whole by itself, unless an earlier pass has chosen it.
             return isLax(plan) || (sight == null && access.route().named() == 1)
-                    ? queries.gather(attempt, plan, access, Sight.ANY)
-                    : whole(attempt, plan, access, false, seen -> queries.gather(attempt, plan, access, seen));
+                    ? passes.gather(attempt, plan, access, Sight.ANY)
+                    : whole(attempt, plan, access, false, seen -> passes.gather(attempt, plan, access, seen));
         }
         if (claims.size() > 1 && !isLax(plan)) {
             return byClaims(attempt, plan, claims);
         }
-        return queries.ownersOf(claims, plan).thenCompose(owners -> {
+        return passes.ownersOf(claims, plan).thenCompose(owners -> {
             if (owners.size() > 1 && !isLax(plan)) {
                 return byClaims(attempt, plan, claims);
             }
             Plan narrowed = ClaimLookup.among(owners, plan);
             // If the owner does not match, it may just have passed the value on.
-            return queries.gather(attempt, narrowed, queries.accessOf(narrowed), Sight.ANY)
+            return passes.gather(attempt, narrowed, passes.accessOf(narrowed), Sight.ANY)
                     .thenCompose(found -> found.total() < owners.size() && !isLax(plan)
                             ? byClaims(attempt, plan, claims)
                             : CompletableFuture.completedFuture(found));
@@ -66,13 +66,13 @@ final class WholeRead implements OrderedRead.Passes {
     /** A walk reads one partition in each pass, and a cursor makes a query of each pass. */
     private boolean isLax(Plan plan) {
         return plan.kind() == Plan.Kind.WALK || plan.scope().inspecting() || !plan.scope().staleness().isZero()
-                || !queries.rows().type().undoes();
+                || !passes.rows().type().undoes();
     }
 
     /** Each instance that has one of the values for this query has it still, or has been changed since. */
     private CompletableFuture<Partial> byClaims(Attempt attempt, Plan plan, List<UUID> claims) {
-        return whole(attempt, plan, AccessPath.SCAN, true, seen -> queries.ownersOf(claims, plan)
-                .thenCompose(owners -> queries.gather(attempt, plan, AccessPath.SCAN, seen.among(owners))));
+        return whole(attempt, plan, AccessPath.SCAN, true, seen -> passes.ownersOf(claims, plan)
+                .thenCompose(owners -> passes.gather(attempt, plan, AccessPath.SCAN, seen.among(owners))));
     }
 
     private CompletableFuture<Partial> whole(Attempt attempt, Plan plan, AccessPath access, boolean everywhere,
@@ -89,8 +89,8 @@ final class WholeRead implements OrderedRead.Passes {
 
     private CompletableFuture<Partial> establish(Attempt attempt, Plan plan, AccessPath access, Sight view) {
         Plan nothing = new Plan(Plan.Kind.GROUPS, plan.scope(), List.of(), List.of(), List.of(), 0);
-        return queries.gather(attempt, nothing, access, view.at(Sight.Step.OPEN))
-                .thenCompose(_ -> queries.gather(attempt, nothing, access, view.at(Sight.Step.FIX)));
+        return passes.gather(attempt, nothing, access, view.at(Sight.Step.OPEN))
+                .thenCompose(_ -> passes.gather(attempt, nothing, access, view.at(Sight.Step.FIX)));
     }
 
     private void learn(Sight seen, @Nullable Throwable failure) {
@@ -100,8 +100,8 @@ final class WholeRead implements OrderedRead.Passes {
             needsView = true;
         }
         boolean met = overtaken || seen.overlap().exists();
-        if (queries.meetsTransactions != met) {
-            queries.meetsTransactions = met;
+        if (passes.meetsTransactions != met) {
+            passes.meetsTransactions = met;
         }
     }
 }

@@ -19,8 +19,8 @@ public final class WorkerMarks {
 
     /** The calling thread is about to run handlers that may be undone. */
     static void mark(WeakReference<Runner> worker) {
-        LAST.set(worker);
-        if (!isMarked()) {
+        if (!worker.equals(LAST.get())) { // each turn comes here, and a store costs the barriers of the garbage collector
+            LAST.set(worker);
             MARKS[index()] = true;
         }
     }

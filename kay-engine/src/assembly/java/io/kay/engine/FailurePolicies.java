@@ -108,7 +108,8 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
 
         /** Whoever sets a scope expects that a failure pauses it. Unless some type has the policy panic, that means all. */
         private boolean isPanicImplied(Collection<ActorTypeDefinition<?>> types) {
-            return (scopeOfAll != PanicScope.SYSTEM || !scopes.isEmpty()) && !policies.containsValue(FailurePolicy.PANIC)
+            return (scopeOfAll != PanicScope.SYSTEM || !scopes.isEmpty())
+                    && !policies.containsValue(FailurePolicy.PANIC)
                     && types.stream()
                             .map(type -> type.type().getAnnotation(OnFailure.class))
                             .noneMatch(declared -> declared != null && declared.value() == FailurePolicy.PANIC);

@@ -123,7 +123,8 @@ public final class ClaimLookup {
         Scope scope = plan.scope();
         Condition<?> where =
                 scope.where()
-                        .and(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN, owners.stream().map(Id::new).toArray()));
+                        .and(Condition.of(QuerySchema.INSTANCE_ID, Operator.IN,
+                                owners.stream().map(Id::new).toArray()));
         return new Plan(plan.kind(), scope.matching(where),
                 plan.keys(), plan.fields(), plan.after(), plan.limit());
     }

@@ -123,7 +123,8 @@ record Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Lon
             case null -> rows;
             case Shortage lack when lack.isPassing() -> throw lack;
             case Shortage lack -> throw Shortage
-                    .tooLarge("with its copies of the instances that transactions changed meanwhile, " + lack.getMessage());
+                    .tooLarge("with its copies of the instances that transactions changed meanwhile, "
+                            + lack.getMessage());
             case OutOfMemoryError full -> throw full;
             default -> throw lost();
         };

@@ -104,7 +104,8 @@ class OutageTest {
     private void start() {
         ActorSystemBuilder builder = clock.drive(new ActorSystemBuilder()
                 .failurePolicy(FailurePolicy.PANIC)
-                .actorType(Cart.class).actorType(Report.class))
+                .actorType(Cart.class)
+                .actorType(Report.class))
                 .partitions(1)
                 .inboxLimit(1024)
                 .inboxWait(ZERO)

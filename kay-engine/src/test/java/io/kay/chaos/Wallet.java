@@ -82,11 +82,11 @@ abstract class Wallet implements Actor<Wallet> {
         return new ActorSystemBuilder()
                 .failurePolicy(FailurePolicy.PANIC)
                 .actorType(ActorTypeDefinitions.of(Wallet.class), new Dependencies() {
-            @Override
-            public <T> T get(int index, Class<T> type) {
-                return type.cast(outside);
-            }
-        });
+                    @Override
+                    public <T> T get(int index, Class<T> type) {
+                        return type.cast(outside);
+                    }
+                });
     }
 
     static KeyAddress<Wallet> at(long number) {

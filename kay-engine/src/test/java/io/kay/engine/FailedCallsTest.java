@@ -96,7 +96,10 @@ class FailedCallsTest {
     void aLookAtAnInstanceWhoseBirthIsQueuedBehindAPanicEnds() {
         try (Engine system = new ActorSystemBuilder()
                 .failurePolicy(FailurePolicy.PANIC)
-                .actorType(Counter.class).workers(1).partitions(1).build()) {
+                .actorType(Counter.class)
+                .workers(1)
+                .partitions(1)
+                .build()) {
             system.send(system.spawn(new Counter.Start(5)), new Counter.Fail(5));
             var look = system.actors(Counter.class).inspect(system.spawn(new Counter.Start(1)));
 

@@ -79,7 +79,8 @@ class BirthPairTest {
     void aBirthThatPanicsFailsTheAskAndItsRetryIsFollowedByTheQuestion(PanicScope scope) {
         try (ActorTestKit kit = ActorTestKit.of(Tab.class)
                 .failurePolicy(FailurePolicy.PANIC)
-                .settings(it -> it.panicScope(scope)).inOrder()) {
+                .settings(it -> it.panicScope(scope))
+                .inOrder()) {
             kit.allowPanics().faults().panicAt(1);
             assertThatThrownBy(() -> kit.ask(ANN, TEA)).isInstanceOf(PanickedException.class);
 

@@ -130,7 +130,8 @@ class TextCollectionsTest {
     private final Script script = new Script();
     @AutoClose private final ActorTestKit kit = ActorTestKit.of(Desk.class)
             .failurePolicy(FailurePolicy.PANIC)
-            .dependency(Script.class, script).inOrder();
+            .dependency(Script.class, script)
+            .inOrder();
     private Id<Desk> id = kit.spawn(new Desk.Open());
 
     private Content run(Consumer<Desk> handler) {

@@ -295,7 +295,8 @@ class SamplerTest {
 
     @Test
     void aWatchCountsManyBlocksOfMessagesAndKeepsTheFirstUnlessTheCallFails() {
-        Consumer<World> sending = world -> IntStream.range(0, 10_000).forEach(i -> world.send(other, new Note("n" + i)));
+        Consumer<World> sending =
+                world -> IntStream.range(0, 10_000).forEach(i -> world.send(other, new Note("n" + i)));
         InstanceWatch watch = watch();
         script.action = sending;
         system.send(one, new Run());

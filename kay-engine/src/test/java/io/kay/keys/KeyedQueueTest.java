@@ -20,7 +20,10 @@ class KeyedQueueTest {
     void aQueueShowsTheKeyThatNamesARecipient() {
         try (Engine system = new ActorSystemBuilder()
                 .failurePolicy(FailurePolicy.PANIC)
-                .workers(1).partitions(1).actorType(Device.class).start()) {
+                .workers(1)
+                .partitions(1)
+                .actorType(Device.class)
+                .start()) {
             Id<Device> device = system.actors(Device.class).findOrSpawn(new Install("SN-1", 1)).join();
             system.send(device, new Device.Break());
             await().until(system::isPanicked);

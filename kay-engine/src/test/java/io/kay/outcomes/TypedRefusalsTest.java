@@ -77,7 +77,8 @@ class TypedRefusalsTest {
     void aRecordThatCannotBeEncodedLeavesItsTextOrFailsTheCallOfWorld(boolean unmarked, String text, String error) {
         try (ActorTestKit kay = ActorTestKit.of(Gate.class)
                 .failurePolicy(FailurePolicy.PANIC)
-                .inOrder().allowPanics()) {
+                .inOrder()
+                .allowPanics()) {
             Id<Gate> gate = kay.spawn(new Gate.Build(false));
             var _ = reason(() -> kay.ask(gate, new Gate.Botch("a", unmarked)));
 

@@ -74,7 +74,9 @@ class RestoredCutTest {
             random = new Random(KeyFormat.mixed(seed));
             PanicScope scope = random.nextInt(3) == 0 ? PanicScope.TYPE : PanicScope.INSTANCE;
             int turn = 1 + random.nextInt(8);
-            settings = builder -> builder.partitions(2).blockBytes(1024).turnMessages(turn)
+            settings = builder -> builder.partitions(2)
+                    .blockBytes(1024)
+                    .turnMessages(turn)
                     .failurePolicy(FailurePolicy.PANIC)
                     .panicScope(scope);
         }

@@ -79,7 +79,8 @@ class HiddenTest {
     void aPanicIsMaskedButKeepsTheApplicationsOwnObjects() {
         try (ActorTestKit kay = ActorTestKit.of(Account.class)
                 .failurePolicy(FailurePolicy.PANIC)
-                .inOrder().allowPanics()) {
+                .inOrder()
+                .allowPanics()) {
             kay.send(kay.spawn(OPEN), CHANGE);
             kay.run();
             Panic panic = kay.panics().getFirst();
@@ -123,7 +124,8 @@ class HiddenTest {
     void aLongValueIsBlankedToTheEndInThePanicOfAnAlarm() {
         try (ActorTestKit kay = ActorTestKit.of(Account.class)
                 .failurePolicy(FailurePolicy.PANIC)
-                .inOrder().allowPanics()) {
+                .inOrder()
+                .allowPanics()) {
             kay.send(kay.spawn(new Account.Open("ada", "x".repeat(1200) + "SECRET".repeat(500))), new Account.Ring());
             kay.advance(Duration.ofSeconds(2));
 

@@ -39,9 +39,11 @@ class RequestIdsTest {
     private static final UUID ID = new UUID(1, 2);
 
     private final ActorTestKit kay =
-            ActorTestKit.of(Purse.class, Clerk.class).settings(it -> it
-                    .failurePolicy(FailurePolicy.PANIC)
-                    .panicScope(PanicScope.INSTANCE)).inOrder();
+            ActorTestKit.of(Purse.class, Clerk.class)
+                    .settings(it -> it
+                            .failurePolicy(FailurePolicy.PANIC)
+                            .panicScope(PanicScope.INSTANCE))
+                    .inOrder();
     private final Id<Purse> purse = kay.findOrSpawn(new Purse.Open("ann"));
 
     @AfterEach

@@ -44,9 +44,11 @@ class IndexedQueryTest {
     private static final int MEMBERS = 1200;
 
     @AutoClose private final ActorTestKit kit =
-            ActorTestKit.of(Member.class).settings(system -> system
-                    .failurePolicy(FailurePolicy.PANIC)
-                    .panicScope(PanicScope.INSTANCE)).inOrder();
+            ActorTestKit.of(Member.class)
+                    .settings(system -> system
+                            .failurePolicy(FailurePolicy.PANIC)
+                            .panicScope(PanicScope.INSTANCE))
+                    .inOrder();
     private final Query<Member> all = Query.from(kit.system().actors(Member.class));
     private final Id<Member> everybody = kit.system().actors(Member.class).all();
     private final List<Id<Member>> ids =

@@ -153,7 +153,8 @@ class SnapshotTest {
         Id<Account> bob;
         try (Engine system = Bank.builder(directory, teller)
                 .failurePolicy(FailurePolicy.PANIC)
-                .panicScope(scope).start()) {
+                .panicScope(scope)
+                .start()) {
             ann = system.spawn(new Open("Ann", 1));
             bob = system.spawn(new Open("Bob", 1));
             payments(system, ann);

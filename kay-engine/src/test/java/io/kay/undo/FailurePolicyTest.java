@@ -71,8 +71,10 @@ class FailurePolicyTest {
         assertThat(undoes(builder(), PlainDivider.class)).isTrue();
         assertThat(undoes(builder().failurePolicy(FailurePolicy.PANIC), PlainDivider.class)).isFalse();
         assertThat(undoes(builder().failurePolicy("plain-divider", FailurePolicy.PANIC), PlainDivider.class)).isFalse();
-        assertThat(undoes(builder().failurePolicy(FailurePolicy.PANIC).failurePolicy("PlainDivider", FailurePolicy.UNDO),
-                PlainDivider.class)).isTrue();
+        assertThat(
+                undoes(builder().failurePolicy(FailurePolicy.PANIC).failurePolicy("PlainDivider", FailurePolicy.UNDO),
+                        PlainDivider.class))
+                .isTrue();
         assertThat(undoes(builder().failurePolicy(FailurePolicy.PANIC), Doer.class)).isTrue();
         assertThat(undoes(builder().failurePolicy("Doer", FailurePolicy.PANIC), Doer.class)).isFalse();
     }

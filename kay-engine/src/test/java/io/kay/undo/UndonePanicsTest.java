@@ -233,7 +233,9 @@ class UndonePanicsTest {
     }
 
     private static ActorSystemBuilder journaled(Path in) {
-        return FastDisk.use(purses()).snapshots(SnapshotSettings.in(in)).journal(JournalSettings.of(JournalSync.ALWAYS));
+        return FastDisk.use(purses())
+                .snapshots(SnapshotSettings.in(in))
+                .journal(JournalSettings.of(JournalSync.ALWAYS));
     }
 
     @ParameterizedTest

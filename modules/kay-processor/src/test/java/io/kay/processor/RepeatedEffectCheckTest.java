@@ -129,22 +129,23 @@ class RepeatedEffectCheckTest {
                 package com.stripe.model;
                 public class Charge { public static void create() {} public static void retrieve() {} }"""));
 
-        assertFindings(compiler, List.of(PARTS, """
-                import lib.Tools; import com.stripe.model.Charge;
-                @ActorType class Order {
-                    private World world; @Key private long key; private long size;
-                    private void sell() { world.of(Product.class, 1L).sell(); }
-                    public void counts() { sell(); Tools.count(); } // each run uses Tools, whose effects kay cannot undo
-                    public void adds() { sell(); List.of(1L).forEach(Tools::add); } // Order.adds calls
-                    public void posts() { sell(); Tools.post(new String[0]); } // Order.posts calls
-                    public void logs() { sell(); Tools.log(List.of("a")); } // Order.logs calls
-                    public void charges() { sell(); Charge.create(); } // uses Charge
+        assertFindings(compiler, List.of(PARTS,
+                """
+                        import lib.Tools; import com.stripe.model.Charge;
+                        @ActorType class Order {
+                            private World world; @Key private long key; private long size;
+                            private void sell() { world.of(Product.class, 1L).sell(); }
+                            public void counts() { sell(); Tools.count(); } // each run uses Tools, whose effects kay cannot undo
+                            public void adds() { sell(); List.of(1L).forEach(Tools::add); } // Order.adds calls
+                            public void posts() { sell(); Tools.post(new String[0]); } // Order.posts calls
+                            public void logs() { sell(); Tools.log(List.of("a")); } // Order.logs calls
+                            public void charges() { sell(); Charge.create(); } // uses Charge
 
-                    public void computes() { sell(); size = Tools.log("a").length() + Tools.next() + Tools.sum(); }
-                    public void reads() { sell(); Charge.retrieve(); }
-                    public void alone() { Tools.count(); Charge.create(); }
-                    @SuppressWarnings("kay") public void waived() { sell(); Tools.count(); }
-                }"""));
+                            public void computes() { sell(); size = Tools.log("a").length() + Tools.next() + Tools.sum(); }
+                            public void reads() { sell(); Charge.retrieve(); }
+                            public void alone() { Tools.count(); Charge.create(); }
+                            @SuppressWarnings("kay") public void waived() { sell(); Tools.count(); }
+                        }"""));
     }
 
     @Test
@@ -160,56 +161,61 @@ class RepeatedEffectCheckTest {
                     private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
                     public static String get() { return TENANT.get(); }
                     public static void set(String tenant) { TENANT.set(tenant); }
-                }""", "lib/Tools.java", """
-                package lib;
-                public class Tools {
-                    private static final ThreadLocal<StringBuilder> TEXT = ThreadLocal.withInitial(StringBuilder::new);
-                    public static String user() { return org.springframework.security.SecurityContextHolder.getContext(); }
-                    public static String format() { return TEXT.get().toString(); }
-                }"""));
+                }""", "lib/Tools.java",
+                """
+                        package lib;
+                        public class Tools {
+                            private static final ThreadLocal<StringBuilder> TEXT = ThreadLocal.withInitial(StringBuilder::new);
+                            public static String user() { return org.springframework.security.SecurityContextHolder.getContext(); }
+                            public static String format() { return TEXT.get().toString(); }
+                        }"""));
 
-        assertFindings(compiler, List.of("""
-                import lib.*; import org.springframework.security.*;
-                class Users { String current() { return SecurityContextHolder.getContext(); } } // Note.byBean runs on
-                @ActorType class Note {
-                    private final Users users; @Key private long key;
-                    Note(Users users) { this.users = users; }
-                    public String user() { return SecurityContextHolder.getContext(); } // pass it as a parameter
-                    public String byBean() { return users.current(); }
-                    public String byLibrary() { return Tools.user(); } // where Tools.user does not have the caller's
-                    public String tenant() { return TenantContext.get(); } // on Note.tenant
+        assertFindings(compiler,
+                List.of("""
+                        import lib.*; import org.springframework.security.*;
+                        class Users { String current() { return SecurityContextHolder.getContext(); } } // Note.byBean runs on
+                        @ActorType class Note {
+                            private final Users users; @Key private long key;
+                            Note(Users users) { this.users = users; }
+                            public String user() { return SecurityContextHolder.getContext(); } // pass it as a parameter
+                            public String byBean() { return users.current(); }
+                            public String byLibrary() { return Tools.user(); } // where Tools.user does not have the caller's
+                            public String tenant() { return TenantContext.get(); } // on Note.tenant
 
-                    public String formats() { return Tools.format(); }
-                    public String signsIn(String user) { SecurityContextHolder.setContext(user); return users.current(); }
-                    public String enters(String tenant) { TenantContext.set(tenant); return TenantContext.get(); }
-                    @SuppressWarnings("kay") public String waived() { return users.current(); }
-                }"""));
+                            public String formats() { return Tools.format(); }
+                            public String signsIn(String user) { SecurityContextHolder.setContext(user); return users.current(); }
+                            public String enters(String tenant) { TenantContext.set(tenant); return TenantContext.get(); }
+                            @SuppressWarnings("kay") public String waived() { return users.current(); }
+                        }"""));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void noHandlerMayReadAThreadLocalThatOnlyOtherCodeSets(boolean reversed) {
-        List<String> files = List.of("""
-                class Values {
-                    static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
-                    static final ScopedValue<String> USER = ScopedValue.newInstance();
-                    static final ThreadLocal<StringBuilder> TEXT = ThreadLocal.withInitial(StringBuilder::new);
-                    private static final ThreadLocal<int[]> BUFFER = new ThreadLocal<>();
-                    static String tenant() { return TENANT.get(); } // Note.tenant runs on kay's thread, where Values.TENANT
-                    static int buffered() { if (BUFFER.get() == null) { BUFFER.set(new int[1]); } return BUFFER.get()[0]; }
-                }""", """
-                @ActorType class Note {
-                    @Key private long key;
-                    public String tenant() { return Values.tenant(); }
-                    public String user() { return Values.USER.orElse("nobody"); } // Values.USER
+        List<String> files = List.of(
+                """
+                        class Values {
+                            static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
+                            static final ScopedValue<String> USER = ScopedValue.newInstance();
+                            static final ThreadLocal<StringBuilder> TEXT = ThreadLocal.withInitial(StringBuilder::new);
+                            private static final ThreadLocal<int[]> BUFFER = new ThreadLocal<>();
+                            static String tenant() { return TENANT.get(); } // Note.tenant runs on kay's thread, where Values.TENANT
+                            static int buffered() { if (BUFFER.get() == null) { BUFFER.set(new int[1]); } return BUFFER.get()[0]; }
+                        }""",
+                """
+                        @ActorType class Note {
+                            @Key private long key;
+                            public String tenant() { return Values.tenant(); }
+                            public String user() { return Values.USER.orElse("nobody"); } // Values.USER
 
-                    public int caches() { return Values.TEXT.get().length() + Values.buffered(); }
-                    public String enters(String tenant) { Values.TENANT.set(tenant); return Values.tenant(); }
-                }""", """
-                class Filter {
-                    void enter(Runnable request) { Values.TENANT.set("a"); ScopedValue.where(Values.USER, "b").run(request); }
-                    String leave() { Values.TEXT.remove(); return Values.TENANT.get(); }
-                }""");
+                            public int caches() { return Values.TEXT.get().length() + Values.buffered(); }
+                            public String enters(String tenant) { Values.TENANT.set(tenant); return Values.tenant(); }
+                        }""",
+                """
+                        class Filter {
+                            void enter(Runnable request) { Values.TENANT.set("a"); ScopedValue.where(Values.USER, "b").run(request); }
+                            String leave() { Values.TEXT.remove(); return Values.TENANT.get(); }
+                        }""");
         assertFindings(reversed ? files.reversed() : files);
     }
 

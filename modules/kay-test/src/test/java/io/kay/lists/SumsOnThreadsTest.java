@@ -44,7 +44,8 @@ class SumsOnThreadsTest {
                 clients.add(CompletableFuture.runAsync(() -> transfer(system, funds, random), threads));
             }
             clients.add(CompletableFuture.runAsync(
-                    () -> IntStream.range(0, ROUNDS).forEach(holder -> funds.of(holder).passCrown(holder + 1)), threads));
+                    () -> IntStream.range(0, ROUNDS).forEach(holder -> funds.of(holder).passCrown(holder + 1)),
+                    threads));
             CompletableFuture<Void> done = CompletableFuture.allOf(clients.toArray(CompletableFuture<?>[]::new));
 
             do {

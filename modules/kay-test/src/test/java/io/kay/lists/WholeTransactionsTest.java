@@ -195,7 +195,9 @@ class WholeTransactionsTest {
         start(1);
         funds().of(0).crown("king");
 
-        race(() -> all().where(TITLE.is("king")).list().thenApply(rows -> rows.stream().map(row -> row.get(TITLE)).toList()),
+        race(() -> all().where(TITLE.is("king"))
+                .list()
+                .thenApply(rows -> rows.stream().map(row -> row.get(TITLE)).toList()),
                 List.of("king"), number -> funds().run(number % FUNDS, fund -> fund.passCrown((number + 1) % FUNDS)));
     }
 
@@ -205,7 +207,8 @@ class WholeTransactionsTest {
         IntStream.range(1, FUNDS).forEach(number -> funds().of(0).take(number));
 
         // One fund has all the money, so the second place has none.
-        race(() -> all().orderBy(CENTS.descending()).skip(1).limit(2).list().thenApply(WholeTransactionsTest::sumOf), 0L,
+        race(() -> all().orderBy(CENTS.descending()).skip(1).limit(2).list().thenApply(WholeTransactionsTest::sumOf),
+                0L,
                 number -> funds().run((number + 1) % FUNDS, fund -> fund.take(number % FUNDS)));
     }
 
@@ -249,7 +252,9 @@ class WholeTransactionsTest {
 
         race(() -> all().select(List.of("coins"))
                 .list()
-                .thenApply(rows -> rows.stream().mapToInt(row -> ((List<?>) Objects.requireNonNull(row.get("coins"))).size()).sum()),
+                .thenApply(rows -> rows.stream()
+                        .mapToInt(row -> ((List<?>) Objects.requireNonNull(row.get("coins"))).size())
+                        .sum()),
                 6000, _ -> funds().run(0, fund -> fund.passCoin(7)));
     }
 

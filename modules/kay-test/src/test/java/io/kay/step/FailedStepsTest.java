@@ -337,7 +337,8 @@ class FailedStepsTest {
         bug.broken = false;
 
         for (Deed deed : new Deed[] {Deed.SEND, Deed.CALL}) {
-            assertThat(failureOf(agents.step(agent -> agent.act(deed)))).as("the broadcast, and the %s of agent 0", deed)
+            assertThat(failureOf(agents.step(agent -> agent.act(deed))))
+                    .as("the broadcast, and the %s of agent 0", deed)
                     .isExactlyInstanceOf(PanickedException.class)
                     .hasMessageContaining("with 2 failures");
         }

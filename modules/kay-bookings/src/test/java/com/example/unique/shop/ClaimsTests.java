@@ -157,17 +157,18 @@ class ClaimsTests {
         check(ActorTestKit.of(Customer.class)
                 .failurePolicy(FailurePolicy.PANIC)
                 .settings(system -> Claims.addTo(system.partitions(1))), () -> {
-            kay.allowPanics();
-            Id<Customer> bob = signUp("b@x");
-            var ada = claims.trySpawn(new SignUp("a@x"));
-            kay.send(bob, new Customer.Break());
+                    kay.allowPanics();
+                    Id<Customer> bob = signUp("b@x");
+                    var ada = claims.trySpawn(new SignUp("a@x"));
+                    kay.send(bob, new Customer.Break());
 
-            assertThat(catchThrowable(ada::join)).cause()
-                    .isInstanceOfSatisfying(PanickedException.class, why -> assertThat(why.mayTakeEffect()).isTrue());
-            kay.system().resume().join();
-            kay.advance(Duration.ofSeconds(6));
-            assertThat(find("a@x")).isPresent();
-        });
+                    assertThat(catchThrowable(ada::join)).cause()
+                            .isInstanceOfSatisfying(PanickedException.class,
+                                    why -> assertThat(why.mayTakeEffect()).isTrue());
+                    kay.system().resume().join();
+                    kay.advance(Duration.ofSeconds(6));
+                    assertThat(find("a@x")).isPresent();
+                });
     }
 
     @Test

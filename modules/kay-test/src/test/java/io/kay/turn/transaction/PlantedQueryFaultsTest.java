@@ -49,7 +49,8 @@ class PlantedQueryFaultsTest {
             } catch (InvocationTargetException found) {
                 assertThat(found).cause().hasMessageStartingWith(Readers.WRONG);
                 var _ = TransactionRun.runWithQueries(seed); // only the fault fails it
-                System.out.println(fault + " is found by seed " + seed + ", after " + (seed - Seeds.first()) + " others");
+                System.out
+                        .println(fault + " is found by seed " + seed + ", after " + (seed - Seeds.first()) + " others");
                 return;
             }
         }

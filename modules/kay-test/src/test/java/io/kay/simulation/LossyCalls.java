@@ -67,7 +67,9 @@ public final class LossyCalls implements StepSource {
         return any;
     }
 
-    /** Lets the first domains share a process, where queries read their rows without calls. Before they are connected. */
+    /**
+     * Lets the first domains share a process, where queries read their rows without calls. Before they are connected.
+     */
     public void shareProcess(int domains) {
         podSize = domains;
     }

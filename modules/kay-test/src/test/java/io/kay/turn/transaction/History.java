@@ -23,8 +23,8 @@ record History(Map<String, List<Optional<Serial.Row>>> versions, Set<Writer> wri
     record Writer(Serial.Root root, Map<String, Integer> found, Set<String> changed) {}
 
     /**
-     * The state after some whole transactions, as the number of versions of each key. With a transaction it has all whose
-     * changes that one has seen. It may lack one that has only read a row before, as a snapshot of SQL may.
+     * The state after some whole transactions, as the number of versions of each key. With a transaction it has all
+     * whose changes that one has seen. It may lack one that has only read a row before, as a snapshot of SQL may.
      */
     record Cut(Map<String, Integer> counts) {
 

@@ -16,8 +16,8 @@ import io.kay.KayException;
 import io.kay.query.Query;
 
 /**
- * The queries that run beside the transactions of a {@link TransactionRun}, and their oracle. Each result must be that of
- * a {@link History.Cut} which has all that was answered before the query began, and nothing that ran after its end.
+ * The queries that run beside the transactions of a {@link TransactionRun}, and their oracle. Each result must be that
+ * of a {@link History.Cut} which has all that was answered before the query began, and nothing that ran after its end.
  */
 final class Readers {
 
@@ -26,6 +26,7 @@ final class Readers {
     private final LongSupplier runs;
     private final long idle;
     private final List<Asked> all = new ArrayList<>();
+    private boolean inTrouble;
 
     private static final class Asked {
 
@@ -72,16 +73,21 @@ final class Readers {
     }
 
     /** Begins a query. Without trouble, now or before its end, it has to succeed. */
-    void ask(Reading reading, int domain, Query<?> cells, Set<String> answeredRoots, boolean inTrouble) {
+    void ask(Reading reading, int domain, Query<?> cells, Set<String> answeredRoots) {
         Asked asked = new Asked(reading, domain, answeredRoots, runs.getAsLong(), reading.ask(cells));
         asked.metTrouble = inTrouble;
         all.add(asked);
         var _ = asked.result.whenComplete((_, _) -> asked.runsAtEnd = runs.getAsLong());
     }
 
-    /** A domain freezes, or its memory fills. */
+    /** Any fault. The retries that it causes go on for long, so later queries may time out too. */
     void trouble() {
+        inTrouble = true;
         running().forEach(asked -> asked.metTrouble = true);
+    }
+
+    void troubleIsOver() {
+        inTrouble = false;
     }
 
     /** A domain crashes or moves. */

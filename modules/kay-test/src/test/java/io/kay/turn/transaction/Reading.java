@@ -22,8 +22,8 @@ import io.kay.query.Query;
 import io.kay.query.Row;
 
 /**
- * The queries of the seeded runs, each with the same result from a map. A value is a hash of all that its cell has seen, so
- * a sum tells as much as a list. Idle cells have the value 0: a query that meets them makes a long pass.
+ * The queries of the seeded runs, each with the same result from a map. A value is a hash of all that its cell has
+ * seen, so a sum tells as much as a list. Idle cells have the value 0: a query that meets them makes a long pass.
  */
 enum Reading {
 

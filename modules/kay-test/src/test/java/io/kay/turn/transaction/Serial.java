@@ -67,7 +67,9 @@ final class Serial {
         state = before.copy();
     }
 
-    /** The end of an order in which each root has its outcome. If there are several, it prefers one that is accepted. */
+    /**
+     * The end of an order in which each root has its outcome. If there are several, it prefers one that is accepted.
+     */
     static End replay(Map<Root, String> outcomes, Predicate<End> accepted) {
         TreeMap<Long, Root> runs = new TreeMap<>();
         outcomes.keySet().forEach(root -> {

@@ -93,10 +93,6 @@ final class TransactionRun implements AutoCloseable {
     private final int idleCells;
     private final Readers readers;
     private int queriesLeft;
-    /** Whether a domain is frozen or cannot commit. */
-    private boolean stuck;
-    /** Whether notes get lost, or a memory has been filled. */
-    private boolean unreliable;
     private int starting;
     private long runs;
     private int names;
@@ -209,8 +205,10 @@ final class TransactionRun implements AutoCloseable {
                 .forEach(domain -> UniqueRule.of(ActorTypeDefinitions.of(Cells.Cell1.class))
                         .forEach(domain.engine().domainTransactions().getFirst().rules()::isInForce));
         pass(Duration.ofMillis(1));
-        unreliable = !calm && !random.nextBoolean();
-        calls.lose(unreliable ? 0.02 : 0);
+        if (!calm && !random.nextBoolean()) {
+            readers.trouble();
+            calls.lose(0.02);
+        }
     }
 
     private Stream<String> idleKeys() {
@@ -240,15 +238,12 @@ final class TransactionRun implements AutoCloseable {
             disconnect(number);
         } else if (choice < 12) {
             seen.add(Seen.FREEZE);
-            stuck = true;
             readers.trouble();
             simulation.network().freeze(number);
             pass(Duration.ofMillis(random.nextInt(7000)));
             simulation.network().thaw(number);
-            stuck = false;
         } else if (choice < 15 && tight && !filled[number]) {
             filled[number] = true;
-            unreliable = true;
             readers.trouble();
             fill(domain.engine());
         } else if (choice < 16) {
@@ -281,7 +276,6 @@ final class TransactionRun implements AutoCloseable {
             pass(Duration.ofSeconds(2));
         }
         if (kind == 1) {
-            stuck = true;
             domain.stallCommits();
             IntStream.range(0, Script.KEYS)
                     .forEach(key -> ask(number, key, new Script(random.nextLong(), 3, Script.Mode.QUIET)));
@@ -296,7 +290,6 @@ final class TransactionRun implements AutoCloseable {
         readers.domainEnds();
         disconnect(number);
         domain.crash();
-        stuck = false;
         if (kind == 2) {
             resume(number);
         }
@@ -318,7 +311,7 @@ final class TransactionRun implements AutoCloseable {
                     .map(Map.Entry::getValue)
                     .collect(Collectors.toSet());
             readers.ask(reading, number, Query.from(domain.engine().actors(Cells.at(upgraded[number], "").type())),
-                    answered, stuck || unreliable || !domains.all().stream().allMatch(Domain::isUp));
+                    answered);
         }
     }
 
@@ -467,7 +460,7 @@ final class TransactionRun implements AutoCloseable {
 
     /** Each kind must succeed once more. Then the idle cells die, as the serial replay does not know them. */
     private void endQueries() {
-        unreliable = false;
+        readers.troubleIsOver();
         calls.delayQueries(0);
         Stream.of(Reading.values()).forEach(reading -> query(reading, random.nextInt(domains.all().size())));
         pass(Duration.ofSeconds(1));

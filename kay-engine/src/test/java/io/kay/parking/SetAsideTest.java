@@ -90,7 +90,7 @@ class SetAsideTest {
             assertThat(kay.ask(ANN, new Balance())).isEqualTo(111);
 
             restart(kay);
-            assertThat(((Engine) kay.system()).parkingLots()).hasSize(1);
+            assertThat(((Engine) kay.system()).parkingLots()).isEmpty();
             restart(kay, "Credit");
             kay.send(ANN, new Credit(1));
             assertThat(kay.parked()).hasSize(1);

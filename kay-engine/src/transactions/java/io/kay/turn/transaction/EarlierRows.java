@@ -59,6 +59,7 @@ public final class EarlierRows {
      * Precedes the choice of the rows to read. A handler that is no transaction may have given the key of a dead instance
      * to a new one, which must not appear beside the copy of the old one.
      */
+    @SuppressWarnings("ByteBufferBackingArray") // each buffer wraps a whole array
     public void hideSuccessors(InstanceStore store) {
         KeyedRows keys = store.keys();
         if (keys == null) {

@@ -107,7 +107,8 @@ public final class Installer {
 
     private void install(WriteSet.Change change, @Nullable BranchReports reports, MissedBy missed) {
         int existing = change.born() ? InstanceStore.NONE : store.find(change.id());
-        site.changes.beforeInstall(change, existing, missed);
+        byte[] newKey = change.born() && store.keys() != null ? change.key() : null;
+        site.changes.beforeInstall(change.id(), existing, newKey, missed);
         int row = change.born() ? create(change) : existing;
         if (row == InstanceStore.NONE) {
             return; // an operator has killed it to resolve a panic

@@ -36,16 +36,17 @@ final class RowChanges {
      * A write set is about to change an instance.
      *
      * @param row {@link InstanceStore#NONE} if it creates the instance
+     * @param newKey null unless it creates an instance with a key
      */
-    void beforeInstall(WriteSet.Change change, int row, MissedBy missed) {
+    void beforeInstall(long id, int row, byte @Nullable [] newKey, MissedBy missed) {
         note();
         if (!missed.isKnown()) {
             ofType(views.all().keySet()).forEach(view -> rowsOf(view).lose(new EarlierRows.Forgotten()));
         } else if (!missed.views().isEmpty()) {
             List<ReadView> missing = ofType(missed.views());
             RowCopy copy = row == InstanceStore.NONE ? null : copy(row, missing);
-            byte[] key = copy != null ? copy.key() : change.born() && store.keys() != null ? change.key() : null;
-            missing.forEach(view -> rowsOf(view).keep(change.id(), key, copy));
+            byte[] key = copy != null ? copy.key() : newKey;
+            missing.forEach(view -> rowsOf(view).keep(id, key, copy));
         }
     }
 

@@ -65,7 +65,7 @@ public record RowCopy(long id, byte @Nullable [] key, byte[] row, Map<Integer, M
 
     /** About the heap that it takes. */
     long bytes() {
-        long bytes = OVERHEAD_BYTES + row.length;
+        long bytes = (long) OVERHEAD_BYTES + row.length;
         for (MemorySegment value : tails.values()) {
             bytes += OVERHEAD_BYTES + value.byteSize();
         }

@@ -10,7 +10,7 @@ enum QueryWarning {
     UNGUARDED("locks nothing, and its transaction has locked nothing before it. So others can change the result before"
             + " the commit. First call the instance that the rule belongs to, as a member before you count her loans;"
             + " or query by key, id or unique value; or query before the transaction"),
-    UNGUARDED_READ("gains nothing from its read-only transaction: it locks nothing, so others can change"
+    UNGUARDED_READ("gains nothing from its read-only transaction: others can change"
             + " instances between it and the next read. If that is harmless, as for most lists, query without a"
             + " transaction; in a transactional class, give the method propagation = Propagation.SUPPORTS. To read at"
             + " one moment, call the instances, or query by key, id or unique value"),

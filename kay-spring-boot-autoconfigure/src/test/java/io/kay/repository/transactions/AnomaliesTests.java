@@ -37,7 +37,8 @@ class AnomaliesTests {
     List<DynamicTest> eachAnomalyOccursExactlyWhereTheTableSaysSo() throws IOException {
         List<List<String>> table = Files.readAllLines(Path.of("../docs/reference/isolation.md"))
                 .stream()
-                .filter(line -> line.startsWith("| "))
+                .dropWhile(line -> !line.startsWith("| "))
+                .takeWhile(line -> line.startsWith("| "))
                 .map(line -> Stream.of(line.substring(1).split("\\|")).map(String::strip).toList())
                 .toList();
         List<String> head = table.getFirst();

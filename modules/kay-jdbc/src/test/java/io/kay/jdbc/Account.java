@@ -19,7 +19,7 @@ import io.kay.failure.OnFailure;
 
 /** Notes each transfer that it takes part in. Unless it is fixed, its handlers fail for some after all their effects. */
 @ActorType
-@OnFailure(FailurePolicy.UNDO)
+@OnFailure(value = FailurePolicy.UNDO, retryOvertaken = true) // the order of credits does not matter
 abstract class Account implements Actor<Account> {
 
     static final String FIXED = "bank.fixed";

@@ -59,7 +59,7 @@ final class InliningDirectives {
      */
     static final List<String> APART = List.of("io/kay/link/endpoint/Adoption.adoptAll",
             "io/kay/link/endpoint/Arrivals.deliver",
-            "io/kay/world/TurnWorld.awaitAnswer", "io/kay/turn/UndoableCall.follow", "io/kay/state/ElementWrites.set",
+            "io/kay/world/TurnWorld.awaitAnswer", "io/kay/turn/UndoableCall.endEarlier", "io/kay/state/ElementWrites.set",
             "io/kay/state/ElementWrites.add", "io/kay/state/ElementWrites.insert", "io/kay/state/ElementWrites.remove",
             "io/kay/state/ElementWrites.put", "io/kay/state/Tails.decode", "io/kay/world/TurnWorld.sendDraft",
             "io/kay/world/TurnWorld.spawnDraft");

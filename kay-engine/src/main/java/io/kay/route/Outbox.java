@@ -41,7 +41,7 @@ public final class Outbox {
     private final int many;
     /** By lane. */
     private final @Nullable Block[] open;
-    /** By lane: the last epoch in which it was written to. Its first write in each epoch takes the slow path. */
+    /** By lane: the last epoch in which it was written to. */
     private final long[] written;
     /** Grows when the touched lanes are forgotten, and with each call that can be undone. */
     private long epoch = 1;
@@ -518,9 +518,17 @@ public final class Outbox {
         }
     }
 
+    /** Most calls send once, so the first write of a call must be as cheap as a later one: only {@link #touch} is rare. */
     private Block room(int lane, int bytes) {
         Block block = open[lane];
-        return block != null && block.free() >= bytes && written[lane] == epoch ? block : touch(lane, bytes);
+        long last = written[lane];
+        if (block == null || block.free() < bytes || last < touchedSince) {
+            return touch(lane, bytes);
+        }
+        if (last != epoch) {
+            noteFirstWrite(lane, block);
+        }
+        return block;
     }
 
     private Block touch(int lane, int bytes) {
@@ -541,12 +549,17 @@ public final class Outbox {
             touched[touchedCount++] = lane;
             uses++;
         }
-        if (inSavepoint) {
-            savepoint().noteStart(lane, block);
+        noteFirstWrite(lane, block);
+        return block;
+    }
+
+    private void noteFirstWrite(int lane, Block block) {
+        OutboxSavepoint undoable = savepoint;
+        if (undoable != null) {
+            undoable.noteStart(lane, block);
         }
         written[lane] = epoch;
         lastWritten = epoch;
-        return block;
     }
 
     /** The open block of a lane that has one. */
@@ -572,6 +585,11 @@ public final class Outbox {
             savepoint = new OutboxSavepoint(many + 1);
         }
         inSavepoint = true;
+        epoch++;
+    }
+
+    /** Keeps what was written since {@link #beginSavepoint}, and begins the next one. No block is held. */
+    public void nextSavepoint() {
         epoch++;
     }
 

@@ -125,15 +125,20 @@ public final class UndoableCall implements RunningCalls.Call {
         long now = position();
         if (now != position) {
             if (hasActions || outbox.isHolding()) {
-                try {
-                    end();
-                } finally {
-                    open = true;
-                }
+                endEarlier();
             }
-            outbox.beginSavepoint();
+            outbox.nextSavepoint();
             position = now;
         }
+    }
+
+    private void endEarlier() {
+        try {
+            end();
+        } finally {
+            open = true;
+        }
+        outbox.beginSavepoint();
     }
 
     /** Runs an action once the open call has succeeded, and never if it fails. If none is open, runs it at once. */

@@ -43,8 +43,7 @@ record Settings(String name, Place place, Scheduling scheduling, Memory memory, 
             CallChecks checks) {
 
         InboxRoom room(Registry registry) {
-            return new InboxRoom(registry, inboxLimit, inboxTotal,
-                    MemoryBudget.building().map(MemoryBudget.Share::domains).orElse(1));
+            return new InboxRoom(registry, inboxLimit, inboxTotal, MemoryBudget.building().orElse(null));
         }
     }
 

@@ -1,7 +1,11 @@
 package io.kay.door;
 
+import org.jspecify.annotations.Nullable;
+
+import io.kay.guard.Heap;
 import io.kay.message.MessageType;
 import io.kay.route.Registry;
+import io.kay.store.MemoryBudget;
 
 /**
  * Limits the bytes in the inboxes: each inbox, and all inboxes of a system together. So pending messages never take
@@ -14,6 +18,8 @@ import io.kay.route.Registry;
 public final class InboxRoom {
 
     private static final long MIN_ARRIVALS = 2 << 20;
+    /** Queues may take 1/4 of the heap. */
+    private static final int HEAP_PART = 4;
 
     final Registry registry;
     private final long limit;
@@ -21,14 +27,37 @@ public final class InboxRoom {
     private final long share;
     /** What may wait for the handlers of this domain before other domains must wait. */
     private final long arrivals;
+    private final QueueLimit outside;
+    private final QueueLimit heap;
 
-    /** The room of one system, which is one of so many domains that may fill the memory of a machine. */
-    public InboxRoom(Registry registry, long limit, long total, int domains) {
+    /**
+     * The room of one system.
+     *
+     * @param machine its part of the memory of a machine that has other domains too, if any
+     */
+    public InboxRoom(Registry registry, long limit, long total, MemoryBudget.@Nullable Share machine) {
+        int domains = machine == null ? 1 : machine.domains();
+        this.outside = new QueueLimit(total, () -> 0);
+        this.heap = new QueueLimit(Heap.MAX_BYTES / HEAP_PART, machine == null ? () -> 0 : machine::othersQueuedOnHeap);
+        if (machine != null) {
+            machine.queuesOnHeap(heap::ownBytes);
+        }
         this.registry = registry;
         this.limit = limit;
         this.half = total / 2;
         this.share = Math.min(limit, half / Math.max(1, registry.lanes())); // a system may have no actor type
         this.arrivals = Math.max(MIN_ARRIVALS, half / domains);
+        outside.count(this::all);
+    }
+
+    /** The common limit of the queues outside the heap, which is {@code kay.inbox.total-limit}. */
+    public QueueLimit outside() {
+        return outside;
+    }
+
+    /** The common limit of the queues on the heap. All domains of a machine share it. */
+    public QueueLimit heap() {
+        return heap;
     }
 
     /** Whether a lane has room for a message. Essential messages always have: they inspect and repair a full system. */
@@ -42,7 +71,7 @@ public final class InboxRoom {
             return false;
         }
         long bytes = registry.inbox(lane).bytes();
-        return bytes < share || (bytes < limit && all() < half);
+        return bytes < share || (bytes < limit && outside.bytes() < half);
     }
 
     /** Whether a lane has room for a sender that must leave half of it to the threads of this process. */

@@ -113,6 +113,7 @@ public final class MemoryBudget {
         private volatile boolean open;
         private volatile long lastHeld;
         private volatile long refused;
+        private volatile LongSupplier onHeap = () -> 0;
 
         private Share(boolean trial) {
             this.trial = trial;
@@ -145,6 +146,20 @@ public final class MemoryBudget {
         /** How many domains share the room for messages that arrive. */
         public int domains() {
             return domains;
+        }
+
+        /** Sets what gives the bytes that the queues of this system take on the heap. */
+        public void queuesOnHeap(LongSupplier bytes) {
+            onHeap = bytes;
+        }
+
+        /** The bytes that the queues of all other systems take on the heap. */
+        public long othersQueuedOnHeap() {
+            long bytes = 0;
+            for (Share share : shares) {
+                bytes += share == this ? 0 : share.onHeap.getAsLong();
+            }
+            return bytes;
         }
 
         /** As {@link MemoryBudget#heldBytes}, for this system; after its end, what it held last. */

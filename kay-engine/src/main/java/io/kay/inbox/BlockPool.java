@@ -1,9 +1,11 @@
 package io.kay.inbox;
 
 import java.lang.foreign.MemorySegment;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 
 import io.kay.MessageTooLargeException;
 import io.kay.guard.Invariants;
@@ -11,17 +13,23 @@ import io.kay.message.Block;
 import io.kay.store.ChunkStorage;
 
 /**
- * Supplies empty blocks and takes them back, unless a {@link BlockShelf} has them at hand. Any thread, without locks.
+ * Supplies empty blocks and takes them back, unless a {@link BlockShelf} has them at hand. Any thread.
  *
  * <p>Producers fill full-size blocks. A nearly empty block is copied to a small one before it is published, so a queued
- * message never holds much more memory than it needs. A message too large for a block gets a block of its own, whose
- * memory is released with it.
+ * message never holds much more memory than it needs. A message too large for a block gets a block of its own.
+ *
+ * <p>The pool keeps a stock of full and small blocks for ever, and gives them out without a lock. All others are
+ * {@link BurstBlocks}, whose memory is given back.
  */
 public final class BlockPool {
 
     /** A small block is 1/16 of a full block. */
     private static final int SMALL_FRACTION = 16;
     private static final int SLAB_BLOCKS = 16;
+    /** The stock of full blocks takes at most 1/128 of the memory, and that of small ones a quarter as much. */
+    private static final int STOCK_PART = 128;
+    private static final int SMALL_STOCK_PART = 4;
+    private static final long MAX_STOCK_BYTES = 32 << 20;
     /** Blocks for large messages are a multiple of this size, or a smaller power of two. */
     private static final int LARGE_STEP = 1 << 20;
     /** Maximum size of a message, in bytes. */
@@ -30,18 +38,50 @@ public final class BlockPool {
     private final ChunkStorage storage;
     private final int blockBytes;
     private final int smallBytes;
-    /** The block that came back last goes out first: it is still in the caches, while a burst leaves thousands that are not. */
-    private final Deque<Block> full = new ConcurrentLinkedDeque<>();
-    private final Deque<Block> small = new ConcurrentLinkedDeque<>();
+    private final Stock full;
+    private final Stock small;
+    private final BurstBlocks burst;
     /** Volatile: written by whoever allocates, read by the shelves. */
     private volatile boolean starved;
     /** Volatile updates; only a change of the value matters. */
     private final AtomicLong failures = new AtomicLong();
 
+    /**
+     * The blocks of one size that stay with the pool.
+     *
+     * @param free the block that came back last goes out first, as it is still in the caches
+     * @param missing the bytes by which it may still grow. Only a limit, so two threads at once may exceed it
+     */
+    private record Stock(int size, Deque<Block> free, AtomicLong missing) {
+
+        Stock(int size, long bytes) {
+            this(size, new ConcurrentLinkedDeque<>(), new AtomicLong(bytes));
+        }
+    }
+
     public BlockPool(ChunkStorage storage, int blockBytes) {
         this.storage = storage;
         this.blockBytes = Integer.highestOneBit(blockBytes);
         this.smallBytes = this.blockBytes / SMALL_FRACTION;
+        long stockBytes = Math.min(MAX_STOCK_BYTES, storage.limit() / STOCK_PART);
+        this.full = new Stock(this.blockBytes, stockBytes);
+        this.small = new Stock(smallBytes, stockBytes / SMALL_STOCK_PART);
+        this.burst = new BurstBlocks(storage);
+    }
+
+    /** Sets what runs an action after a delay. The memory of a burst is then kept for a moment, for the next one. */
+    public void reviewBy(BiConsumer<Duration, Runnable> after) {
+        burst.reviewBy(after);
+    }
+
+    /** Whether more than its stock is in use. If not, no queue of blocks is long. */
+    public boolean isBursting() {
+        return burst.isInUse();
+    }
+
+    /** Whether its blocks beyond the stock take more memory than is left for new state. */
+    public boolean isTight() {
+        return burst.isTight();
     }
 
     /**
@@ -52,13 +92,13 @@ public final class BlockPool {
      */
     public Block acquire(int bytes) {
         if (bytes <= blockBytes) {
-            return acquire(full, blockBytes);
+            return acquire(full);
         }
         if (bytes > MAX_MESSAGE_BYTES) {
             throw new MessageTooLargeException("A message may take " + bytes + " bytes; at most " + MAX_MESSAGE_BYTES
                     + " (64 MiB) are possible");
         }
-        return new Block(storage.allocate(largeBytes(bytes)));
+        return burst.acquire(largeBytes(bytes));
     }
 
     /** Like {@link #acquire}, but returns a small block if that is large enough. */
@@ -79,28 +119,35 @@ public final class BlockPool {
     }
 
     /** Uses few sizes, so that released memory can be reused. */
-    private static long largeBytes(int bytes) {
+    private static int largeBytes(int bytes) {
         return bytes <= LARGE_STEP ? Integer.highestOneBit(2 * bytes - 1)
-                : (long) (bytes + LARGE_STEP - 1) / LARGE_STEP * LARGE_STEP;
+                : (bytes + LARGE_STEP - 1) / LARGE_STEP * LARGE_STEP;
     }
 
-    private Block acquire(Deque<Block> free, int size) {
-        Block block = free.poll();
-        if (block != null) {
-            assert block.end() == 0 : Invariants.broken("nobody writes to a released block");
-            return block;
+    private Block acquire(Stock stock) {
+        Block block = stock.free.poll();
+        if (block == null) {
+            try {
+                block = stock.missing.get() > 0 ? grow(stock) : burst.acquire(stock.size);
+            } catch (OutOfMemoryError e) {
+                starved = true;
+                failures.incrementAndGet();
+                throw e;
+            }
+            if (starved) {
+                starved = false;
+            }
         }
-        MemorySegment slab;
-        try {
-            slab = storage.allocate((long) Math.clamp(storage.slabBytes() / size, 1, SLAB_BLOCKS) * size);
-            starved = false;
-        } catch (OutOfMemoryError e) {
-            starved = true;
-            failures.incrementAndGet();
-            throw e;
-        }
+        assert block.end() == 0 : Invariants.broken("nobody writes to a released block");
+        return block;
+    }
+
+    private Block grow(Stock stock) {
+        int size = stock.size;
+        MemorySegment slab = storage.allocate((long) Math.clamp(storage.slabBytes() / size, 1, SLAB_BLOCKS) * size);
+        stock.missing.addAndGet(-slab.byteSize());
         for (long at = size; at < slab.byteSize(); at += size) {
-            free.add(new Block(slab.asSlice(at, size)));
+            stock.free.add(new Block(slab.asSlice(at, size)));
         }
         return new Block(slab.asSlice(0, size));
     }
@@ -111,12 +158,13 @@ public final class BlockPool {
             return; // the other one releases it
         }
         block.clear();
-        if (block.capacity() == blockBytes) {
-            full.push(block);
+        Block.Home home = block.home();
+        if (home != null) {
+            home.takeBack(block);
+        } else if (block.capacity() == blockBytes) {
+            full.free.push(block);
         } else if (block.capacity() == smallBytes) {
-            small.push(block);
-        } else if (block.bytes().isNative()) {
-            storage.release(block.bytes());
+            small.free.push(block);
         }
     }
 
@@ -127,7 +175,7 @@ public final class BlockPool {
 
     /** An empty small block. */
     Block acquireSmall() {
-        return acquire(small, smallBytes);
+        return acquire(small);
     }
 
     /** Whether the last allocation failed. If readers kept their blocks then, senders would never get one again. */

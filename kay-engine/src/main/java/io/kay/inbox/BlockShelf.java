@@ -7,6 +7,8 @@ import io.kay.message.Block;
 /**
  * Empty blocks that one producer or consumer keeps at hand, so that acquire and release cost neither an atomic
  * operation nor garbage. Surplus blocks go to the pool, from which others take them. One thread at a time.
+ *
+ * <p>A block of a burst keeps its whole slab from being given back. So a shelf keeps one only in the place of none.
  */
 public final class BlockShelf {
 
@@ -49,14 +51,27 @@ public final class BlockShelf {
             return; // the snapshot releases it
         }
         if (block.capacity() == blockBytes && fullCount < full.length && !pool.isStarved()) {
-            block.clear();
-            full[fullCount++] = block;
+            fullCount = keep(block, full, fullCount);
         } else if (block.capacity() == smallBytes && smallCount < small.length) {
-            block.clear();
-            small[smallCount++] = block;
+            smallCount = keep(block, small, smallCount);
         } else {
             pool.release(block);
         }
+    }
+
+    /** Returns how many blocks of that size the shelf has afterwards. */
+    private int keep(Block block, Block[] kept, int count) {
+        if (count > 0 && block.home() != null) {
+            pool.release(block);
+            return count;
+        }
+        int at = count;
+        if (count == 1 && kept[0].home() != null) {
+            pool.release(kept[--at]);
+        }
+        block.clear();
+        kept[at] = block;
+        return at + 1;
     }
 
     /**

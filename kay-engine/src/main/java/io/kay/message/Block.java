@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
+import io.kay.guard.Invariants;
 import io.kay.state.TextBytes;
 
 /**
@@ -34,6 +35,7 @@ public final class Block {
 
     private final MemorySegment bytes;
     private final int capacity;
+    private final @Nullable Home home;
 
     private int end;
     private int read;
@@ -45,6 +47,7 @@ public final class Block {
     private @Nullable TraceContext trace;
     private @Nullable Step step;
     private int cursor;
+    private long charge;
     /**
      * Whether a snapshot retains the block. Set during a cut, cleared under the lock of this object by the last of reader
      * and snapshot. Each of the two reads it before it has finished, so without the lock.
@@ -53,10 +56,39 @@ public final class Block {
     /** Whether reader or snapshot has finished with a retained block. Under the lock of this object. */
     private boolean left;
 
+    /** Memory that has lent a block, and cannot be released without it. */
+    @Internal
+    public interface Home {
+
+        /** Takes back an empty block that nobody touches any longer. */
+        void takeBack(Block block);
+    }
+
     /** A block that covers a whole segment. */
     public Block(MemorySegment bytes) {
+        this(bytes, null);
+    }
+
+    /** The same for one that must return to its home, if it has one. */
+    @Internal
+    public Block(MemorySegment bytes, @Nullable Home home) {
         this.bytes = bytes;
         this.capacity = Math.toIntExact(bytes.byteSize());
+        this.home = home;
+    }
+
+    /** Where it must return; null if any pool of its size may keep it. */
+    @Internal
+    public @Nullable Home home() {
+        return home;
+    }
+
+    /** Sets what an inbox is charged for it besides its messages, and returns the charge before. */
+    @Internal
+    public long charge(long next) {
+        long former = charge;
+        charge = next;
+        return former;
     }
 
     // The producer's and consumer's view of the whole block
@@ -192,6 +224,7 @@ public final class Block {
 
     /** Empties the block. */
     public void clear() {
+        assert charge == 0 : Invariants.broken("no inbox is charged with a released block");
         end = 0;
         read = 0;
         messages = 0;

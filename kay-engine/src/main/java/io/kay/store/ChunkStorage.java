@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -190,6 +191,11 @@ public final class ChunkStorage implements AutoCloseable {
     /** The most memory that a pool should take in advance. */
     public long slabBytes() {
         return usualSpare;
+    }
+
+    /** The least size of a chunk that can return to the operating system. A power of two. */
+    public long returnableBytes() {
+        return largeBytes;
     }
 
     /** Maximum size of a full chunk, in bytes. */
@@ -476,6 +482,17 @@ public final class ChunkStorage implements AutoCloseable {
         free(bytes).add(chunk);
     }
 
+    /** Releases a large chunk, and keeps it for reuse until {@link #trimSpare}, or until its memory is needed. */
+    public void keepSpare(MemorySegment chunk) {
+        spareBytes.addAndGet(chunk.byteSize());
+        free(chunk.byteSize()).add(chunk);
+    }
+
+    /** Returns spare chunks to the operating system, except for the usual ones and so many more bytes. */
+    public void trimSpare(long kept) {
+        shrinkSpare(maxSpare + kept);
+    }
+
     /** Returns a spare large chunk to the operating system. */
     private void giveUp(MemorySegment chunk) {
         spareBytes.addAndGet(-chunk.byteSize());
@@ -523,8 +540,8 @@ public final class ChunkStorage implements AutoCloseable {
             share.close();
         }
         small.close();
-        large.values().forEach(Arena::close);
-        large.clear();
+        // Each is removed first, as the clock may be trimming the spare ones.
+        large.keySet().stream().map(large::remove).filter(Objects::nonNull).forEach(Arena::close);
         allocatedBytes.set(0);
     }
 }

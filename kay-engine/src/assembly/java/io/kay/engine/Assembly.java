@@ -242,7 +242,7 @@ final class Assembly {
         parking.need().ifPresent(need -> need.require(durability::obstacleTo)); // stored state may need it, too
         ingress =
                 new Ingress(
-                        routing, lifeCycle, execution, workers, new Backpressure(sending.room(registry), lifeCycle,
+                        routing, lifeCycle, execution, workers, new Backpressure(sending.room(routing), lifeCycle,
                                 execution, workers, sending.inboxWait(), full -> diagnosis().of(full)),
                         gate, durability, place.run());
         past.claim()
@@ -251,10 +251,11 @@ final class Assembly {
         past.claim().map(ClaimedDomain::lease).filter(Lease::isUsed).ifPresent(gate::readBy);
         timers = new Timers(ingress, panics, lifeCycle, storage, execution.clock(name));
         ingress.overload().reviewBy(timers::after);
+        blocks.reviewBy(timers::after);
 
         // Partitions and questions. No question gets the number of one that was asked before a restart.
         results = new Results(lifeCycle, execution, workers, outputs, this::diagnosis,
-                new HeldResults(gate, callbacks, timers, execution, sending.askTimeout()), durability);
+                new HeldResults(ingress, callbacks, timers, execution, sending.askTimeout()), durability);
         firstAsk = (place.start() ^ orReturnMemory(() -> past.start(execution.now()))) >>> 2;
         resumes = past.hasState();
         pendingAsks = new PendingAsks(results, callbacks, firstAsk);

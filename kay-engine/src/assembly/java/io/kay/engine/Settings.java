@@ -14,7 +14,7 @@ import io.kay.DeadLetter;
 import io.kay.PanicListener;
 import io.kay.door.InboxRoom;
 import io.kay.plain.CallChecks;
-import io.kay.route.Registry;
+import io.kay.route.Routing;
 import io.kay.route.Tracing;
 import io.kay.storage.start.UpgradeSettings;
 import io.kay.store.ChunkStorage;
@@ -42,8 +42,8 @@ record Settings(String name, Place place, Scheduling scheduling, Memory memory, 
     record Sending(long inboxLimit, long inboxTotal, Duration inboxWait, Duration askTimeout, int maxMessageBytes,
             CallChecks checks) {
 
-        InboxRoom room(Registry registry) {
-            return new InboxRoom(registry, inboxLimit, inboxTotal, MemoryBudget.building().orElse(null));
+        InboxRoom room(Routing routing) {
+            return new InboxRoom(routing, inboxLimit, inboxTotal, MemoryBudget.building().orElse(null));
         }
     }
 

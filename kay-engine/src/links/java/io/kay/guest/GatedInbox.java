@@ -52,6 +52,7 @@ final class GatedInbox implements OutputGate.Output {
     }
 
     void handled(Block block) {
+        inbox.left(block);
         inbox.handled(block.messages(), block.end());
     }
 

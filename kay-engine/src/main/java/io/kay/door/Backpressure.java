@@ -1,7 +1,9 @@
 package io.kay.door;
 
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.kay.Id;
 import io.kay.InboxFullException;
@@ -32,6 +34,7 @@ public final class Backpressure {
     final Duration patience;
     private final Function<Mailbox, String> diagnoses;
     final Overload overload;
+    final Congestion congestion;
 
     /**
      * The backpressure of one system.
@@ -49,12 +52,13 @@ public final class Backpressure {
         this.patience = patience;
         this.diagnoses = diagnoses;
         this.overload = new Overload(execution);
+        this.congestion = new Congestion(room, overload);
     }
 
-    /** Throws an {@link InboxFullException} while a class is blocked. That lasts too long for a sender to wait. */
+    /** Throws an {@link InboxFullException} while a class is blocked for longer than a sender may wait. */
     void requireUnblocked(MessageType type) {
         String reason = overload.isActive() ? overload.whyBlocked(type.codec().type()) : null;
-        if (reason != null && !type.essential() && !workers.isCurrent()) {
+        if (reason != null && !Overload.isCongestion(reason) && !type.essential() && !workers.isCurrent()) {
             throw new InboxFullException(type.codec().type().getSimpleName() + " was not sent. " + reason);
         }
     }
@@ -83,6 +87,9 @@ public final class Backpressure {
      * @throws SendInterruptedException if the thread is interrupted while it waits
      */
     void awaitRoom(long to, MessageType type) {
+        if (overload.isActive() && !type.essential()) {
+            awaitUncongested(to, type.codec().type());
+        }
         if (Id.slot(to) == Id.ALL_SLOTS) {
             for (RegisteredType<?> recipients : registry.types(to)) {
                 for (Mailbox mailbox : recipients.mailboxes()) {
@@ -100,21 +107,56 @@ public final class Backpressure {
         }
     }
 
+    private void awaitUncongested(long to, Class<?> message) {
+        String reason = overload.whyCongested(message);
+        if (reason != null) {
+            await(() -> overload.whyCongested(message) == null, () -> {
+                countRejected(to);
+                return reason;
+            }, () -> message.getSimpleName() + " would add to it. Send more slowly, or make its handlers faster");
+        }
+    }
+
+    /** As {@link #awaitRoom}, until the callers of the addressed type wait for few enough answers. */
+    void awaitAnswers(long to, MessageType type) {
+        if (!room.answers.isFor(to) && !type.essential()) {
+            await(() -> room.answers.isFor(to), () -> {
+                countRejected(to);
+                RegisteredType<?> asked = registry.typeAnywhere(to);
+                return "The queue of awaited answers" + (asked == null ? "" : " of " + asked.name()) + " is full: they "
+                        + room.answers.reason(to);
+            }, () -> "Ask less at a time, or give the JVM more heap");
+        }
+    }
+
+    private void countRejected(long to) {
+        Mailbox mailbox = Id.slot(to) == Id.ALL_SLOTS ? null : registry.mailboxOf(to);
+        if (mailbox != null) {
+            mailbox.counters().reject();
+        }
+    }
+
     private void awaitLane(int lane, MessageType type) {
-        if (room.isFor(type, lane) || workers.isCurrent()) {
+        if (!room.isFor(type, lane)) {
+            await(() -> room.isFor(type, lane), () -> reject(lane), () -> diagnosis(lane));
+        }
+    }
+
+    private void await(BooleanSupplier hasRoom, Supplier<String> rejection, Supplier<String> advice) {
+        if (workers.isCurrent()) {
             return; // a worker sending through the system, not through its world, must never wait for itself
         }
         long deadline = execution.nanoTime() + Durations.nanos(patience);
         long pause = PAUSES.first().toNanos();
-        while (!room.isFor(type, lane)) {
+        while (!hasRoom.getAsBoolean()) {
             lifeCycle.requireBefore(Phase.STOPPING);
             if (Thread.currentThread().isInterrupted()) {
-                throw new SendInterruptedException(reject(lane) + ", and " + Thread.currentThread().getName()
+                throw new SendInterruptedException(rejection.get() + ", and " + Thread.currentThread().getName()
                         + " was interrupted while waiting for room; the message was not sent");
             }
             if (deadline - execution.nanoTime() <= 0) {
-                throw new InboxFullException(reject(lane) + ", and stayed full for " + patience
-                        + "; the message was not sent. " + diagnosis(lane));
+                throw new InboxFullException(rejection.get() + ", and stayed full for " + patience
+                        + "; the message was not sent. " + advice.get());
             }
             execution.pause(this, pause);
             pause = PAUSES.next(pause);

@@ -1,53 +1,75 @@
 package io.kay.door;
 
+import java.util.function.ToLongFunction;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.Heap;
+import io.kay.inbox.BlockPool;
+import io.kay.inbox.Inbox;
 import io.kay.message.MessageType;
 import io.kay.route.Registry;
+import io.kay.route.Routing;
 import io.kay.store.MemoryBudget;
 
 /**
- * Limits the bytes in the inboxes: each inbox, and all inboxes of a system together. So pending messages never take
- * more memory than the process may have, however many partitions there are. Any thread.
+ * Limits the memory that the inboxes take, outside the heap and on it: each inbox, and all together. Any thread.
  *
- * <p>An inbox always has a fair share: half of the total, divided by the number of inboxes. Beyond it, an inbox has
- * room while all inboxes together hold less than half of the total. So the total holds although each inbox is checked
- * alone. A nearly empty inbox, the usual case, takes one comparison.
+ * <p>An inbox always has a share. Beyond it, it has room while all queues hold less than half of their
+ * {@link QueueLimit}, and while the blocks take less than is left for new state. A nearly empty inbox, the usual case,
+ * looks only at itself.
+ *
+ * <p>Senders from outside wait at that mark. Handlers and other domains cannot, so they go on, and {@link Congestion}
+ * holds back what causes their messages. At three quarters of the total they are held back themselves.
  */
 public final class InboxRoom {
 
     private static final long MIN_ARRIVALS = 2 << 20;
     /** Queues may take 1/4 of the heap. */
     private static final int HEAP_PART = 4;
+    /** A few blocks take more than a small limit, so below this one only the bytes of the messages count. */
+    private static final long MIN_MEMORY_LIMIT = 1 << 20;
+    /** In a full memory, an inbox keeps 1/4 of its share, and at least these bytes of it. */
+    private static final int TIGHT_PART = 4;
+    private static final long MIN_TIGHT_SHARE = 64 << 10;
 
     final Registry registry;
-    private final long limit;
-    private final long half;
-    private final long share;
-    /** What may wait for the handlers of this domain before other domains must wait. */
-    private final long arrivals;
+    final AnswerRoom answers;
+    private final BlockPool blocks;
     private final QueueLimit outside;
     private final QueueLimit heap;
+    private final long limit;
+    private final long memoryLimit;
+    private final long share;
+    private final long tightShare;
+    private final long heapShare;
+    /** What may wait for the handlers of this domain in a full memory before other domains must wait. */
+    private final long arrivals;
 
     /**
      * The room of one system.
      *
      * @param machine its part of the memory of a machine that has other domains too, if any
      */
-    public InboxRoom(Registry registry, long limit, long total, MemoryBudget.@Nullable Share machine) {
+    public InboxRoom(Routing routing, long limit, long total, MemoryBudget.@Nullable Share machine) {
         int domains = machine == null ? 1 : machine.domains();
+        this.registry = routing.registry();
+        this.blocks = routing.blocks();
         this.outside = new QueueLimit(total, () -> 0);
         this.heap = new QueueLimit(Heap.MAX_BYTES / HEAP_PART, machine == null ? () -> 0 : machine::othersQueuedOnHeap);
+        this.answers = new AnswerRoom(heap, registry.types().size(), domains);
+        this.limit = limit;
+        this.memoryLimit = Math.max(limit, MIN_MEMORY_LIMIT);
+        // Every other lane is essential and stays short, so the shares take a quarter. There may be no lane at all.
+        this.share = total / 2 / Math.max(1, registry.lanes());
+        this.tightShare = Math.min(share, Math.max(MIN_TIGHT_SHARE, share / TIGHT_PART));
+        this.heapShare = heap.share(registry.mailboxes().size() * domains);
+        this.arrivals = Math.max(MIN_ARRIVALS, total / 2 / domains);
+        outside.count(() -> all(Inbox::memory));
+        heap.count(() -> all(Inbox::heap));
         if (machine != null) {
             machine.queuesOnHeap(heap::ownBytes);
         }
-        this.registry = registry;
-        this.limit = limit;
-        this.half = total / 2;
-        this.share = Math.min(limit, half / Math.max(1, registry.lanes())); // a system may have no actor type
-        this.arrivals = Math.max(MIN_ARRIVALS, half / domains);
-        outside.count(this::all);
     }
 
     /** The common limit of the queues outside the heap, which is {@code kay.inbox.total-limit}. */
@@ -60,6 +82,11 @@ public final class InboxRoom {
         return heap;
     }
 
+    /** The room for the answers that callers wait for. */
+    public AnswerRoom answers() {
+        return answers;
+    }
+
     /** Whether a lane has room for a message. Essential messages always have: they inspect and repair a full system. */
     boolean isFor(MessageType message, int lane) {
         return message.essential() || isIn(lane);
@@ -70,8 +97,14 @@ public final class InboxRoom {
         if (lane >= registry.lanes()) {
             return false;
         }
-        long bytes = registry.inbox(lane).bytes();
-        return bytes < share || (bytes < limit && outside.bytes() < half);
+        Inbox inbox = registry.inbox(lane);
+        long memory = inbox.memory();
+        return (memory < limit || (memory < memoryLimit && inbox.bytes() < limit)) && fitsHeap(inbox)
+                && (memory < tightShare || (!blocks.isTight() && (memory < share || outside.isHalfFree())));
+    }
+
+    private boolean fitsHeap(Inbox inbox) {
+        return inbox.heap() < heapShare || heap.isHalfFree();
     }
 
     /** Whether a lane has room for a sender that must leave half of it to the threads of this process. */
@@ -79,31 +112,55 @@ public final class InboxRoom {
         return registry.inbox(lane).bytes() < limit / 2 && isIn(lane);
     }
 
-    /** Whether there is room for more messages of other domains, which do not wait for a single inbox. */
+    /** Whether an inbox takes memory that others need. The limit of a single inbox does not count here. */
+    boolean isCongested(int lane) {
+        Inbox inbox = registry.inbox(lane);
+        return !fitsHeap(inbox) || (inbox.memory() >= share && (blocks.isTight() || !outside.isHalfFree()));
+    }
+
+    /** Whether a congested inbox has gone on growing, so that accepted work must wait before it adds more. */
+    boolean isOverflowing(int lane) {
+        Inbox inbox = registry.inbox(lane);
+        return (inbox.memory() >= 2 * share && (blocks.isTight() || outside.isNearlyFull(outside.bytes())))
+                || (inbox.heap() >= 2 * heapShare && heap.isNearlyFull(heap.bytes()));
+    }
+
+    /**
+     * Whether there is room for more messages of other domains, which do not wait for a single inbox. Only inboxes count,
+     * as other queues may need those messages to become shorter.
+     */
     public boolean isLeft() {
-        long all = all();
-        return all < half && (all < arrivals || staying() < arrivals);
+        return !outside.isNearlyFull(all(Inbox::memory)) && !heap.isNearlyFull(all(Inbox::heap))
+                && (!blocks.isTight() || staying(Inbox::memory) < arrivals);
     }
 
     /** Without what waits to leave: two domains that have much for each other must go on taking it. */
-    private long staying() {
+    private long staying(ToLongFunction<Inbox> measure) {
         long bytes = 0;
         for (int lane = 0; !registry.leaves(lane); lane++) {
-            bytes += registry.inbox(lane).bytes();
+            bytes += measure.applyAsLong(registry.inbox(lane));
         }
         return bytes;
     }
 
-    private long all() {
-        return staying() + registry.others().bytes();
+    private long all(ToLongFunction<Inbox> measure) {
+        return staying(measure) + registry.others().sum(measure);
     }
 
     /** Why a lane has no room, for error messages. */
     String reason(int lane) {
-        long bytes = registry.inbox(lane).bytes();
-        return bytes >= limit ? "holds " + bytes + " bytes, the limit is " + limit + " (kay.inbox.limit)"
-                : "holds " + bytes + " bytes, and all inboxes together hold " + all()
-                        + "; beyond its share it may grow only while they hold less than half of the total limit, "
-                        + 2 * half + " (kay.inbox.total-limit)";
+        Inbox inbox = registry.inbox(lane);
+        long memory = inbox.memory();
+        if (inbox.bytes() >= limit || memory >= memoryLimit) {
+            return "holds " + (inbox.bytes() >= limit ? inbox.bytes() : memory) + " bytes, the limit is " + limit
+                    + " (kay.inbox.limit)";
+        }
+        if (!fitsHeap(inbox)) {
+            return "and the calls that wait there take " + inbox.heap() + " bytes of the heap, " + heap.whyFull()
+                    + " (a quarter of -Xmx)";
+        }
+        return "holds " + memory + " bytes, "
+                + (blocks.isTight() ? "and the inboxes take more memory than is left for new state (kay.memory-limit)"
+                        : outside.whyFull() + " (kay.inbox.total-limit)");
     }
 }

@@ -181,9 +181,17 @@ public final class Ingress {
      */
     public Entry admit(Policy policy, long to, MessageType type) {
         if (policy.waits()) {
+            if (policy.asks()) {
+                backpressure.awaitAnswers(to, type);
+            }
             backpressure.awaitRoom(to, type);
         }
         return admit(policy);
+    }
+
+    /** Waits or throws as a question would while too many answers of its type are awaited, for one that needs no inbox. */
+    public void awaitAnswers(long to, MessageType type) {
+        backpressure.awaitAnswers(to, type);
     }
 
     /** Admits the calling thread, whatever the inboxes hold. */
@@ -379,6 +387,10 @@ public final class Ingress {
 
     public Overload overload() {
         return overload;
+    }
+
+    public Congestion congestion() {
+        return backpressure.congestion;
     }
 
     public InboxRoom room() {

@@ -457,6 +457,13 @@ public final class OutputGate implements Commits.Listener {
         withdraw(_ -> true).forEach(output -> output.fail(unknown));
     }
 
+    /** Whether an output has been waiting since a time. */
+    public boolean hasHeldSince(long time) {
+        synchronized (lock) {
+            return !held.isEmpty() && held.getFirst().since - time <= 0;
+        }
+    }
+
     /** Whether no output waits. */
     public boolean isIdle() {
         synchronized (lock) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -30,12 +31,20 @@ import io.kay.link.DomainCalls;
  *
  * <p>A block lasts as long as its reason. Other domains hear of both each second. Only a domain that sees the shortage
  * itself renews the reason, so blocks cannot keep each other alive.
+ *
+ * <p>A {@linkplain Congestion congested} inbox blocks classes too, also those of questions. It may have room again the
+ * next moment, so their senders wait, no handler fails, and other domains hear of its end at once.
  */
 public final class Overload {
 
     private static final String SERVICE = "overload-1";
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final Duration LEASE = PERIOD.multipliedBy(3);
+    private static final Duration CONGESTION_PERIOD = Duration.ofMillis(10);
+    /** The reason of each congestion begins with this. */
+    private static final String CONGESTION = "Handlers or other domains have filled the inbox of ";
+    /** Told in the place of whether a shortage lasts. */
+    private static final String ENDED = "ended";
 
     private final TimeSource time;
     /** By the name of a class, the reason why it is blocked: as found here, and as heard from other domains. */
@@ -44,6 +53,8 @@ public final class Overload {
     /** By reason, whether the shortage lasts here, and until when it is taken to last elsewhere. */
     private final Map<String, BooleanSupplier> shortages = new ConcurrentHashMap<>();
     private final Map<String, Long> leases = new ConcurrentHashMap<>();
+    /** The reasons of the congestions whose end the other domains have yet to hear of. */
+    private final Set<String> watched = ConcurrentHashMap.newKeySet();
     /** Volatile: written under the monitor, read by each sender. A review is due while it is set. */
     private volatile boolean active;
     private BiConsumer<Duration, Runnable> clock = (_, _) -> {};
@@ -84,6 +95,38 @@ public final class Overload {
         return heard != null && holds(heard) ? heard : null;
     }
 
+    /** As {@link #whyBlocked}, if the reason is a congestion. */
+    public @Nullable String whyCongested(Class<?> message) {
+        String reason = whyBlocked(message);
+        return reason != null && isCongestion(reason) ? reason : null;
+    }
+
+    /** Whether a reason that {@link #whyBlocked} has given lets senders wait, and handlers go on. */
+    public static boolean isCongestion(String reason) {
+        return reason.startsWith(CONGESTION);
+    }
+
+    /** Blocks a class for as long as an inbox is congested. */
+    void congest(Class<?> message, String inbox, BooleanSupplier lasts) {
+        String reason = CONGESTION + inbox + " (kay.inbox.total-limit)";
+        block(message, reason, lasts);
+        if (!others.get().isEmpty() && watched.add(reason)) {
+            clock.accept(CONGESTION_PERIOD, () -> watch(reason));
+        }
+    }
+
+    private void watch(String reason) {
+        if (holdsHere(reason)) {
+            clock.accept(CONGESTION_PERIOD, () -> watch(reason));
+            return;
+        }
+        synchronized (this) {
+            watched.remove(reason);
+            ownBlocks.values().removeIf(reason::equals);
+        }
+        tell(ENDED + " " + ENDED + " " + reason);
+    }
+
     private boolean holds(String reason) {
         Long until = leases.get(reason);
         return (until != null && until - time.nanoTime() > 0) || holdsHere(reason);
@@ -102,7 +145,12 @@ public final class Overload {
 
     /** Blocks a class for a reason that {@link #whyBlocked} has given. */
     public synchronized void blockToo(Class<?> message, String reason) {
-        if (ownBlocks.put(StoredName.of(message), reason) == null) {
+        String former = ownBlocks.get(StoredName.of(message));
+        if (former != null && isCongestion(reason) && holds(former)) {
+            return; // it must not take the place of a graver reason
+        }
+        ownBlocks.put(StoredName.of(message), reason);
+        if (former == null || (isCongestion(reason) && !former.equals(reason))) {
             clock.accept(Duration.ZERO, this::tellOthers);
         }
         activate();
@@ -132,18 +180,25 @@ public final class Overload {
         if (ownBlocks.isEmpty()) {
             return;
         }
-        byte[] lines = ownBlocks.entrySet()
+        tell(ownBlocks.entrySet()
                 .stream()
                 .map(block -> block.getKey() + " " + holdsHere(block.getValue()) + " " + block.getValue())
-                .collect(Collectors.joining("\n"))
-                .getBytes(StandardCharsets.UTF_8);
+                .collect(Collectors.joining("\n")));
+    }
+
+    private void tell(String lines) {
+        byte[] bytes = lines.getBytes(StandardCharsets.UTF_8);
         for (int domain : others.get()) {
-            var _ = calls.call(domain, SERVICE, lines, PERIOD); // the next review repeats it
+            var _ = calls.call(domain, SERVICE, bytes, PERIOD); // the next review repeats it, or the lease ends
         }
     }
 
     private synchronized CompletableFuture<byte[]> hear(byte[] lines) {
         new String(lines, StandardCharsets.UTF_8).lines().map(line -> line.split(" ", 3)).forEach(block -> {
+            if (block[1].equals(ENDED)) {
+                leases.remove(block[2]);
+                return;
+            }
             heardBlocks.put(block[0], block[2]);
             if (Boolean.parseBoolean(block[1])) {
                 leases.put(block[2], time.nanoTime() + LEASE.toNanos());

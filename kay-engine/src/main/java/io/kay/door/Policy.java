@@ -33,4 +33,9 @@ public record Policy(boolean waits, boolean journaled, boolean held, Phase until
     public Policy(boolean waits, boolean journaled, boolean held, Phase until) {
         this(waits, journaled, held, until, false);
     }
+
+    /** Whether it waits for room, and gets a result. */
+    boolean asks() {
+        return waits && (answered || !journaled);
+    }
 }

@@ -42,7 +42,23 @@ public final class QueueLimit {
 
     /** Whether a queue that holds some bytes may take new work. It is one of so many of its kind. */
     public boolean hasRoom(long held, int siblings) {
-        return held < share(siblings) || bytes() < total / 2;
+        return held < share(siblings) || isHalfFree();
+    }
+
+    /** Whether a queue may grow beyond its share. */
+    boolean isHalfFree() {
+        return bytes() < total / 2;
+    }
+
+    /** Whether so many bytes leave only what the shares of other queues need. */
+    boolean isNearlyFull(long bytes) {
+        return bytes >= total / 4 * 3;
+    }
+
+    /** Why a queue may not grow beyond its share, for error messages. */
+    String whyFull() {
+        return "and all queues together hold " + bytes() + "; one may grow beyond its share only while they hold less"
+                + " than half of their total limit, " + total;
     }
 
     /** What all queues hold. */

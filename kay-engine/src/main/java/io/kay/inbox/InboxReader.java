@@ -57,8 +57,11 @@ public final class InboxReader {
 
     /** The block has been read to its end. Owner only. */
     public void next() {
-        if (committed != null && current != null) {
-            committed.finished(current);
+        if (current != null) {
+            inbox.left(current);
+            if (committed != null) {
+                committed.finished(current);
+            }
         }
         current = null;
     }

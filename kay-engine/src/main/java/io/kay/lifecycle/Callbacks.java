@@ -63,6 +63,13 @@ public final class Callbacks {
         }
     }
 
+    /** How many callbacks have not ended. */
+    public int running() {
+        synchronized (lock) {
+            return running;
+        }
+    }
+
     /** Excludes the callback on a thread from being waited for: it waits for the end of the system. */
     public void excuse(Thread callback) {
         synchronized (lock) {

@@ -48,6 +48,11 @@ public interface DomainEndpoint {
         return true;
     }
 
+    /** Counts a frame against the limit of what waits for its receiver, until the result is run. Any thread. */
+    default Runnable charge(int to, Channel channel, Block frame) {
+        return () -> {};
+    }
+
     /**
      * A block from {@link #next} has become a frame. No cut is made between the two calls.
      *

@@ -5,8 +5,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.kay.AskTimeoutException;
 import io.kay.KayException;
+import io.kay.door.AnswerRoom;
+import io.kay.door.Ingress;
 import io.kay.door.OutputGate;
 import io.kay.guard.Durations;
+import io.kay.guard.Heap;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
@@ -21,20 +24,24 @@ public final class HeldResults {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
     final OutputGate gate;
+    final AnswerRoom room;
     private final Callbacks callbacks;
     private final Timers timers;
     private final TimeSource time;
     private final Duration timeout;
     /** True while a check is due: set after a result is held, cleared by the check before it reads anything. */
     private final AtomicBoolean checkDue = new AtomicBoolean();
+    /** Whether the last check found a result that had waited since the one before. Volatile: read by the workers. */
+    private volatile boolean stalled;
 
     /**
      * The held results of one system.
      *
      * @param timeout how long a result is held that has no timeout of its own
      */
-    public HeldResults(OutputGate gate, Callbacks callbacks, Timers timers, TimeSource time, Duration timeout) {
-        this.gate = gate;
+    public HeldResults(Ingress ingress, Callbacks callbacks, Timers timers, TimeSource time, Duration timeout) {
+        this.gate = ingress.gate();
+        this.room = ingress.room().answers();
         this.callbacks = callbacks;
         this.timers = timers;
         this.time = time;
@@ -43,7 +50,13 @@ public final class HeldResults {
 
     /** Completes a future once {@link OutputGate#holdAnswer} lets it, unless an earlier outcome waits for it. */
     <T> void hold(SystemFuture<T> future, UserCode.Outcome<T> outcome, long commit, long cause, long confirmation) {
-        if (future.decide() && gate.holdAnswer(commit, cause, confirmation, new Result<>(future, outcome))) {
+        if (!future.decide()) {
+            return;
+        }
+        if (stalled && future instanceof AskFuture ask) { // measuring costs too much for answers that leave at once
+            room.charge(ask.to(), ask, Heap.sizeOf(outcome.value()));
+        }
+        if (gate.holdAnswer(commit, cause, confirmation, new Result<>(future, outcome))) {
             checkLater();
         }
     }
@@ -60,6 +73,7 @@ public final class HeldResults {
         for (OutputGate.Output late : gate.withdraw(output -> output instanceof Result<?> one && one.isLate(now))) {
             late.fail(((Result<?>) late).timedOut());
         }
+        stalled = gate.hasHeldSince(now - CHECK_INTERVAL.toNanos());
         if (!gate.isIdle()) {
             checkLater();
         }

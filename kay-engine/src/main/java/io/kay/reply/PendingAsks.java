@@ -27,6 +27,8 @@ public final class PendingAsks {
 
     /** The ask number that means that no one waits for the answer. */
     public static final long NOBODY = 0;
+    /** Each ask with such a number counts the results that wait. */
+    private static final int COUNTING = 256;
 
     private final Results results;
     private final Callbacks callbacks;
@@ -34,6 +36,8 @@ public final class PendingAsks {
     private final AtomicLong numbers;
     private final AnswerWait waits;
     private final ConcurrentMap<Long, AskFuture> pending = new ConcurrentHashMap<>();
+    /** Whether the last count found so many that asks are charged. Volatile: written and read by askers. */
+    private volatile boolean crowded;
 
     /**
      * The asks of one start of a system.
@@ -61,6 +65,12 @@ public final class PendingAsks {
                         question.essential(),
                         now,
                         timeout);
+        if (ask.number() % COUNTING == 0) {
+            crowded = results.isCrowded((long) pending.size() + callbacks.running());
+        }
+        if (crowded) {
+            results.charge(ask);
+        }
         pending.put(ask.number(), ask);
         return ask;
     }

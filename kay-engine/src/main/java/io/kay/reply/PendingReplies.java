@@ -35,6 +35,8 @@ public final class PendingReplies {
     private static final int FEW = 64;
     /** The lower bits of a reply's number are its slot. The others distinguish it from earlier replies in that slot. */
     private static final int SLOT_BITS = 28;
+    /** A reply with its slot and the two functions of its handler. */
+    private static final int REPLY_BYTES = 192;
 
     final SearchPace searchPace = new SearchPace();
 
@@ -57,6 +59,8 @@ public final class PendingReplies {
     /** Replies completed by an operation: collected answers, offloaded work, refused asks. */
     private final Map<Long, PendingReply<Object>> delivered = new HashMap<>();
     private long numbers;
+    /** The replies that the inbox is charged with. */
+    private int charged;
     private @Nullable ReplyLog<PendingReply<?>> log;
     /** Null unless the type expires. */
     private @Nullable AwaitedReplies byAsker;
@@ -186,6 +190,15 @@ public final class PendingReplies {
     private void ended(PendingReply<?> reply) {
         if (commits != null) {
             commits.ended(reply);
+        }
+    }
+
+    /** Charges the inbox with the replies that wait, so that outside senders wait while they fill the heap. */
+    public void endTurn() {
+        int waiting = asked.size() - freed + delivered.size();
+        if (waiting / FEW != charged / FEW) { // the senders' caches keep the count of the inbox meanwhile
+            mailbox.user().chargeHeap((long) (waiting / FEW - charged / FEW) * FEW * REPLY_BYTES);
+            charged = waiting;
         }
     }
 

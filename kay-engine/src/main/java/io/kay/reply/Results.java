@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.PanickedException;
+import io.kay.door.AnswerRoom;
 import io.kay.door.Durability;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
@@ -165,6 +166,16 @@ public final class Results {
         CompletableFuture<T> result = of("a commit", List.of());
         release(result, value, null);
         return result;
+    }
+
+    /** As {@link AnswerRoom#isCrowded}, for so many results besides those that wait for a commit. */
+    boolean isCrowded(long others) {
+        return held.room.isCrowded(others + held.gate.statistics().waiting());
+    }
+
+    /** Charges an ask to the type that it asks. */
+    void charge(AskFuture ask) {
+        held.room.charge(ask.to(), ask, AnswerRoom.ASK_BYTES);
     }
 
     String whyHeld() {

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 
 import org.jspecify.annotations.Nullable;
 
@@ -158,17 +159,17 @@ public final class OtherDomains {
         all = Collections.unmodifiableSet(present);
     }
 
-    /** The bytes that wait at all places. */
-    public long bytes() {
-        long bytes = most < places() ? bytesAt(most) : 0;
+    /** A measure of the inboxes at all places, added up. */
+    public long sum(ToLongFunction<Inbox> measure) {
+        long sum = most < places() ? sumAt(most, measure) : 0;
         for (int place = taken - 1; place >= 0; place--) {
-            bytes += bytesAt(place);
+            sum += sumAt(place, measure);
         }
-        return bytes;
+        return sum;
     }
 
-    private long bytesAt(int place) {
-        return user[place].bytes() + essential[place].bytes();
+    private long sumAt(int place, ToLongFunction<Inbox> measure) {
+        return measure.applyAsLong(user[place]) + measure.applyAsLong(essential[place]);
     }
 
     /** Has someone told the number of a domain of the cluster for which blocks wait. */

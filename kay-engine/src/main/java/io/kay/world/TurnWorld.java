@@ -300,7 +300,8 @@ public final class TurnWorld extends CallingWorld {
     public <A, R> Reply<R> ask(Id<A> to, Question<? super A, R> question, Duration timeout) {
         Partition asker = here();
         MessageType type = outbox.find(question);
-        if (overload.isActive() && question.getClass().isAnnotationPresent(UsesReserve.class)) {
+        if (overload.isActive() && (question.getClass().isAnnotationPresent(UsesReserve.class)
+                || overload.whyCongested(question.getClass()) != null)) {
             admit(question);
         }
         long nanos = Durations.nanos(timeout);
@@ -404,6 +405,9 @@ public final class TurnWorld extends CallingWorld {
     private <R> CompletableFuture<R> askByKey(KeyedRecipient key, @Nullable KeyedSpawning<?> birth,
             Question<?, R> question, Duration timeout) {
         MessageType type = outbox.find(question);
+        if (overload.isActive() && overload.whyCongested(question.getClass()) != null) {
+            admit(question);
+        }
         Throwable refused = services.questions.refusal(new Id<>(key.to()), type, question);
         if (refused == null && birth != null) {
             refused = services.expiry.refusal(key.to(), outbox.find(birth));

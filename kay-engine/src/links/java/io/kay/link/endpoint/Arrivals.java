@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.kay.Id;
+import io.kay.door.Congestion;
 import io.kay.door.Durability;
 import io.kay.door.Ingress;
 import io.kay.door.outside.AnswerPages;
@@ -53,6 +54,7 @@ final class Arrivals {
     private final PendingAsks asks;
     private final Timers timers;
     private final Durability durability;
+    private final Congestion congestion;
     private final Forwarding forwarding;
     private final SeenStamps seen;
     private final Registry registry;
@@ -110,6 +112,7 @@ final class Arrivals {
         this.routing = ingress.routing();
         this.time = ingress.time();
         this.durability = ingress.durability();
+        this.congestion = ingress.congestion();
         this.questions = questions;
         this.pages = pages;
         this.asks = asks;
@@ -203,6 +206,9 @@ final class Arrivals {
             offset = Envelope.kind(block, offset) == Envelope.MESSAGE ? messages(block, offset) : other(block, offset);
         }
         run.end(block);
+        if (routing.blocks().isBursting()) {
+            var _ = congestion.check(outbox, Congestion.NONE);
+        }
         publisher.flush();
         for (DomainAnswers.Receiver receiver : collecting) {
             receiver.flush();

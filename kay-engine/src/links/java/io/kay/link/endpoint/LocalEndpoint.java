@@ -174,6 +174,12 @@ public final class LocalEndpoint implements DomainEndpoint {
     }
 
     @Override
+    public Runnable charge(int to, Channel channel, Block frame) {
+        InboxReader reader = reader(to, channel);
+        return reader == null ? () -> {} : reader.inbox.keeps(frame);
+    }
+
+    @Override
     public @Nullable Block afterCrash(Block sent) {
         return durability.afterCrash(sent, blocks);
     }

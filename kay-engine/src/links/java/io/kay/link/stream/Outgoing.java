@@ -35,6 +35,7 @@ public final class Outgoing {
         private final long number;
         private final Block block;
         private @Nullable Departure departure;
+        private Runnable discharge = () -> {};
         private boolean sentBefore;
         private int writers;
         private boolean confirmed;
@@ -163,6 +164,7 @@ public final class Outgoing {
         }
         Kept other = new Kept(frame.run, frame.number, block);
         other.sentBefore = true;
+        other.discharge = frame.discharge;
         unconfirmedBytes += block.end() - frame.block.end();
         frame.confirmed = true;
         releaseIfUnused(frame);
@@ -211,6 +213,7 @@ public final class Outgoing {
 
     private void keep(Kept frame) {
         progressed = true;
+        frame.discharge = endpoint.charge(id.to(), id.channel(), frame.block);
         unsent.addLast(frame);
         unconfirmedBytes += frame.block.end();
     }
@@ -321,6 +324,7 @@ public final class Outgoing {
             progressed = true;
             Kept frame = frames.removeFirst();
             endDeparture(frame);
+            frame.discharge.run();
             unconfirmedBytes -= frame.block.end();
             assert (unconfirmedBytes == 0) == (sent.isEmpty() && unsent.isEmpty())
                     : Invariants.broken("the unconfirmed bytes are those of the frames");

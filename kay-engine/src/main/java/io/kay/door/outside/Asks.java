@@ -16,6 +16,7 @@ import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Question;
+import io.kay.door.AnswerRoom;
 import io.kay.door.Entry;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
@@ -163,9 +164,13 @@ public final class Asks {
         if (owner == null) {
             return findElsewhere(key);
         }
+        ingress.awaitAnswers(key.to(), owner.type().birth());
         ingress.publish(owner); // successive requests of one client run on different threads
         try (Entry entry = ingress.admit(Policy.LOOKUP)) {
-            return found(questions.findHere(entry.outbox(), owner, key, staleness(KeyAddress.class)));
+            CompletableFuture<Object> result =
+                    questions.findHere(entry.outbox(), owner, key, staleness(KeyAddress.class));
+            ingress.room().answers().charge(key.to(), result, AnswerRoom.ASK_BYTES);
+            return found(result);
         } catch (ActorSystemStoppedException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -218,6 +223,8 @@ public final class Asks {
             CompletableFuture<X> result =
                     questions.collect(entry.outbox(), null, to.bits(), type, question, encoded, collector);
             SystemFuture.continueIn(result, ingress.routing().tracing(), entry.outbox().trace());
+            int parts = to.isAll() ? registry.mailboxesOf(to.bits()).size() : 0;
+            ingress.room().answers().charge(to.bits(), result, (1L + parts) * AnswerRoom.ASK_BYTES);
             return result;
         }
     }

@@ -96,7 +96,11 @@ public final class Admission implements Throttle {
             return;
         }
         Work work = running();
-        if (!work.mayDie) {
+        if (Overload.isCongestion(reason)) {
+            if (work.message != null && work.kind != Kind.OWN) {
+                overload.blockToo(work.message, reason);
+            }
+        } else if (!work.mayDie) {
             refuse(reason);
             if (work.message != null) {
                 overload.blockToo(work.message, reason);

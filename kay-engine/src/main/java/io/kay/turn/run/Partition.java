@@ -91,6 +91,7 @@ public final class Partition implements Asker {
     private final Uuids uuids;
     private final Presence presence;
     private final Admission admission;
+    private final Yielding yielding;
     private final Firings firings;
     private final PartitionTimers ownTimers;
     private final HandlerTimers handlerTimers;
@@ -153,6 +154,7 @@ public final class Partition implements Asker {
         this.uuids = new Uuids(turn, loop, services);
         this.presence = new Presence(turn, loop, uuids, this::timers, routing.registry().messages(), durability, time);
         this.admission = new Admission(turn, loop, services);
+        this.yielding = new Yielding(mailbox, services);
     }
 
     TurnParts parts(PartitionServices services) {
@@ -266,13 +268,20 @@ public final class Partition implements Asker {
                 alarmPass.fireRetries();
             }
             passes.resumeSuspended();
-            loop.handle(turn.user(), Math.min(runner.turnMessages(), budget.calls()));
+            int most = Math.min(runner.turnMessages(), budget.calls());
+            if (!yielding.isActive() || (most = yielding.allowed(most, start)) > 0) {
+                loop.handle(turn.user(), most);
+            }
         }
         boolean unfinished = turn.isEnlisted() && turn.transactions().work();
         turn.steps().enter(null);
         turn.dispatcher().leave();
         failures.endTurn();
         waitlist.endTurn();
+        replies.endTurn();
+        if (routing.blocks().isBursting()) {
+            yielding.sent(runner.outbox(), start);
+        }
         untidy = store.tidy() || unfinished;
         if (hasAlarms || ownTimers.isUsed()) {
             tidyTimersAndAlarms();
@@ -330,8 +339,12 @@ public final class Partition implements Asker {
         }
         boolean needsFence = waitlist.needsFence();
         boolean begun = turn.user().isReading() || passes.isSuspended();
-        boolean blocked = passes.isBlocked();
+        boolean yields = yielding.isActive() && !mailbox.isPaused();
+        boolean blocked = passes.isBlocked() || yields;
         mailbox.release();
+        if (yields) {
+            yielding.wakeLater();
+        }
         if (needsFence) {
             execution.retry(timers, () -> mailbox.schedule(time.nanoTime()));
         }

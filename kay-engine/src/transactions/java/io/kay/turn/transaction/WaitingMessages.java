@@ -19,6 +19,9 @@ import io.kay.turn.Parking;
 /** The messages of one partition that are jobs. They count as unread and are stored, so a crash only begins their transactions again. Owner only. */
 public final class WaitingMessages {
 
+    /** What a job takes on the heap besides its letter: itself, its context, its stored entry and its place at a lock. */
+    private static final int JOB_BYTES = 320;
+
     private final Site site;
     private final Inbox inbox;
     private final Consumer<Block> loop;
@@ -81,6 +84,7 @@ public final class WaitingMessages {
             count += sign * (long) messages;
             bytes += sign * (long) letter.length;
             inbox.handled(-sign * messages, -sign * letter.length);
+            inbox.chargeHeap(sign * ((long) letter.length + JOB_BYTES));
             site.turn.watermark().raise();
         }
 

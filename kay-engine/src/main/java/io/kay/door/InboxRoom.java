@@ -31,7 +31,7 @@ public final class InboxRoom {
     private static final long MIN_MEMORY_LIMIT = 1 << 20;
     /** In a full memory, an inbox keeps 1/4 of its share, and at least these bytes of it. */
     private static final int TIGHT_PART = 4;
-    private static final long MIN_TIGHT_SHARE = 64 << 10;
+    private static final long MIN_TIGHT_SHARE = 256 << 10;
 
     final Registry registry;
     final AnswerRoom answers;

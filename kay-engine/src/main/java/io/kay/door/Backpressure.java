@@ -68,6 +68,15 @@ public final class Backpressure {
         if (!type.essential() && overload.whyBlocked(type.codec().type()) != null) {
             return false;
         }
+        return hasRoomInLanes(to, type);
+    }
+
+    /** Whether other threads have filled the room that an outside sender has found. That matters only in a burst. */
+    boolean isTakenMeanwhile(long to, MessageType type) {
+        return room.blocks.isBursting() && !workers.isCurrent() && !hasRoomInLanes(to, type);
+    }
+
+    private boolean hasRoomInLanes(long to, MessageType type) {
         for (int lane : registry.lanesAway(to, type)) {
             if (!room.isFor(type, lane)) {
                 return false;

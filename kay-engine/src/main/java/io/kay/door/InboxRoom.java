@@ -32,10 +32,12 @@ public final class InboxRoom {
     /** In a full memory, an inbox keeps 1/4 of its share, and at least these bytes of it. */
     private static final int TIGHT_PART = 4;
     private static final long MIN_TIGHT_SHARE = 256 << 10;
+    /** Outside senders may fill the stream to one domain with 1/8 of the total. */
+    private static final int STREAM_PART = 8;
 
     final Registry registry;
     final AnswerRoom answers;
-    private final BlockPool blocks;
+    final BlockPool blocks;
     private final QueueLimit outside;
     private final QueueLimit heap;
     private final long limit;
@@ -43,6 +45,8 @@ public final class InboxRoom {
     private final long share;
     private final long tightShare;
     private final long heapShare;
+    /** What is on its way when a congested domain says so must still fit there, or it would hold up the whole stream. */
+    private final long streamLimit;
     /** What may wait for the handlers of this domain in a full memory before other domains must wait. */
     private final long arrivals;
 
@@ -64,6 +68,7 @@ public final class InboxRoom {
         this.share = total / 2 / Math.max(1, registry.lanes());
         this.tightShare = Math.min(share, Math.max(MIN_TIGHT_SHARE, share / TIGHT_PART));
         this.heapShare = heap.share(registry.mailboxes().size() * domains);
+        this.streamLimit = Math.max(MIN_MEMORY_LIMIT, total / STREAM_PART);
         this.arrivals = Math.max(MIN_ARRIVALS, total / 2 / domains);
         outside.count(() -> all(Inbox::memory));
         heap.count(() -> all(Inbox::heap));
@@ -100,6 +105,7 @@ public final class InboxRoom {
         Inbox inbox = registry.inbox(lane);
         long memory = inbox.memory();
         return (memory < limit || (memory < memoryLimit && inbox.bytes() < limit)) && fitsHeap(inbox)
+                && (memory < streamLimit || !registry.leaves(lane))
                 && (memory < tightShare || (!blocks.isTight() && (memory < share || outside.isHalfFree())));
     }
 
@@ -154,6 +160,9 @@ public final class InboxRoom {
         if (inbox.bytes() >= limit || memory >= memoryLimit) {
             return "holds " + (inbox.bytes() >= limit ? inbox.bytes() : memory) + " bytes, the limit is " + limit
                     + " (kay.inbox.limit)";
+        }
+        if (memory >= streamLimit && registry.leaves(lane)) {
+            return "holds " + memory + " bytes, the limit is " + streamLimit + " (an eighth of kay.inbox.total-limit)";
         }
         if (!fitsHeap(inbox)) {
             return "and the calls that wait there take " + inbox.heap() + " bytes of the heap, " + heap.whyFull()

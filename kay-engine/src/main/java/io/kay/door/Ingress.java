@@ -12,7 +12,9 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
+import io.kay.InboxFullException;
 import io.kay.UnknownMessageException;
+import io.kay.guard.Durations;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.LifeCycle.Phase;
 import io.kay.lifecycle.TimeSource;
@@ -32,6 +34,7 @@ import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.route.Scheduler;
 import io.kay.route.Tracing;
+import io.kay.store.NoRoom;
 
 /**
  * The door for all that is not a turn. A message passes it in five steps:
@@ -170,7 +173,11 @@ public final class Ingress {
 
     /** The bytes of a message as it is now. Throws whatever its user code throws. */
     public EncodedMessage encoded(MessageType type, Object message) {
-        return lifeCycle.whileRunning(() -> EncodedMessage.kept(routing.blocks(), type, message));
+        try {
+            return lifeCycle.whileRunning(() -> EncodedMessage.kept(routing.blocks(), type, message));
+        } catch (OutOfMemoryError e) {
+            throw notSent(e);
+        }
     }
 
     /**
@@ -180,13 +187,14 @@ public final class Ingress {
      * @throws ActorSystemStoppedException if the system has reached the phase that the policy names
      */
     public Entry admit(Policy policy, long to, MessageType type) {
-        if (policy.waits()) {
-            if (policy.asks()) {
-                backpressure.awaitAnswers(to, type);
-            }
-            backpressure.awaitRoom(to, type);
+        if (!policy.waits()) {
+            return admit(policy);
         }
-        return admit(policy);
+        if (policy.asks()) {
+            backpressure.awaitAnswers(to, type);
+        }
+        backpressure.awaitRoom(to, type);
+        return admit(policy, outbox(policy), to, type);
     }
 
     /** Waits or throws as a question would while too many answers of its type are awaited, for one that needs no inbox. */
@@ -205,11 +213,19 @@ public final class Ingress {
     }
 
     Entry admit(Policy policy, IngressOutbox outbox) {
+        return admit(policy, outbox, Outbox.UNUSED, null);
+    }
+
+    /** With a type, the caller has found room for a message to the address. */
+    private Entry admit(Policy policy, IngressOutbox outbox, long to, @Nullable MessageType type) {
         // Only the application waits. The engine also writes for others than the thread that it runs on.
         TraceContext context = tracing != null && policy.waits() ? tracing.capture() : null;
         Entry entry = new Entry(outbox, durability, keys, acknowledgements, policy);
         outbox.lock.lock();
         try {
+            if (type != null && backpressure.isTakenMeanwhile(to, type)) {
+                awaitRoomUnlocked(outbox, to, type);
+            }
             lifeCycle.requireBefore(policy.until());
             if (policy.waits()) {
                 durability.requireWritable();
@@ -271,7 +287,16 @@ public final class Ingress {
         requireTaken(policy, input.to(), input.type(), input.message());
         try (Entry entry = admit(policy, input.to(), input.type())) {
             return entry.append(input, Outbox.UNUSED, Envelope.ASKED_FROM_OUTSIDE);
+        } catch (OutOfMemoryError e) {
+            throw notSent(policy, e);
         }
+    }
+
+    private RuntimeException notSent(Policy policy, OutOfMemoryError e) {
+        if (!policy.waits()) {
+            throw e;
+        }
+        return notSent(e);
     }
 
     /** The same for a {@link BirthPair}. */
@@ -280,6 +305,8 @@ public final class Ingress {
         requireTaken(policy, birth.to(), follower.type(), follower.message());
         try (Entry entry = admit(policy, follower.to(), follower.typeAfter(birth))) {
             entry.append(birth, follower, Outbox.UNUSED);
+        } catch (OutOfMemoryError e) {
+            throw notSent(policy, e);
         }
     }
 
@@ -308,6 +335,8 @@ public final class Ingress {
             } else {
                 shared.announce(lane);
             }
+        } catch (OutOfMemoryError e) {
+            throw notSent(e);
         } finally {
             shared.unlock();
         }
@@ -332,18 +361,35 @@ public final class Ingress {
                     EncodedMessage.keyed(shared.outbox.shelf(), type, message, key.suffix()), Outbox.UNUSED,
                     Outbox.UNUSED);
             shared.announce(lane);
+        } catch (OutOfMemoryError e) {
+            throw notSent(e);
         } finally {
             shared.unlock();
         }
     }
 
+    /** Looks again under the lock, or all threads that have waited for one place would take it. */
     private void awaitRoomUnlocked(IngressOutbox outbox, long to, MessageType type) {
-        outbox.release();
-        try {
-            backpressure.awaitRoom(to, type);
-        } finally {
-            outbox.lock.lock();
+        long since = execution.nanoTime();
+        do {
+            outbox.release();
+            try {
+                backpressure.awaitRoom(to, type);
+            } finally {
+                outbox.lock.lock();
+            }
+        } while (backpressure.isTakenMeanwhile(to, type)
+                && execution.nanoTime() - since < Durations.nanos(backpressure.patience));
+    }
+
+    /** What a caller gets whose message has found no memory. A handler keeps the error, and is undone and retried. */
+    public InboxFullException notSent(OutOfMemoryError e) {
+        if (!NoRoom.is(e) || workers.isCurrent()) {
+            throw e;
         }
+        var refusal = new InboxFullException("The memory is full, so the message was not sent. " + e.getMessage());
+        refusal.initCause(e);
+        return refusal;
     }
 
     /** Sends an operation to a partition, in order with the messages. Abandons it if the system has stopped. */

@@ -72,7 +72,12 @@ public final class SendBatch implements AutoCloseable {
             publish();
             ingress.backpressure.awaitRoom(to, type);
         }
-        Block block = pool.acquire(bytes);
+        Block block;
+        try {
+            block = pool.acquire(bytes);
+        } catch (OutOfMemoryError e) {
+            throw ingress.notSent(e);
+        }
         blocks[lane] = block;
         open[openCount++] = lane;
         return block;

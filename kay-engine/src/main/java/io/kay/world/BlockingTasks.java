@@ -21,6 +21,9 @@ import io.kay.turn.failure.ExitDetector;
 /** Blocking work offloaded by handlers. Any thread. */
 public final class BlockingTasks {
 
+    /** A virtual thread with the stack of a call that blocks. */
+    private static final int THREAD_BYTES = 2048;
+
     private final ExecutorService threads;
     private final OutputGate gate;
     private final Durability durability;
@@ -110,6 +113,11 @@ public final class BlockingTasks {
     /** Number of tasks that have not ended. */
     public long running() {
         return running.get();
+    }
+
+    /** What those take on the heap. */
+    public long heapBytes() {
+        return running() * THREAD_BYTES;
     }
 
     /** Whether no work is running that must be waited for. */

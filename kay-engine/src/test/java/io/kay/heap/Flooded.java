@@ -22,12 +22,13 @@ final class Flooded {
     static final String TEXT = "x".repeat(400);
 
     static volatile boolean slow;
+    static volatile boolean stuck;
     static volatile boolean broken;
 
     private Flooded() {}
 
     private static void work() {
-        if (slow) {
+        for (boolean once = slow; once || stuck; once = false) {
             LockSupport.parkNanos(5_000_000);
         }
     }
@@ -101,6 +102,10 @@ final class Flooded {
             for (int i = 0; i < copies; i++) {
                 world.send(Sink.class, 0, sink -> sink.take(TEXT));
             }
+        }
+
+        public void join() {
+            answered = 0;
         }
 
         public void inquire() {

@@ -58,7 +58,8 @@ class OverloadTest {
 
     enum Place {
         SENDS, ASKS_WITH_COMMITS, HANDLERS, LATE_ANSWERS, LOCKS, // the others are of the soak tier
-        LARGE_SENDS, ASKS, BROADCASTS, BATCHES, COLLECTS, MULTIPLYING_HANDLERS, ASKING_HANDLERS, STALLED_COMMIT, PARKED
+        LARGE_SENDS, ASKS, BROADCASTS, BATCHES, COLLECTS, MULTIPLYING_HANDLERS, MULTIPLYING_BROADCAST, ASKING_HANDLERS,
+        MANY_THREADS, STALLED_COMMIT, PARKED
     }
 
     @Test
@@ -70,6 +71,17 @@ class OverloadTest {
     @FromTier(Tier.SOAK)
     void soItDoesInAllOtherPlaces() throws Exception {
         flood(List.of(Place.values()).subList(Place.LARGE_SENDS.ordinal(), Place.values().length));
+    }
+
+    @Test
+    void aMessageLargerThanTheFreeMemoryIsRefusedAsAtAFullInbox() throws IOException {
+        try (Run run = new Run(directory, false)) {
+            String text = "x".repeat((int) LIMIT);
+
+            assertThatThrownBy(() -> run.sinks.send(0, sink -> sink.take(text))).isInstanceOf(InboxFullException.class);
+            assertThatThrownBy(() -> run.sinks.of(0).take(text)).isInstanceOf(InboxFullException.class);
+            assertThat(run.sinks.of(0).getCount()).isOne();
+        }
     }
 
     private void flood(List<Place> places) throws Exception {
@@ -161,6 +173,8 @@ class OverloadTest {
                 case BROADCASTS -> sendToSink(1, _ -> sinks.send(sinks.all(), sink -> sink.take(Flooded.TEXT)));
                 case HANDLERS -> pass();
                 case MULTIPLYING_HANDLERS -> multiply();
+                case MULTIPLYING_BROADCAST -> multiplyByBroadcast();
+                case MANY_THREADS -> sendFromManyThreads();
                 case ASKS, ASKS_WITH_COMMITS -> askSink(() -> sinks.ask(0, Sink::add));
                 case COLLECTS -> askSink(
                         () -> system.collect(sinks.all(), sinks.question(Sink::add), Collectors.counting()));
@@ -221,6 +235,47 @@ class OverloadTest {
         /** What was accepted at first would take several times the memory if its handlers did not yield. */
         private void multiply() {
             sendToSink(10, _ -> fronts.send(0, front -> front.pass(10)));
+        }
+
+        /** One message makes more than the whole memory. */
+        private void multiplyByBroadcast() {
+            int instances = 2_000;
+            for (int number = 0; number < instances; number++) {
+                fronts.of(number).join();
+            }
+            Flooded.slow = true;
+            fronts.send(fronts.all(), front -> front.pass(100));
+            while (sunk() < 200) {
+                useOtherType();
+            }
+            Flooded.slow = false;
+            awaitSink(100L * instances);
+        }
+
+        private long sunk() {
+            return system.inspector().type("Sink").orElseThrow().counters().handled();
+        }
+
+        /** All find room at the same moment. Together they offer more than the whole memory each time. */
+        private void sendFromManyThreads() {
+            String text = "x".repeat(200_000);
+            AtomicLong accepted = new AtomicLong();
+            for (int round = 0; round < 3; round++) {
+                Flooded.stuck = true;
+                CompletableFuture<Boolean> go = new CompletableFuture<>();
+                List<CompletableFuture<Void>> senders =
+                        LongStream.range(0, 200).mapToObj(_ -> CompletableFuture.runAsync(() -> {
+                            go.join();
+                            accepted.addAndGet(Flood.capacity(_ -> sinks.send(0, sink -> sink.take(text)),
+                                    InboxFullException.class));
+                        }, Thread.ofPlatform()::start)).toList();
+                go.complete(true);
+                useOtherType();
+                senders.forEach(CompletableFuture::join);
+                useOtherType();
+                Flooded.stuck = false;
+                awaitSink(accepted.get());
+            }
         }
 
         private void batches() {

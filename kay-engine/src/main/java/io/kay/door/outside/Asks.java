@@ -146,10 +146,15 @@ public final class Asks {
             if (!staleness.isZero() && ingress.gate().fencesReads()) {
                 answer.allow(staleness);
             }
-            if (birth == null) {
-                entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
-            } else {
-                entry.append(birth, question, answer.number());
+            try {
+                if (birth == null) {
+                    entry.append(question, answer.number(), Envelope.ASKED_FROM_OUTSIDE);
+                } else {
+                    entry.append(birth, question, answer.number());
+                }
+            } catch (OutOfMemoryError e) {
+                var _ = answer.cancel(false);
+                throw ingress.notSent(e);
             }
             return typed(answer);
         }

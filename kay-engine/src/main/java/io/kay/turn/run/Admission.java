@@ -42,6 +42,9 @@ public final class Admission implements Throttle {
     private final Overload overload;
     /** What the methods that return a fate take first, with {@code World} for alarms. Null until it is needed. */
     private @Nullable Set<Class<?>> mortal;
+    /** The class last found to add to a congested inbox. A turn may send millions of it, and looks only at the first. */
+    private @Nullable Class<?> congested;
+    private long congestedTurn;
 
     private enum Kind {
         /** A failure loses nothing: an asker is told, or an alarm fires again. */
@@ -91,12 +94,17 @@ public final class Admission implements Throttle {
 
     /** The running call sends a message that its recipient cannot refuse. */
     public void sends(Class<?> message) {
+        if (message == congested && turn.counters().turns == congestedTurn) {
+            return;
+        }
         String reason = overload.whyBlocked(message);
         if (reason == null) {
             return;
         }
         Work work = running();
         if (Overload.isCongestion(reason)) {
+            congested = message;
+            congestedTurn = turn.counters().turns;
             if (work.message != null && work.kind != Kind.OWN) {
                 overload.blockToo(work.message, reason);
             }

@@ -394,6 +394,7 @@ public final class BroadcastPass {
 
     /** Lets a snapshot happen before all instances have been visited. Returns whether anything was done. */
     private boolean standIfWanted(int at) {
+        passes.yieldIfOverflowing();
         boolean copied = turn.mailbox().tasks().runCopy();
         if (turn.runner().safepoint().isWanted()) {
             next = at;

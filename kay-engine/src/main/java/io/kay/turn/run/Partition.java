@@ -140,6 +140,7 @@ public final class Partition implements Asker {
         this.failures = new FailedCalls(turn, panics, waitlist, requests.handles(), services);
         this.firstUse = new FirstUse(turn, routing.registry().messages());
         this.passes = new Passes(turn, panics, failures, requests, services);
+        this.yielding = passes.yielding();
         this.hasAlarms = !type.definition().alarms().isEmpty();
         this.ownTimers = timers.of(mailbox);
         OwedAnswers owed = requests.answers().owed();
@@ -154,7 +155,6 @@ public final class Partition implements Asker {
         this.uuids = new Uuids(turn, loop, services);
         this.presence = new Presence(turn, loop, uuids, this::timers, routing.registry().messages(), durability, time);
         this.admission = new Admission(turn, loop, services);
-        this.yielding = new Yielding(mailbox, services);
     }
 
     TurnParts parts(PartitionServices services) {
@@ -267,11 +267,12 @@ public final class Partition implements Asker {
             if (hasAlarms) {
                 alarmPass.fireRetries();
             }
-            passes.resumeSuspended();
             int most = Math.min(runner.turnMessages(), budget.calls());
-            if (!yielding.isActive() || (most = yielding.allowed(most, start)) > 0) {
-                loop.handle(turn.user(), most);
+            if (yielding.isActive()) {
+                most = yielding.review(most);
             }
+            passes.resumeSuspended();
+            loop.handle(turn.user(), most);
         }
         boolean unfinished = turn.isEnlisted() && turn.transactions().work();
         turn.steps().enter(null);
@@ -280,7 +281,7 @@ public final class Partition implements Asker {
         waitlist.endTurn();
         replies.endTurn();
         if (routing.blocks().isBursting()) {
-            yielding.sent(runner.outbox(), start);
+            yielding.sent(runner.outbox());
         }
         untidy = store.tidy() || unfinished;
         if (hasAlarms || ownTimers.isUsed()) {
@@ -340,7 +341,7 @@ public final class Partition implements Asker {
         boolean needsFence = waitlist.needsFence();
         boolean begun = turn.user().isReading() || passes.isSuspended();
         boolean yields = yielding.isActive() && !mailbox.isPaused();
-        boolean blocked = passes.isBlocked() || yields;
+        boolean blocked = passes.isBlocked();
         mailbox.release();
         if (yields) {
             yielding.wakeLater();

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.Heap;
 import io.kay.inbox.BlockPool;
 import io.kay.inbox.RetainedBlock;
 import io.kay.lifecycle.TimeSource;
@@ -27,7 +28,10 @@ public final class Passes {
     private static final int MAX_ROWS = 16_384;
     private static final long ROWS_NANOS = 200_000;
 
+    private static final int SUSPENDED_HEAP_PART = 8;
+
     private final TurnState turn;
+    private final Yielding yielding;
     private final PanicRecorder panics;
     private final FailedCalls failures;
     private final Requests requests;
@@ -50,6 +54,7 @@ public final class Passes {
     Passes(TurnState turn, PanicRecorder panics, FailedCalls failures, Requests requests,
             PartitionServices services) {
         this.turn = turn;
+        this.yielding = new Yielding(turn.mailbox(), services);
         this.panics = panics;
         this.failures = failures;
         this.requests = requests;
@@ -82,9 +87,21 @@ public final class Passes {
         return requests;
     }
 
-    /** Whether user messages and broadcasts wait until transactions have ended. */
+    /** Whether user messages and broadcasts wait until transactions have ended, or until another inbox is shorter. */
     boolean isBlocked() {
-        return turn.isEnlisted() && turn.locks().blocksInbox();
+        return yielding.isActive() || (turn.isEnlisted() && turn.locks().blocksInbox());
+    }
+
+    Yielding yielding() {
+        return yielding;
+    }
+
+    /** Between two calls of a broadcast. A suspended one keeps its remaining ids on the heap, so a huge one goes on. */
+    void yieldIfOverflowing() {
+        if (blocks.isBursting() && (long) Long.BYTES * turn.store().count()
+                * turn.type().mailboxes().size() < Heap.MAX_BYTES / SUSPENDED_HEAP_PART) {
+            yielding.sent(turn.runner().outbox());
+        }
     }
 
     BlockPool blocks() {

@@ -8,8 +8,8 @@ import io.kay.route.Outbox;
 import io.kay.turn.PartitionServices;
 
 /**
- * Lets one partition leave its user messages unread while an inbox that it sends to overflows; see {@link Congestion}.
- * It still handles a message each second, so that no wait for it can last for ever. Owner only.
+ * Lets one partition leave its user messages unread, and suspend its broadcasts, while an inbox that it sends to
+ * overflows; see {@link Congestion}. It still takes a step each second, so that no wait for it lasts for ever. Owner only.
  */
 final class Yielding {
 
@@ -33,11 +33,11 @@ final class Yielding {
         return lane != Congestion.NONE;
     }
 
-    /** Looks at what a turn has sent. */
-    void sent(Outbox outbox, long now) {
+    /** Looks at what the turn has sent so far. */
+    void sent(Outbox outbox) {
         int overflowing = congestion.check(outbox, mailbox.lane());
-        if (overflowing != Congestion.NONE) {
-            since = now;
+        if (overflowing != Congestion.NONE && !isActive()) {
+            since = services.time().nanoTime();
             yieldTo(overflowing);
         }
     }
@@ -47,17 +47,13 @@ final class Yielding {
         congestion.yields(mailbox.lane(), next);
     }
 
-    /** How many of the usual user messages a turn may handle while this is active. */
-    int allowed(int usual, long now) {
-        if (!congestion.isWorthWaitingFor(lane, mailbox.lane())) {
+    /** Begins a turn while this is active, and ends it if it is time. Returns how many messages the turn may handle. */
+    int review(int usual) {
+        boolean worthIt = congestion.isWorthWaitingFor(lane, mailbox.lane());
+        if (!worthIt || services.time().nanoTime() - since >= LONGEST_NANOS) {
             yieldTo(Congestion.NONE);
-            return usual;
         }
-        if (now - since < LONGEST_NANOS) {
-            return 0;
-        }
-        since = now;
-        return 1;
+        return worthIt ? 1 : usual;
     }
 
     /** Has the partition look again soon. After it was released, so any thread. */

@@ -66,7 +66,7 @@ public final class BlockPool {
         long stockBytes = Math.min(MAX_STOCK_BYTES, storage.limit() / STOCK_PART);
         this.full = new Stock(this.blockBytes, stockBytes);
         this.small = new Stock(smallBytes, stockBytes / SMALL_STOCK_PART);
-        this.burst = new BurstBlocks(storage);
+        this.burst = new BurstBlocks(storage, this.blockBytes);
     }
 
     /** Sets what runs an action after a delay. The memory of a burst is then kept for a moment, for the next one. */
@@ -157,6 +157,7 @@ public final class BlockPool {
         if (!block.leave()) {
             return; // the other one releases it
         }
+        assert block.charge(0) == 0 : Invariants.broken("no inbox is charged with a released block");
         block.clear();
         Block.Home home = block.home();
         if (home != null) {

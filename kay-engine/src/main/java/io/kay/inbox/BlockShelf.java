@@ -2,6 +2,7 @@ package io.kay.inbox;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.Invariants;
 import io.kay.message.Block;
 
 /**
@@ -69,6 +70,7 @@ public final class BlockShelf {
         if (count == 1 && kept[0].home() != null) {
             pool.release(kept[--at]);
         }
+        assert block.charge(0) == 0 : Invariants.broken("no inbox is charged with a released block");
         block.clear();
         kept[at] = block;
         return at + 1;

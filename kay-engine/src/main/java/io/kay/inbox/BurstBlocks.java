@@ -26,6 +26,7 @@ final class BurstBlocks {
     private static final Duration KEPT = Duration.ofSeconds(1);
 
     private final ChunkStorage storage;
+    private final int blockBytes;
 
     // Guarded by this object.
     /** By the size of their blocks, the slabs that have a free one. Only the first may be wholly unused. */
@@ -37,11 +38,13 @@ final class BurstBlocks {
 
     /** The bytes of all slabs. Volatile: written under the lock of this object, read by any thread. */
     private volatile long bytes;
-    /** Volatile: set by the thread that takes a slab, cleared by any that finds room again. */
-    private volatile boolean tight;
+    /** Volatile: set by the thread that takes a slab, cleared by any that has found room since. */
+    private volatile boolean mayBeTight;
 
-    BurstBlocks(ChunkStorage storage) {
+    /** For a pool whose full blocks have a size. */
+    BurstBlocks(ChunkStorage storage, int blockBytes) {
         this.storage = storage;
+        this.blockBytes = blockBytes;
     }
 
     /** Sets what runs an action after a delay. Without it, the storage keeps no slabs beyond its usual spare ones. */
@@ -55,15 +58,12 @@ final class BurstBlocks {
 
     /** Whether the slabs take more than is left for new state. */
     boolean isTight() {
-        if (!tight) {
+        if (!mayBeTight) {
             return false;
         }
-        tight = leavesTooLittle();
+        boolean tight = bytes > storage.room(); // this asks the JVM, so it is not done for each block
+        mayBeTight = tight;
         return tight;
-    }
-
-    private boolean leavesTooLittle() {
-        return bytes > storage.room();
     }
 
     /** An empty block of a size that is a power of two, or at least that of a slab. */
@@ -85,7 +85,7 @@ final class BurstBlocks {
         Slab slab = new Slab(storage.allocate(Math.max(size, storage.returnableBytes())), size);
         bytes += slab.memory.byteSize();
         peak = Math.max(peak, bytes);
-        tight = leavesTooLittle();
+        mayBeTight = true;
         return slab;
     }
 
@@ -99,10 +99,10 @@ final class BurstBlocks {
         SequencedSet<Slab> slabs = open.computeIfAbsent(slab.size, _ -> new LinkedHashSet<>());
         if (slab.used == slab.capacity - 1) {
             slabs.add(slab);
-        } else if (slab.used == 0 && !slab.equals(slabs.getFirst())) {
+        } else if (slab.used == 0 && (slab.size > blockBytes || !slab.equals(slabs.getFirst()))) {
             slabs.remove(slab);
             giveBack(slab);
-        } else if (slab.used == 0) { // it stays, or a single block that comes and goes would take a slab each time
+        } else if (slab.used == 0) { // it stays, or a single ordinary block that comes and goes would take a slab each time
             reviewLater();
         }
     }

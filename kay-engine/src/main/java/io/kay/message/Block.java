@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
-import io.kay.guard.Invariants;
 import io.kay.state.TextBytes;
 
 /**
@@ -224,7 +223,6 @@ public final class Block {
 
     /** Empties the block. */
     public void clear() {
-        assert charge == 0 : Invariants.broken("no inbox is charged with a released block");
         end = 0;
         read = 0;
         messages = 0;

@@ -109,7 +109,7 @@ class IndexUpkeepTest {
     @Test
     void withoutMemoryQueriesScanUntilThereIsSome() {
         int many = 350_000; // 10 MB of rows and slots, which leave no 6 MB to the index
-        engine = builder.memoryLimit(24 << 20).chunkBytes(1 << 20).inboxLimit(256 << 10).start();
+        engine = builder.memoryLimit(21 << 20).chunkBytes(1 << 20).inboxLimit(256 << 10).start();
         print(many);
         await().until(() -> !index().ready() && index().bytes() == 0);
 

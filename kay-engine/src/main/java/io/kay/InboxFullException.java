@@ -1,9 +1,11 @@
 package io.kay;
 
 /**
- * An inbox stayed full for as long as an external sender may wait, or the message would add to a full memory or to a
- * listener's full backlog. Or a transaction needed an instance that was away, paused, or locked for too long.
- * The message has had no effect.
+ * An inbox, or the queue of awaited answers, stayed full for as long as an external sender may wait. Or the message
+ * would add to a full memory or to a listener's full backlog. Or a transaction needed an instance that was away, paused,
+ * or locked for too long. The message has had no effect.
+ *
+ * <p>The full inbox need not be the message's own: it may be one to which its handler sends.
  *
  * <p>When the memory is full, a one-way message that needs more is handled from a reserve, and further messages of its
  * class get this exception. So does a question whose handler would send one, while repeating timers skip them. If a

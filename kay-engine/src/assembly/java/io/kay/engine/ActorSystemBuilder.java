@@ -561,7 +561,8 @@ public final class ActorSystemBuilder {
      * GiB count; 256 MiB by default. The {@linkplain #inboxTotal total} may make them block earlier.
      *
      * <p>Messages from handlers, and essential messages and questions, are always accepted. Messages that are deferred
-     * for a paused instance, or wait for a birth, count as queued, with their own bytes.
+     * for a paused instance, or wait for a birth, count as queued, with their own bytes. Above 1 MiB, so does the
+     * unused rest of each block that holds messages.
      *
      * @param bytes 1024 or more
      * @return this
@@ -572,8 +573,9 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * Total size of all inboxes, in bytes, at which external senders start to block. 1024 or more, and at most the
-     * {@linkplain #memoryLimit memory outside the heap}; 1/4 of that by default.
+     * The bytes outside the heap that all queues together may take. Once they hold half of it, external senders block at
+     * each inbox that is beyond its share. 1024 or more, and at most the {@linkplain #memoryLimit memory outside the
+     * heap}; 1/4 of that by default.
      *
      * @param bytes 1024 or more
      * @return this

@@ -156,8 +156,8 @@
  * cluster can start from zero and stop pod by pod, while a part of its state does not answer.
  *
  * <p>The parts of the cache that a domain has mapped count in full. The kernel also charges the container for other
- * cached files, but takes that memory back when it is needed. A domain takes messages from others until its inboxes
- * hold its part of half of {@code kay.inbox.total-limit}, or 2 MiB if that is more.
+ * cached files, but takes that memory back when it is needed. In a full memory, a domain takes messages from others
+ * until its inboxes hold its part of half of {@code kay.inbox.total-limit}, or 2 MiB if that is more.
  *
  * <h2>A pod without the database</h2>
  *

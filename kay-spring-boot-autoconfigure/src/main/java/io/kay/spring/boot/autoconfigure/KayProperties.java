@@ -208,7 +208,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
      * Messages waiting to be handled.
      *
      * @param limit Size of one partition's inbox at which external senders block, 1KB or more.
-     * @param totalLimit Size of all inboxes together at which external senders block, 1KB or more. Defaults to its
+     * @param totalLimit Memory outside the heap that all queues together may take, 1KB or more. Defaults to its
      *     maximum, a quarter of kay.memory-limit.
      * @param maxWait How long a sender blocks at a full inbox before an InboxFullException. With 0, it fails at once.
      */

@@ -89,11 +89,10 @@ public final class Congestion {
     /** Whether the partition of a lane should go on yielding to another lane. */
     public boolean isWorthWaitingFor(int lane, int own) {
         int last = lane;
-        for (int steps = 0; last != own && steps < MAX_CHAIN; steps++) {
+        for (int steps = 0; last != own && !registry.mailbox(last).isPaused() && steps < MAX_CHAIN; steps++) {
             int next = yielding.get(last) - 1;
             if (next == NONE) {
-                return registry.mailbox(last).isScheduled() && !registry.mailbox(last).isPaused()
-                        && room.isOverflowing(lane);
+                return registry.mailbox(last).isScheduled() && room.isOverflowing(lane);
             }
             last = next;
         }

@@ -2,8 +2,8 @@ package io.kay;
 
 /**
  * An inbox, or the queue of awaited answers, stayed full for as long as an external sender may wait. Or the message
- * would add to a full memory or to a listener's full backlog. Or a transaction needed an instance that was away, paused,
- * or locked for too long. The message has had no effect.
+ * would add to a full memory, or to the full backlog of a listener or task. Or a transaction needed an instance that
+ * was away, paused, or locked for too long. The message has had no effect.
  *
  * <p>The full inbox need not be the message's own: it may be one to which its handler sends.
  *

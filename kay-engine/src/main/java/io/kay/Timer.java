@@ -22,9 +22,12 @@ package io.kay;
  *
  * <p>Timers lie outside the heap and count against {@code kay.memory-limit}. One takes 34 bytes and its message with
  * the key, rounded up to 8. {@code sendEvery} adds 8, {@code sendAtFixedRate} 16, and a name its length and up to 45.
- * The memory returns once half of a partition's timers have ended. Without room for a timer, the call throws an
- * {@code OutOfMemoryError}; if another domain is the home of the name, that domain logs an error. A start reads every
- * timer, so each makes it take longer.
+ * The memory returns once half of a partition's timers have ended. Without room for a timer, a handler fails as in a
+ * full memory, and other callers get an {@link InboxFullException}; if another domain is the home of the name, that domain
+ * logs an error. A start reads every timer, so each makes it take longer.
+ *
+ * <p>While the handler of its message publishes events or tasks for a full queue, a repeating timer skips its times. A
+ * one-time timer waits, and the later timers of its partition wait behind it.
  */
 public interface Timer {
 

@@ -12,4 +12,8 @@ import java.lang.annotation.Target;
 @Internal
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface UsesReserve {}
+public @interface UsesReserve {
+
+    /** {@return whether the type's work has passed {@code Throttle.enqueue} in its own domain, and so needs no other limit} */
+    boolean admitted() default false;
+}

@@ -13,4 +13,10 @@ public interface Throttle {
 
     /** As {@link #refuse}. If the call goes on, further messages of its class are refused for as long as the reason lasts. */
     void refuseAll(String reason, BooleanSupplier lasts);
+
+    /**
+     * Precedes each message of about so many bytes that the call sends to a queue. If the queue is full, this acts as
+     * {@link #refuseAll}. If even the reserve has no room for an acknowledged call, that call fails as in a full memory.
+     */
+    void enqueue(StoredQueue queue, long bytes);
 }

@@ -637,6 +637,11 @@ public final class Outbox {
         return holding;
     }
 
+    /** What the open call has written into blocks that are full. */
+    public long heldBytes() {
+        return holding ? savepoint().heldBytes() : 0;
+    }
+
     /** Takes the first of the held blocks, which may be empty; null if there is none. */
     public OutboxSavepoint.@Nullable Held nextHeld() {
         OutboxSavepoint.Held next = savepoint().nextHeld();

@@ -58,6 +58,14 @@ public final class OutboxSavepoint {
         return held.poll();
     }
 
+    long heldBytes() {
+        long bytes = 0;
+        for (Held each : held) {
+            bytes += each.block.end() - each.end;
+        }
+        return bytes;
+    }
+
     void truncateHeld(Withdrawn withdrawn) {
         for (Held each : held) {
             withdrawn.lane(each.lane);

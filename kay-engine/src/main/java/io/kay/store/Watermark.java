@@ -12,10 +12,12 @@ public enum Watermark {
     NEW_OWN_WORK(25),
     /** Messages whose senders cannot be told of a failure. */
     ACCEPTED(26),
-    /** Handlers that may end their instance. */
+    /** Handlers that may end their instance, and the events and tasks for a short queue. */
     DEATHS(27),
     /** Parked messages. A state beyond this mark may not fit at the next start. */
     PARKED(28),
+    /** The events and tasks of handlers that may end their instance, which must get past the parked messages. */
+    EVENTS_OF_DEATHS(29),
     /** What kay's own actors need to finish their work. */
     OWN_WORK(30);
 

@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
 import io.kay.door.Overload;
+import io.kay.extension.StoredQueue;
 import io.kay.inbox.InboxReader;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
@@ -33,6 +34,8 @@ public final class DueTimers {
     private static final int CATCH_UPS_PER_TICK = 1 << 16;
     /** If the wall clock has gained more than this on the uptime, the system was down or the clock has jumped. */
     private static final long MIN_DOWNTIME = 100 * MILLISECOND;
+    /** How often timers that wait for room in a queue look for it. */
+    private static final long WHILE_FULL = 100 * MILLISECOND;
 
     private final PartitionTimers timers;
     private final TimerHost system;
@@ -115,6 +118,9 @@ public final class DueTimers {
                 }
                 if (isPaused(table.rows, row, tick)) {
                     advance(table, row, tick, true);
+                } else if (waitsForQueue(table.rows.tag(row))) {
+                    timers.ticker.backOff(WHILE_FULL);
+                    return null;
                 } else if (tick.paused() || !isOwn(table.rows, row)) {
                     return StoredTimer.at(table.rows, row);
                 } else if (append(table.rows, row, outbox)) {
@@ -148,13 +154,22 @@ public final class DueTimers {
     /** Whether a repeating timer skips this time. In a replay, only the tick tells that there was a panic. */
     private boolean isPaused(TimerRows rows, int row, Tick tick) {
         return rows.repeat(row) != Repeat.ONCE
-                && (system.panics.reason(rows.to(row)) != null || isBlocked(rows.tag(row))
+                && (system.panics.reason(rows.to(row)) != null || whyBlocked(rows.tag(row)) != null
                         || (tick.paused() && timers.mailbox.type().equals(registry.typeOf(rows.to(row)))));
     }
 
-    private boolean isBlocked(short tag) {
+    /**
+     * Whether a message would add events or tasks to a full queue. Its timer stays due, and the later ones stay behind it to keep
+     * their order. No timer waits for a full memory, as it may be what makes room.
+     */
+    private boolean waitsForQueue(short tag) {
+        String reason = whyBlocked(tag);
+        return reason != null && reason.contains(StoredQueue.PUBLISHES_FOR);
+    }
+
+    private @Nullable String whyBlocked(short tag) {
         Overload overload = system.ingress.overload();
-        return overload.isActive() && overload.whyBlocked(registry.messages().of(tag).codec().type()) != null;
+        return overload.isActive() ? overload.whyBlocked(registry.messages().of(tag).codec().type()) : null;
     }
 
     private boolean isOwn(TimerRows rows, int row) {

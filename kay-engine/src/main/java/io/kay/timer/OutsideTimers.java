@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
+import io.kay.InboxFullException;
 import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.Timer;
@@ -18,6 +19,7 @@ import io.kay.door.Policy;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.message.MessageType;
 import io.kay.route.EncodedMessage;
+import io.kay.store.NoRoom;
 
 /**
  * Sets and cancels the timers of external threads. Each change passes the door, so it is either in a snapshot or in the
@@ -54,6 +56,18 @@ public final class OutsideTimers extends TimerSetter {
 
     @Override
     Timer set(TimerSpec spec) {
+        try {
+            return setIfRoom(spec);
+        } catch (OutOfMemoryError e) {
+            if (!NoRoom.is(e)) {
+                throw e;
+            }
+            throw new InboxFullException("The timer is not set, as the memory is full (kay.memory-limit). Try again"
+                    + " later, let instances or timers end, or raise the limit");
+        }
+    }
+
+    private Timer setIfRoom(TimerSpec spec) {
         if (spec.name() != null) {
             MessageType type = system.registry.messages().of(spec.tag());
             KayException refusal = system.ingress.unreadable(names.home(spec.name()), spec.to(), type,

@@ -111,8 +111,12 @@ public final class Ticker {
     }
 
     /** Something due could not be done: the next tick comes a moment later. */
-    public synchronized void backOff() {
-        notBefore = time.uptime() + MILLISECOND;
+    public void backOff() {
+        backOff(MILLISECOND);
+    }
+
+    synchronized void backOff(long nanos) {
+        notBefore = time.uptime() + nanos;
     }
 
     /** The uptime at which the next tick is to be sent. */

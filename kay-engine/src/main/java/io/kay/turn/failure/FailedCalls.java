@@ -59,6 +59,7 @@ public final class FailedCalls {
     private final Parking parking;
     private final FailureLog log;
     private final HeldInstances held;
+    private final AlarmBackoff alarmBackoff;
     private Ending lastEnding = Ending.FAILED;
 
     /** The call of a message, question or birth that has thrown, and how it is to end. */
@@ -92,6 +93,7 @@ public final class FailedCalls {
         this.parking = services.parking();
         this.log = new FailureLog(turn, services.routing());
         this.held = new HeldInstances(turn, services.panics());
+        this.alarmBackoff = new AlarmBackoff(turn);
     }
 
     public HeldInstances held() {
@@ -169,10 +171,13 @@ public final class FailedCalls {
             return;
         }
         rollBack(instance);
-        turn.counters().failed();
-        turn.counters().handled++;
-        Duration pause = AlarmBackoff.postpone(turn, instance, alarm);
-        log.failed(cause, instance, name, "the alarm fires again in " + pause.toSeconds() + " s");
+        boolean throttled = cause instanceof Throttled && !(cause instanceof Throttled.Unavailable);
+        Duration pause = alarmBackoff.postpone(instance, alarm, throttled || NoRoom.is(cause));
+        if (!throttled) { // such an alarm only waits, and the limit has its own line in the log
+            turn.counters().failed();
+            turn.counters().handled++;
+            log.failed(cause, instance, name, "the alarm fires again in " + pause.toSeconds() + " s");
+        }
     }
 
     /** Ends the call of a reply's function, which has no state or effects to undo. Returns whether {@code orElseSend} is to follow. */

@@ -1,38 +1,49 @@
 package io.kay.turn.run;
 
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.kay.Fate;
+import io.kay.InboxFullException;
 import io.kay.World;
 import io.kay.api.UsesReserve;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.door.Overload;
+import io.kay.extension.StoredQueue;
 import io.kay.extension.Throttle;
 import io.kay.guard.ActorClasses;
+import io.kay.lifecycle.LogLimit;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.LateAnswer;
 import io.kay.message.MessageTypes;
 import io.kay.reply.Throttled;
 import io.kay.route.BirthPair;
+import io.kay.route.Routing;
 import io.kay.store.ChunkStorage;
+import io.kay.store.NoRoom;
 import io.kay.store.Watermark;
 import io.kay.turn.PartitionServices;
 import io.kay.turn.TurnState;
 
 /**
  * Decides what becomes of the running call of one partition when it meets a limit: new work fails, and work that was
- * acknowledged goes on and {@linkplain Overload blocks} more of its kind. It is asked only at a limit, so other calls
- * keep no books for it. Owner only.
+ * acknowledged goes on and {@linkplain Overload blocks} more of its kind. It is asked only at a limit and by calls that
+ * publish, so other calls keep no books for it. Owner only.
  */
 public final class Admission implements Throttle {
 
+    private static final Logger LOG = LoggerFactory.getLogger(InboxFullException.class);
+    private static final LogLimit.Rule FULL_QUEUE = new LogLimit.Rule(1, Duration.ofSeconds(10), LOG::warn);
     private static final String WAY_OUT = " (kay.memory-limit). Try again later, let instances end, or raise the limit";
 
     private final TurnState turn;
@@ -40,6 +51,8 @@ public final class Admission implements Throttle {
     private final MessageTypes messages;
     private final ChunkStorage storage;
     private final Overload overload;
+    private final Routing routing;
+    private final IdentityHashMap<StoredQueue, QueueRoom> queues = new IdentityHashMap<>(2);
     /** What the methods that return a fate take first, with {@code World} for alarms. Null until it is needed. */
     private @Nullable Set<Class<?>> mortal;
     /** The class last found to add to a congested inbox. A turn may send millions of it, and looks only at the first. */
@@ -64,13 +77,17 @@ public final class Admission implements Throttle {
         this.messages = services.routing().registry().messages();
         this.storage = services.storage();
         this.overload = services.sender().overload();
+        this.routing = services.routing();
     }
 
     /** Whether the running work may take so many bytes from the reserve. */
     public boolean grantsReserve(long bytes) {
         Work work = running();
         if (work.kind == Kind.OWN) {
-            blockAbove(Watermark.NEW_OWN_WORK, bytes, work, "The memory is too full for more work of this kind");
+            UsesReserve own = turn.type().type().getAnnotation(UsesReserve.class);
+            if (own == null || !own.admitted()) {
+                blockAbove(Watermark.NEW_OWN_WORK, bytes, work, "The memory is too full for more work of this kind");
+            }
             return !storage.exceeds(Watermark.OWN_WORK, bytes);
         }
         if (!turn.undoes()) {
@@ -136,6 +153,50 @@ public final class Admission implements Throttle {
         if (message != null) {
             overload.block(message, reason, lasts);
         }
+    }
+
+    @Override
+    public void enqueue(StoredQueue queue, long bytes) {
+        QueueRoom room = queues.get(queue);
+        if (room == null) {
+            room = new QueueRoom(queue, routing.registry(), storage);
+            queues.put(queue, room);
+        }
+        if (!room.spend(bytes)) {
+            check(queue, room, bytes);
+        }
+    }
+
+    private void check(StoredQueue queue, QueueRoom room, long bytes) {
+        QueueRoom.Level level = room.measure();
+        long ofCall = QueueRoom.asState(turn.runner().outbox().heldBytes());
+        long needed = ofCall + QueueRoom.asState(bytes);
+        boolean isShort = level.waiting() + ofCall <= level.least();
+        if (level.slack() >= 0 && needed <= level.room()) {
+            room.renewCredit(level.slack());
+            return;
+        }
+        if (level.slack() < 0) {
+            String reason = whyFull(queue);
+            routing.logLimit()
+                    .write(FULL_QUEUE, "{} more calls have found the queue of the " + queue.title() + " full",
+                            () -> LOG.warn("{}. Questions and new messages are refused; alarms and timers wait", reason));
+            refuseAll(reason, room::isFull);
+        } else if (!isShort) { // this call alone is too large
+            refuse(whyFull(queue));
+        }
+        Work work = running();
+        Watermark mark = !isShort ? Watermark.ACCEPTED : work.mayDie ? Watermark.EVENTS_OF_DEATHS : Watermark.DEATHS;
+        if (work.kind != Kind.OWN && storage.exceeds(mark, level.arriving() + needed)) {
+            // The publisher fails, and is tried again. The keeper of the queue could only panic.
+            refuse(whyFull(queue));
+            throw NoRoom.error(needed, whyFull(queue));
+        }
+    }
+
+    private String whyFull(StoredQueue queue) {
+        return subject() + StoredQueue.PUBLISHES_FOR + queue.title() + ", for which more would wait than fits the memory"
+                + WAY_OUT;
     }
 
     private Work running() {

@@ -22,11 +22,13 @@ import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.stored.StoredEvent;
 import io.kay.extension.Publisher;
+import io.kay.extension.StoredQueue;
 import io.kay.inspect.MemoryView;
 
 /**
  * Refuses the calls that publish for a listener with too many waiting events, before these fill the memory. The lanes may
- * be on other pods, so it asks them in the background, and only while events are published or refused. Any thread.
+ * be on other pods, so it asks them in the background, and only while events are published or refused. A burst
+ * is faster than that, so the engine also counts the events that no answer covers yet. Any thread.
  *
  * <p>A listener may itself make a call that publishes for it, and could then never shorten its backlog. No handler knows
  * its caller. But the listener's lane shows the refusal as its failure, and that class of message passes from then on.
@@ -36,11 +38,15 @@ public final class BacklogLimit {
     private static final Log logger = LogFactory.getLog(BacklogLimit.class);
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final Duration WHILE_REFUSING = Duration.ofMillis(250);
+    private static final Duration DURING_BURST = Duration.ofMillis(1);
     /** How long a message passes after a listener was last seen to need it. It is longer than a lane's backoff. */
     private static final Duration EXEMPTION = Duration.ofSeconds(40);
     /** Even in a full memory, the events of each listener get this part of the limit. */
     private static final int ALLOWANCE_PART = 64;
-    private static final Pattern REFUSAL = Pattern.compile("(\\S+) publishes for the listener \"([^\"]+)\"");
+    /** About what an event has besides its JSON. */
+    private static final int LINE_BYTES = 100;
+    private static final Pattern REFUSAL =
+            Pattern.compile("(\\S+)" + StoredQueue.PUBLISHES_FOR + "listener \"([^\"]+)\"");
     private static final String WAY_OUT = ". Mend the listener, skip its events, or raise the limit";
 
     /**
@@ -53,15 +59,45 @@ public final class BacklogLimit {
 
     private record Exemption(String subject, String listener) {}
 
+    /** The events that no look has seen. All listeners share the inbox of the lanes, and so this count too. */
+    private final class Unseen implements StoredQueue {
+
+        private final String listener;
+
+        Unseen(String listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public String title() {
+            return "listener \"" + listener + "\"";
+        }
+
+        @Override
+        public List<Class<?>> keepers() {
+            return List.of(Lane.class, Page.class);
+        }
+
+        @Override
+        public long bytes(int domain, long ofKeepers) {
+            return Math.max(0, published.get() - seen);
+        }
+    }
+
     private final EventsRuntime runtime;
     private final long limit;
     private final AtomicBoolean looking = new AtomicBoolean();
-    /** How many more characters may be published before the next look. Large events fill a memory within a period. */
-    private final AtomicLong credit = new AtomicLong();
+    /** The bytes of all events that were let in. */
+    private final AtomicLong published = new AtomicLong();
+    private final Map<String, Unseen> queues = new ConcurrentHashMap<>();
     private final Map<Exemption, Long> exemptSince = new ConcurrentHashMap<>();
-    /** Volatile, as is the next field: written by the thread that looks, read by all publishers. */
+    /** Volatile, as are the next fields: written by the thread that looks, read by all publishers. */
     private volatile long looked = System.nanoTime();
     private volatile Map<String, Excess> excesses = Map.of();
+    /** Beyond this part of {@link #published}, a look is due. Large events fill a memory within a period. */
+    private volatile long nextLook;
+    /** The part of {@link #published} that the last look has seen. Between looks there is too little else to count. */
+    private volatile long seen = Long.MAX_VALUE;
 
     public BacklogLimit(EventsRuntime runtime, long limit) {
         this.runtime = runtime;
@@ -70,7 +106,8 @@ public final class BacklogLimit {
 
     /** Lets an event in, or fails its publisher's call. Within that call. */
     public void admit(String listener, StoredEvent event, Publisher from) {
-        if ((credit.addAndGet(-event.json().length()) < 0 || System.nanoTime() - looked >= PERIOD.toNanos())
+        long bytes = StoredEvent.bytesOf(event.json()) + LINE_BYTES;
+        if ((published.get() + bytes > nextLook || System.nanoTime() - looked >= PERIOD.toNanos())
                 && runtime.isRunning() && looking.compareAndSet(false, true)) {
             runtime.host()
                     .threads()
@@ -79,6 +116,12 @@ public final class BacklogLimit {
                             .inheritInheritableThreadLocals(false)
                             .unstarted(this::lookUntilThereIsRoom));
         }
+        refuseExcess(listener, event, from);
+        from.throttle().enqueue(queues.computeIfAbsent(listener, Unseen::new), bytes);
+        published.addAndGet(bytes);
+    }
+
+    private void refuseExcess(String listener, StoredEvent event, Publisher from) {
         Excess excess = excesses.get(listener);
         if (excess == null) {
             return;
@@ -88,7 +131,8 @@ public final class BacklogLimit {
             return;
         }
         String reason =
-                exemption.subject + " publishes for the listener \"" + listener + "\", which " + excess.what + WAY_OUT;
+                exemption.subject + StoredQueue.PUBLISHES_FOR + "listener \"" + listener + "\", which " + excess.what
+                        + WAY_OUT;
         if (excess.publishers.isEmpty()) {
             from.throttle()
                     .refuseAll(reason,
@@ -122,22 +166,25 @@ public final class BacklogLimit {
     /** Otherwise the first call after a quiet time would be refused for a backlog that is long gone. */
     private void lookUntilThereIsRoom() {
         try {
+            seen = published.get();
             look();
-            while (!excesses.isEmpty() && runtime.isRunning()) {
-                Thread.sleep(WHILE_REFUSING);
+            while ((!excesses.isEmpty() || published.get() > nextLook) && runtime.isRunning()) {
+                Thread.sleep(excesses.isEmpty() ? DURING_BURST : WHILE_REFUSING);
                 look();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
+            seen = Long.MAX_VALUE;
             looked = System.nanoTime();
             looking.set(false);
         }
     }
 
     private void look() {
+        long before = published.get();
         try {
-            credit.set(runtime.memory().limitBytes() / ALLOWANCE_PART / Lanes.COUNT);
+            nextLook = before + runtime.memory().limitBytes() / ALLOWANCE_PART / Lanes.COUNT;
             ActorSystem system = runtime.system();
             Map<String, List<Lane.Weight>> lanes = system.collect(system.all(Lane.class), new Lane.Weigh(),
                     Collectors.groupingBy((Lane.Weight lane) -> lane.name().listener())).join();
@@ -145,12 +192,13 @@ public final class BacklogLimit {
             lanes.forEach((listener, own) -> excess(own).ifPresent(excess -> found.put(listener, excess)));
             lanes.keySet().retainAll(found.keySet());
             exempt(lanes);
-            Map<String, Excess> before = excesses;
+            Map<String, Excess> former = excesses;
             excesses = Map.copyOf(found);
-            log(before, found);
+            log(former, found);
         } catch (RuntimeException e) { // a domain is away, and the last finding stands
             logger.debug("The backlogs of listeners are not known", e);
         }
+        seen = before;
     }
 
     private Optional<Excess> excess(List<Lane.Weight> lanes) {

@@ -10,6 +10,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
+import io.kay.state.TextBytes;
+
 /**
  * An event or a task that waits. It is stored as one line of six parts, with single spaces between them:
  *
@@ -34,6 +36,11 @@ public record StoredEvent(UUID id, Instant at, String type, String trace, String
                 .array();
         return String.join(" ", FORMAT, Base64.getUrlEncoder().withoutPadding().encodeToString(bytes),
                 Long.toString(at.toEpochMilli(), Character.MAX_RADIX), type, URLEncoder.encode(trace, UTF_8), json);
+    }
+
+    /** The bytes that a text takes in a message, or in state. */
+    public static long bytesOf(String text) {
+        return TextBytes.isNarrow(text) ? text.length() : 2L * text.length();
     }
 
     /** Splits lines that have line feeds between them. */

@@ -50,7 +50,7 @@ import io.kay.hidden.Hidden;
  * supervised task is marked in {@link #calls}, and a cancelled one has no {@link #publisher}.
  */
 @ActorType(name = "KayTask", partitions = 1)
-@UsesReserve
+@UsesReserve(admitted = true)
 @OnFailure(FailurePolicy.UNDO)
 public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
 
@@ -192,6 +192,19 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
         reference(begin.reference());
         publisher(begin.publisher());
         advance(world);
+        TaskMethod method = methods.named(begin.name());
+        if (method != null) {
+            method.backlog().opened(id(), begin.line(), begin.reference());
+        }
+    }
+
+    /** Each end of a task comes through here. */
+    private Fate close() {
+        TaskMethod method = methods.named(name());
+        if (method != null) {
+            method.backlog().closed(id(), line(), reference());
+        }
+        return Fate.DIE;
     }
 
     @Spawn
@@ -281,7 +294,7 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
             return end(Outcome.TIMED_OUT, world);
         }
         if (isCancelled()) {
-            return Fate.DIE;
+            return close();
         }
         TaskMethod method = methods.named(name());
         if (method != null && attempts() >= method.retries().attempts()) { // another version has made the last one
@@ -302,7 +315,7 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
         call().clear();
         if (isCancelled()) {
             cancelReservation();
-            return Fate.DIE;
+            return close();
         }
         if (call != null && call.isUnwanted()) { // a part was turned down, so Cancel is on its way or the publisher is dead
             forgetPublisher();
@@ -335,7 +348,7 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
         }
         try {
             tell(result, world);
-            return Fate.DIE;
+            return close();
         } catch (RuntimeException e) {
             return giveUp("The result of " + method.bean() + " cannot be sent: " + Reasons.of(e), e, world);
         }
@@ -379,8 +392,13 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
             failingSince(world.now());
             failedClass(StoredEvent.parse(line()).type());
         }
-        place(thrown != null ? Fingerprint.place(thrown) : OWN_REASONS.contains(reason) ? reason : "");
-        failure(reason);
+        if (thrown != null && runtime.memory().full()) { // a reason can be larger than the task that was admitted
+            place("");
+            failure(thrown.getClass().getName());
+        } else {
+            place(thrown != null ? Fingerprint.place(thrown) : OWN_REASONS.contains(reason) ? reason : "");
+            failure(reason);
+        }
         stuck(needsVersion);
     }
 
@@ -416,7 +434,7 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
             // No actor type of this version handles it, as none publishes tasks. What is left can still be skipped.
         }
         methods.log().error(name(), title() + " is given up after attempt " + attempts() + ": " + reason, thrown);
-        return Fate.DIE;
+        return close();
     }
 
     private void cancelReservation() {
@@ -435,7 +453,7 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
     Fate cancel(Cancel cancel, World world) {
         forgetPublisher();
         if (phase() == Phase.PAUSED) {
-            return Fate.DIE;
+            return close();
         }
         if (phase() == Phase.WAITING) {
             world.send(room(), new WaitingRoom.Leave(id()));
@@ -478,6 +496,6 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
             world.send(room(), new WaitingRoom.Leave(id()));
         }
         call().get().ifPresent(Call::cancel);
-        return isCancelled() ? Fate.DIE : giveUp("An operator has skipped the task", null, world);
+        return isCancelled() ? close() : giveUp("An operator has skipped the task", null, world);
     }
 }

@@ -55,6 +55,7 @@ final class TaskMethod implements Destination {
     private final Retries retries;
     private final int concurrency;
     private final Permits permits;
+    private final TaskBacklog backlog;
 
     /** Refuses the start if the method or its annotation is wrong. */
     TaskMethod(BeanMethod<KayTask> bean, Environment environment, EventsRuntime runtime, JobLog log) {
@@ -85,6 +86,7 @@ final class TaskMethod implements Destination {
                 task.backoff(), task.multiplier(), task.maxBackoff(), task.timeout(), List.of(task.noRetryFor()));
         concurrency = attributes.count("concurrency", task.concurrency(), task.concurrencyString());
         permits = new Permits(runtime.host().concurrency().applyAsInt(concurrency));
+        backlog = new TaskBacklog(name);
     }
 
     private static Stream<Class<?>> records(Class<?> type) {
@@ -111,6 +113,10 @@ final class TaskMethod implements Destination {
 
     Permits permits() {
         return permits;
+    }
+
+    TaskBacklog backlog() {
+        return backlog;
     }
 
     boolean isVoid() {
@@ -189,11 +195,13 @@ final class TaskMethod implements Destination {
         String reference = Objects.requireNonNull(((Task) record).reference(),
                 () -> record.getClass().getSimpleName() + ".reference() has returned null; return an empty text");
         Id<TaskPublisher> publisher = new Id<>(from.id().bits());
+        String line = event.line();
+        from.throttle().enqueue(backlog, StoredEvent.bytesOf(line) + StoredEvent.bytesOf(reference));
         Start start = Start.running().orElse(null);
         if (start != null) {
-            start.spawned(from.world().spawn(new OpenTask.BeginSupervised(name, event.line(), reference, publisher)));
+            start.spawned(from.world().spawn(new OpenTask.BeginSupervised(name, line, reference, publisher)));
         } else if (reportsTo == null) {
-            from.world().spawn(new OpenTask.Begin(name, event.line(), reference, publisher));
+            from.world().spawn(new OpenTask.Begin(name, line, reference, publisher));
         } else {
             throw new IllegalArgumentException(description() + " reports parts, so world.publish cannot begin it; use"
                     + " tasks(world).start");

@@ -30,7 +30,7 @@ import io.kay.failure.OnFailure;
  * <p>It holds up to a thousand ids. After a crash or a move, its {@code orElseSend} makes it wait again on its new pod.
  */
 @ActorType(name = "KayTaskWaitingRoom", partitions = 1)
-@UsesReserve
+@UsesReserve(admitted = true)
 @OnFailure(FailurePolicy.UNDO)
 public abstract class WaitingRoom implements Actor<WaitingRoom> {
 

@@ -67,7 +67,11 @@ record PublishingSetup(@Nullable EventSink sink, List<DryRunCheck> checks) {
         }
     }
 
+    /** Marks the partition's type if it publishes, and returns its handlers with their recorder if it has one. */
     Dispatcher record(Partition partition, Dispatcher handlers) {
+        if (sink != null && sink.publishers().contains(partition.type().type())) {
+            partition.type().markPublisher();
+        }
         return Optional.ofNullable(sink)
                 .flatMap(events -> events.recorderOf(partition.type().type()))
                 .<Dispatcher>map(recorder -> new RecordedCalls(partition.turn(), handlers, recorder))

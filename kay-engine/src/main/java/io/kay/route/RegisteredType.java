@@ -51,6 +51,7 @@ public final class RegisteredType<A> {
     /** Set while the system is built. */
     private boolean undoes;
     private boolean keepsOrder;
+    private boolean publishes;
     /** Set while the system is built, and cleared after a replay, before any new message is let in. */
     private boolean journaled;
     /** Volatile: written by threads that panic or resume, read by every owner before each user message. */
@@ -133,6 +134,15 @@ public final class RegisteredType<A> {
     /** Whether the policy {@link io.kay.failure.FailurePolicy#UNDO} applies to it. */
     public boolean undoes() {
         return undoes && !journaled;
+    }
+
+    /** Notes that its handlers may publish events or tasks. While the system is built. */
+    public void markPublisher() {
+        publishes = true;
+    }
+
+    public boolean publishes() {
+        return publishes;
     }
 
     /** Whether a call that throws leaves neither changes nor effects. Only a journal prevents that. */

@@ -30,6 +30,8 @@ public final class DueTimers {
 
     private static final Logger LOG = LoggerFactory.getLogger(DueTimers.class);
     private static final int FIRINGS_PER_STEP = 256;
+    /** A fired message cannot wait any more, so few of them may be on their way when their handlers fill a queue. */
+    private static final int FIRINGS_OF_PUBLISHERS = 16;
     /** Without a limit, a timer that is faster than its handler would make each tick longer than the one before. */
     private static final int CATCH_UPS_PER_TICK = 1 << 16;
     /** If the wall clock has gained more than this on the uptime, the system was down or the clock has jumped. */
@@ -69,7 +71,8 @@ public final class DueTimers {
             pulledBack = time.epoch();
             timers.pullBack(tick);
         }
-        left = FIRINGS_PER_STEP;
+        int most = timers.mailbox.type().publishes() ? FIRINGS_OF_PUBLISHERS : FIRINGS_PER_STEP;
+        left = most;
         try {
             StoredTimer other;
             while ((other = fireOwn(tick, outbox)) != null) {
@@ -91,7 +94,7 @@ public final class DueTimers {
                 fired = null;
             }
         }
-        return left == FIRINGS_PER_STEP;
+        return left == most;
     }
 
     /** The tick has ended. */

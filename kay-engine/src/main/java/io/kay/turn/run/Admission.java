@@ -195,8 +195,8 @@ public final class Admission implements Throttle {
     }
 
     private String whyFull(StoredQueue queue) {
-        return subject() + StoredQueue.PUBLISHES_FOR + queue.title() + ", for which more would wait than fits the memory"
-                + WAY_OUT;
+        return subject() + StoredQueue.PUBLISHES_FOR + queue.title() + ", which has more waiting work than fits the"
+                + " memory (kay.memory-limit). Try again later, mend or speed up its method, or raise the limit";
     }
 
     private Work running() {

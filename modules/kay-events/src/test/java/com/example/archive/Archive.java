@@ -4,9 +4,6 @@ import static io.kay.fixtures.Pod.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -41,12 +40,11 @@ import io.kay.events.autoconfigure.KayIntakeAutoConfiguration;
 import io.kay.events.autoconfigure.KayListenerAutoConfiguration;
 import io.kay.events.task.KayTasksAutoConfiguration;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.CommandServer;
 import io.kay.inspect.Inspector;
 import io.kay.parking.ParkedMessages;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
-/** The process of {@link QueueOverloadTests}. It offers the work and checks the result itself, as a client would be too slow. */
+/** The process of {@link QueueOverloadTests}. It offers the work, and checks the result. */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration({KayAutoConfiguration.class, KayEventsAutoConfiguration.class,
         KayListenerAutoConfiguration.class, KayTasksAutoConfiguration.class, KayIntakeAutoConfiguration.class,
@@ -58,8 +56,6 @@ class Archive {
     enum Way {
         QUESTIONS, MESSAGES, ALARMS, TIMERS, TABLE, BROADCAST
     }
-
-    static final String PASSED = "passed";
 
     /** A queue has room for about 700. */
     private static final int ORDERS = 7_000;
@@ -81,13 +77,23 @@ class Archive {
         this.customers = system.actors(Customer.class);
     }
 
-    static void main(String[] arguments) throws IOException {
-        var context = new SpringApplicationBuilder(Archive.class).web(WebApplicationType.NONE)
-                .properties("kay.packages=com.example.archive", "kay.memory-limit=24MB", "kay.workers=2",
-                        "kay.ask.timeout=2m", "kay.inbox.max-wait=2m", "kay.commits.timeout=2m", "kay.slow-handler=1h")
-                .run(arguments);
-        var _ = new CommandServer(context.getEnvironment().getRequiredProperty("soak.port", Integer.class),
-                context.getBean(Archive.class)::answer);
+    /** The arguments are the directory of the state, and the overloads, as in {@code flood/ALARMS/task}. */
+    static void main(String[] arguments) {
+        try {
+            Archive archive = new SpringApplicationBuilder(Archive.class).web(WebApplicationType.NONE)
+                    .properties("kay.packages=com.example.archive", "kay.storage=file:" + arguments[0],
+                            "kay.memory-limit=24MB", "kay.workers=2", "kay.ask.timeout=2m", "kay.inbox.max-wait=2m",
+                            "kay.commits.timeout=2m", "kay.slow-handler=1h",
+                            "logging.level." + HandlerFailedException.class.getName() + "=off")
+                    .run()
+                    .getBean(Archive.class);
+            int before = archive.capacity();
+            Stream.of(arguments).skip(1).forEach(overload -> archive.survive(overload.split("/", -1), before));
+            Runtime.getRuntime().halt(0);
+        } catch (AssertionError | RuntimeException e) {
+            LogFactory.getLog(Archive.class).error("The test has failed", e);
+            Runtime.getRuntime().halt(1);
+        }
     }
 
     @KayTask(name = "store", concurrency = 100)
@@ -112,25 +118,20 @@ class Archive {
         greetings.release();
     }
 
-    private Object answer(String[] path) {
-        try {
-            stored.clear();
-            int before = capacity();
-            switch (path[0]) {
-                case "flood" -> flood(Way.valueOf(path[1]), Boolean.parseBoolean(path[2]));
-                case "full" -> archiveAFullMemory(Boolean.parseBoolean(path[1]));
-                case "timers" -> setTooManyTimers();
-                default -> throw new IllegalArgumentException("No command " + path[0]);
-            }
-            assertThat(system.panics()).isEmpty();
-            assertThat(parked()).isZero();
-            assertThat(capacity()).as("the state that fits afterwards").isGreaterThan(before * 9 / 10);
-            return PASSED;
-        } catch (AssertionError | RuntimeException e) {
-            StringWriter trace = new StringWriter();
-            e.printStackTrace(new PrintWriter(trace));
-            return trace.toString();
+    private void survive(String[] overload, int capacityBefore) {
+        stored.clear();
+        boolean byTask = overload[overload.length - 1].equals("task");
+        switch (overload[0]) {
+            case "flood" -> flood(Way.valueOf(overload[1]), byTask);
+            case "full" -> archiveAFullMemory(byTask);
+            case "timers" -> setTooManyTimers();
+            default -> throw new IllegalArgumentException("No overload " + overload[0]);
         }
+        assertThat(system.panics()).isEmpty();
+        assertThat(parked()).isZero();
+        int capacity = capacity();
+        LogFactory.getLog(getClass()).info("After " + List.of(overload) + ", " + capacity + " of " + capacityBefore + " fit");
+        assertThat(capacity).as("the state that fits afterwards").isGreaterThan(capacityBefore * 9 / 10);
     }
 
     private void flood(Way way, boolean byTask) {

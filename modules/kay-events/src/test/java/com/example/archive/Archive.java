@@ -61,6 +61,8 @@ class Archive {
     private static final int ORDERS = 7_000;
     private static final int AT_ONCE = 50;
     private static final int NOTE = 8_000;
+    /** Types keep their slots and a small chunk for each size of text, and the runs of one process share this margin. */
+    private static final int KEPT = 5 << 19;
 
     private final ApplicationContext context;
     private final ActorSystem system;
@@ -106,8 +108,8 @@ class Archive {
     @KayListener("left")
     void on(List<Order.Left> events) {
         outage.join();
+        events.forEach(event -> stored.add(event.number()));
         events.stream()
-                .filter(event -> stored.add(event.number()))
                 .map(event -> orders.run(event.number(), Order::stored))
                 .toList()
                 .forEach(CompletableFuture::join);
@@ -130,8 +132,8 @@ class Archive {
         assertThat(system.panics()).isEmpty();
         assertThat(parked()).isZero();
         int capacity = capacity();
-        LogFactory.getLog(getClass()).info("After " + List.of(overload) + ", " + capacity + " of " + capacityBefore + " fit");
-        assertThat(capacity).as("the state that fits afterwards").isGreaterThan(capacityBefore * 9 / 10);
+        LogFactory.getLog(getClass()).info(List.of(overload) + " leaves " + capacity + " of " + capacityBefore);
+        assertThat(capacity).as("the state that fits afterwards").isGreaterThanOrEqualTo(capacityBefore - KEPT / NOTE);
     }
 
     private void flood(Way way, boolean byTask) {

@@ -3,7 +3,6 @@ package com.example.archive;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-import com.example.archive.Archive.Way;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,21 +27,23 @@ class QueueOverloadTests {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;
 
-    private void survives(Stream<String> overloads) throws Exception {
+    private void survives(String overloads) throws Exception {
         Flood.inSmallProcess(folder, 96, Archive.class,
-                Stream.concat(Stream.of(folder.resolve("state").toString()), overloads).toArray(String[]::new));
+                Stream.concat(Stream.of(folder.resolve("state").toString()), Stream.of(overloads.split(" ", -1)))
+                        .toArray(String[]::new));
     }
 
     @Test
     void alarmsArchiveAFullMemoryQuestionsAreRefusedAndTimersWait() throws Exception {
-        survives(Stream.of("full/task", "flood/QUESTIONS/task", "flood/TIMERS/event", "timers"));
+        survives("full/task flood/QUESTIONS/task flood/TIMERS/event timers");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"task", "event"})
+    @ValueSource(strings = {"flood/MESSAGES/task flood/ALARMS/task flood/TIMERS/task flood/TABLE/task",
+            "full/event flood/QUESTIONS/event flood/MESSAGES/event flood/ALARMS/event flood/TABLE/event",
+            "flood/BROADCAST/task", "flood/BROADCAST/event"})
     @FromTier(Tier.SOAK)
-    void whatIsAcceptedInAnyWayIsFinished(String queue) throws Exception {
-        survives(Stream.concat(Stream.of("full/" + queue),
-                Stream.of(Way.values()).map(way -> "flood/" + way + "/" + queue)));
+    void whatIsAcceptedInAnyWayIsFinished(String overloads) throws Exception {
+        survives(overloads);
     }
 }

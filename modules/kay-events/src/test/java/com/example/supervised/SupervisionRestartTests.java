@@ -129,6 +129,21 @@ class SupervisionRestartTests {
     }
 
     @Test
+    void aSupervisorCancelsOnlyWhatItHasStarted() {
+        bare("state").withBean(EarlierAuthor.class).run(context -> {
+            essay(context).writeUnsupervised("published");
+            essay(context).write("started");
+            assertThat(essay(context).open()).containsExactly("started");
+            assertThat(essay(context).stop("published")).isFalse();
+            assertThat(essay(context).stop("started")).isTrue();
+        });
+
+        app("state").withPropertyValues("attempts=1000")
+                .run(context -> eventually(
+                        () -> assertThat(essay(context).heard()).containsExactly("finished published")));
+    }
+
+    @Test
     void aProgressForAnotherTypeRefusesTheStart() {
         bare("state").withBean(Stranger.class)
                 .run(context -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))

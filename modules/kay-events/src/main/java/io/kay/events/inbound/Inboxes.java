@@ -15,6 +15,9 @@ import io.kay.engine.Engine;
  */
 public final class Inboxes {
 
+    /** The reserve for acknowledged messages then has 16 KB for each one of a batch. */
+    private static final int MEMORY_PER_MESSAGE = 256 << 10;
+
     private final Supplier<Engine> system;
     private final DataSize limit;
     private final @Nullable DataSize totalLimit;
@@ -29,6 +32,11 @@ public final class Inboxes {
     /** Whether the handler of a message would send what kay refuses at present, as in a full memory. */
     public boolean refuse(Class<?> message) {
         return system.get().inspector().isBlocked(message);
+    }
+
+    /** How many messages to take in at once. They cannot wait any more, so a small memory takes fewer than usual. */
+    public int batchSize(int usual) {
+        return Math.clamp(system.get().machineMemoryLimit() / MEMORY_PER_MESSAGE, 1, usual);
     }
 
     /** Whether all together hold what one may, or half of their total limit, which is where senders begin to wait. */

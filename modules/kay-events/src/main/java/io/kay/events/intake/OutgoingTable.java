@@ -245,27 +245,27 @@ final class OutgoingTable {
                 .isEmpty());
     }
 
-    Batch ready(String intake) {
-        return batch(READY, intake);
+    Batch ready(String intake, int most) {
+        return batch(READY, most, intake);
     }
 
     Batch failedAfter(String intake, long id) {
-        return batch(FAILED_AFTER, intake, id);
+        return batch(FAILED_AFTER, BATCH, intake, id);
     }
 
     /** The database applies the limit in bytes, as a driver would fetch all rows before the first is looked at. */
-    private Batch batch(String from, Object... arguments) {
+    private Batch batch(String from, int most, Object... arguments) {
         String query = """
                 select * from (
                     select n.*, sum(bytes) over (order by id) as so_far from (
                         select o.id, o.token, o.format, o.recipient, o.birth_class, o.birth, o.message_class, o.message,
                             octet_length(o.recipient) + octet_length(o.birth) + octet_length(o.message) as bytes
                         %s order by o.id fetch first %s rows only) n) s
-                where so_far - bytes < %s order by id""".formatted(from, BATCH, BATCH_BYTES);
+                where so_far - bytes < %s order by id""".formatted(from, most, BATCH_BYTES);
         List<Sized> rows = alone(jdbc -> jdbc.query(query, (found, _) -> new Sized(row(found), found.getLong("so_far")),
                 arguments));
         return new Batch(rows.stream().map(Sized::row).toList(),
-                rows.size() == BATCH || (!rows.isEmpty() && rows.getLast().bytesSoFar() >= BATCH_BYTES));
+                rows.size() == most || (!rows.isEmpty() && rows.getLast().bytesSoFar() >= BATCH_BYTES));
     }
 
     private static Row row(ResultSet found) throws SQLException {

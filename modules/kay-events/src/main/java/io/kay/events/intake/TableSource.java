@@ -69,7 +69,7 @@ public final class TableSource implements Source {
     }
 
     private Intake.Pulled read(String name) {
-        OutgoingTable.Batch batch = table().ready(name);
+        OutgoingTable.Batch batch = table().ready(name, inboxes.batchSize(OutgoingTable.BATCH));
         List<Row> rows = readable(batch);
         return new Intake.Pulled(rows, batch.full() && wake(name), "");
     }

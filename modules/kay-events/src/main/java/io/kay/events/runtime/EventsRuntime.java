@@ -165,6 +165,12 @@ public final class EventsRuntime
         return inspector.get().memory();
     }
 
+    /** Whether new work fails in this process if it needs more memory. */
+    public boolean isMemoryFull() {
+        Engine engine = running ? context.getBeanProvider(Engine.class).getIfUnique() : null;
+        return engine != null && engine.inspector().memory().full();
+    }
+
     /** Spring Boot takes it from the jar's manifest, unless the property is set. Empty if there is none. */
     public String applicationVersion() {
         return context.getEnvironment().getProperty("spring.application.version", "");

@@ -392,7 +392,7 @@ public abstract class OpenTask implements Actor<OpenTask>, Cancellable {
             failingSince(world.now());
             failedClass(StoredEvent.parse(line()).type());
         }
-        if (thrown != null && runtime.memory().full()) { // a reason can be larger than the task that was admitted
+        if (thrown != null && runtime.isMemoryFull()) { // a reason can be larger than the task that was admitted
             place("");
             failure(thrown.getClass().getName());
         } else {

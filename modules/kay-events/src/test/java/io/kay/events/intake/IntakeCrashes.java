@@ -133,7 +133,11 @@ public final class IntakeCrashes implements IntConsumer {
 
     public static OutgoingTable.Batch aboveHighest(OutgoingTable table, String name) {
         return new OutgoingTable.Batch(
-                table.ready(name).rows().stream().filter(row -> row.id() > highest.get()).toList(),
+                table.ready(name, OutgoingTable.BATCH)
+                        .rows()
+                        .stream()
+                        .filter(row -> row.id() > highest.get())
+                        .toList(),
                 false);
     }
 }

@@ -109,10 +109,7 @@ class Archive {
     void on(List<Order.Left> events) {
         outage.join();
         events.forEach(event -> stored.add(event.number()));
-        events.stream()
-                .map(event -> orders.run(event.number(), Order::stored))
-                .toList()
-                .forEach(CompletableFuture::join);
+        system.together(() -> events.forEach(event -> orders.send(event.number(), Order::stored)));
     }
 
     @KayTask(name = "greet")

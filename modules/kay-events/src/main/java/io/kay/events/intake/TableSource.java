@@ -3,7 +3,6 @@ package io.kay.events.intake;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -15,6 +14,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.KayException;
 import io.kay.events.TransactionalSender;
+import io.kay.events.inbound.Addressed;
 import io.kay.events.inbound.Inboxes;
 import io.kay.events.inbound.StoredMessages;
 import io.kay.events.runtime.EventsRuntime;
@@ -70,7 +70,25 @@ public final class TableSource implements Source {
 
     private Intake.Pulled read(String name) {
         OutgoingTable.Batch batch = table().ready(name, inboxes.batchSize(OutgoingTable.BATCH));
-        List<Row> rows = readable(batch);
+        List<Row> rows = new ArrayList<>();
+        Set<String> heldUp = new HashSet<>();
+        for (Row row : batch.rows()) {
+            if (heldUp.contains(row.message().recipient())) {
+                continue;
+            }
+            Addressed message;
+            try {
+                message = row.read(messages);
+            } catch (RuntimeException e) {
+                markFailed(row, Reasons.of(e), heldUp.isEmpty());
+                heldUp.add(row.message().recipient());
+                continue;
+            }
+            if (inboxes.refuse(message.message().getClass())) { // it and the later rows wait for the next look
+                return new Intake.Pulled(rows, false, "");
+            }
+            rows.add(row);
+        }
         return new Intake.Pulled(rows, batch.full() && wake(name), "");
     }
 
@@ -83,35 +101,20 @@ public final class TableSource implements Source {
         }
     }
 
-    private List<Row> readable(OutgoingTable.Batch batch) {
-        List<Row> rows = new ArrayList<>();
-        Set<String> heldUp = new HashSet<>();
-        for (Row row : batch.rows()) {
-            if (heldUp.contains(row.message().recipient())) {
-                continue;
-            }
-            Optional<String> failure = whyUnreadable(row);
-            if (failure.isEmpty()) {
-                rows.add(row);
-                continue;
-            }
-            table().markFailed(row, failure.get());
-            if (heldUp.isEmpty()) {
-                logger.warn(
-                        "Row " + row.id() + " of kay_outgoing cannot be sent. It and the later ones to its recipient"
-                                + " wait for a version that can read it, or for an operator: " + failure.get());
-            }
-            heldUp.add(row.message().recipient());
+    private void markFailed(Row row, String failure, boolean isFirst) {
+        table().markFailed(row, failure);
+        if (isFirst) {
+            logger.warn("Row " + row.id() + " of kay_outgoing cannot be sent. It and the later ones to its recipient"
+                    + " wait for a version that can read it, or for an operator: " + failure);
         }
-        return rows;
     }
 
-    private Optional<String> whyUnreadable(Row row) {
+    private boolean isReadable(Row row) {
         try {
             var _ = row.read(messages);
-            return Optional.empty();
-        } catch (RuntimeException e) {
-            return Optional.of(Reasons.of(e));
+            return true;
+        } catch (RuntimeException _) {
+            return false;
         }
     }
 
@@ -120,7 +123,7 @@ public final class TableSource implements Source {
         OutgoingTable.Batch batch = table().failedAfter(name, Long.MIN_VALUE);
         while (true) {
             var _ = table().retry(name,
-                    batch.rows().stream().filter(row -> whyUnreadable(row).isEmpty()).map(Row::id).toList());
+                    batch.rows().stream().filter(this::isReadable).map(Row::id).toList());
             if (!batch.full()) {
                 return;
             }

@@ -116,8 +116,8 @@ public final class BacklogLimit {
                             .inheritInheritableThreadLocals(false)
                             .unstarted(this::lookUntilThereIsRoom));
         }
-        refuseExcess(listener, event, from);
         from.throttle().enqueue(queues.computeIfAbsent(listener, Unseen::new), bytes);
+        refuseExcess(listener, event, from); // last, as the last reason says how long a class of messages is refused
         published.addAndGet(bytes);
     }
 

@@ -192,7 +192,7 @@ public abstract class Lane implements Actor<Lane> {
 
     abstract void accepted(boolean value);
 
-    /** The length of the waiting events, without those that the release Dogwood has stored. */
+    /** The bytes of the waiting events. Earlier releases have counted fewer, or none. */
     abstract long chars();
 
     abstract void chars(long value);
@@ -226,8 +226,7 @@ public abstract class Lane implements Actor<Lane> {
 
     @Receive
     void append(Append append, World world) {
-
-        chars(chars() + append.line().length() + 1);
+        chars(chars() + weight(append.line()));
         tail().add(append.line());
         tailChars(tailChars() + append.line().length());
         waiting(waiting() + 1);
@@ -244,6 +243,10 @@ public abstract class Lane implements Actor<Lane> {
                 && StoredEvent.parse(append.line()).publisher() != publisher()) {
             offer(world);
         }
+    }
+
+    private static long weight(String line) {
+        return StoredEvent.bytesOf(line) + 1;
     }
 
     private String takeTail() {
@@ -348,7 +351,8 @@ public abstract class Lane implements Actor<Lane> {
         oldest(rest.isEmpty() ? done.at() : first(rest).at());
         position(new Position(position().number() + verdict.done(), done.id()));
         waiting(waiting() - verdict.done());
-        chars(Math.max(0, chars() - (end < 0 ? lines.length() : end) - 1));
+        long passed = StoredEvent.lines(end < 0 ? lines : lines.substring(0, end)).stream().mapToLong(Lane::weight).sum();
+        chars(waiting() == 0 ? 0 : Math.max(0, chars() - passed));
         setAsideInARow(0);
         moved(verdict);
     }
@@ -456,7 +460,7 @@ public abstract class Lane implements Actor<Lane> {
                 continue;
             }
             waiting(waiting() - 1);
-            chars(Math.max(0, chars() - line.length() - 1));
+            chars(Math.max(0, chars() - weight(line)));
             if (position().number() + kept.size() < skippedThrough()) { // an operator has dropped it
                 skippedThrough(skippedThrough() - 1);
             } else {

@@ -131,13 +131,9 @@ public final class IntakeCrashes implements IntConsumer {
         table.delete(ids, tokens);
     }
 
-    public static OutgoingTable.Batch aboveHighest(OutgoingTable table, String name) {
+    public static OutgoingTable.Batch aboveHighest(OutgoingTable table, String name, int most) {
         return new OutgoingTable.Batch(
-                table.ready(name, OutgoingTable.BATCH)
-                        .rows()
-                        .stream()
-                        .filter(row -> row.id() > highest.get())
-                        .toList(),
+                table.ready(name, most).rows().stream().filter(row -> row.id() > highest.get()).toList(),
                 false);
     }
 }

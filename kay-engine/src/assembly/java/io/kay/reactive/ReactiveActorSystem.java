@@ -8,7 +8,6 @@ import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.stream.Collector;
 
-import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.NonBlocking;
@@ -376,7 +375,7 @@ public final class ReactiveActorSystem {
 
     private static <R> Flux<R> repeated(Mono<R> ask, Duration period) {
         Duration pause = Duration.ofNanos(Durations.nanos(Durations.requirePositive("period", period)));
-        return onDemand(ask).repeatWhen(answered -> answered.delayElements(pause));
+        return StreamListener.told(onDemand(ask).repeatWhen(answered -> answered.delayElements(pause)));
     }
 
     /**
@@ -425,7 +424,8 @@ public final class ReactiveActorSystem {
         return mayWait(question).map(watched -> watchers.watch(watched, ask, Durations.nanos(period)))
                 .defaultIfEmpty(unshared)
                 .flatMapMany(answers -> answers)
-                .distinctUntilChanged();
+                .distinctUntilChanged()
+                .transform(StreamListener::told);
     }
 
     /**
@@ -526,7 +526,7 @@ public final class ReactiveActorSystem {
 
     /** Subscribing may wait for room in an inbox, but requesting never waits. */
     private static <V> Flux<V> flux(Flow.Publisher<V> values) {
-        Flux<V> flux = JdkFlowAdapter.flowPublisherToFlux(values);
+        Flux<V> flux = TellingSubscriber.flux(values);
         return Flux.defer(
                 () -> Schedulers.isInNonBlockingThread() ? flux.subscribeOn(Schedulers.boundedElastic(), false) : flux);
     }

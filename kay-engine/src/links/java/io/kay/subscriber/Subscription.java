@@ -15,6 +15,7 @@ import io.kay.emit.FeedEvent;
 import io.kay.guard.UserCode;
 import io.kay.subscription.SubscriptionLostException;
 import io.kay.subscription.SubscriptionLostException.Reason;
+import io.kay.subscription.Subscriptions.Beginning;
 
 /**
  * One subscriber's way through the list of its first call, and then through the {@link Item}s of its instance. Any thread
@@ -210,6 +211,9 @@ final class Subscription<V> implements Flow.Subscription {
         } else if (!values.hasNext()) {
             first = Collections.emptyIterator();
             firstIsDelivered = true;
+            if (subscriber instanceof Beginning beginning) {
+                beginning.onBegin();
+            }
             return true;
         } else if (demand.get() == 0) {
             return false;

@@ -47,6 +47,14 @@ public final class Subscriptions {
         void endSubscriptions();
     }
 
+    /** A subscriber that must know of the beginning even if no value comes. */
+    @Internal
+    public interface Beginning {
+
+        /** The first call, if any, has succeeded, and its list has been passed on. It needs no demand. */
+        void onBegin();
+    }
+
     private Subscriptions(Provider provider) {
         this.provider = provider;
     }

@@ -2,6 +2,7 @@ package io.kay.reactive;
 
 import reactor.core.publisher.Flux;
 
+import io.kay.NoSuchInstanceException;
 import io.kay.api.Internal;
 
 /**
@@ -17,19 +18,23 @@ public interface StreamListener {
     /** The first call of a subscription has succeeded, and its list has been passed on. */
     void begun();
 
-    /** The instance of a subscription has died. Its stream completes next. */
+    /** The instance has died, or there is none. Its stream ends next. */
     void died();
 
     /**
-     * {@return a stream that tells the listener when it is subscribed to}
+     * {@return a stream that tells the listener when it is subscribed to, and when it finds no instance}
      *
      * @param <V> the values
      * @param endless a stream that has no end of its own
      */
     static <V> Flux<V> told(Flux<V> endless) {
         return Flux.deferContextual(context -> {
-            context.<StreamListener>getOrEmpty(StreamListener.class).ifPresent(StreamListener::subscribed);
-            return endless;
+            StreamListener listener = context.getOrDefault(StreamListener.class, null);
+            if (listener == null) {
+                return endless;
+            }
+            listener.subscribed();
+            return endless.doOnError(NoSuchInstanceException.class, _ -> listener.died());
         });
     }
 }

@@ -6,22 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 
-import io.kay.ActorSystemStoppedException;
-import io.kay.AskTimeoutException;
-import io.kay.DomainLostException;
-import io.kay.InboxFullException;
-import io.kay.JournalException;
-import io.kay.PanickedException;
-import io.kay.SnapshotException;
-import io.kay.UnknownMessageException;
 import io.kay.subscription.SubscriptionLostException;
 
 /**
@@ -31,19 +19,25 @@ import io.kay.subscription.SubscriptionLostException;
  * <ul>
  *   <li>Each stream has a heartbeat, which is a comment. Spring MVC notices a client that has left only when it writes,
  *       and proxies close silent connections.
+ *   <li>The header leaves when the first call of a subscription has succeeded, or else with the first value or
+ *       heartbeat. A failure before that becomes the status.
  *   <li>A failure that may pass, such as a {@link SubscriptionLostException}, ends the response normally, so the client
- *       connects again. An {@code EventSource} would give up at the status 503. Any other failure is passed on, and
- *       becomes the status if it comes before the first value and the first heartbeat.
+ *       connects again. An {@code EventSource} would give up at the status 503. Any other failure is passed on.
+ *   <li>When the instance dies, the last event has the name and the id {@code kay-end}. A client that comes back with
+ *       this id gets the status 204, and reaches no controller. After any other end, the client may come back.
+ *   <li>A {@code String} arrives as it is, and any other value as JSON. A carriage return in a {@code String} fails
+ *       the stream, as the format cannot carry one. Put such a text into a record.
  *   <li>All streams end when the application begins to stop, because a graceful shutdown would wait for them.
  * </ul>
+ *
+ * <p>A subscription or a watch that a controller returns as {@code text/event-stream} without this class is treated
+ * alike, except that each failure before the header becomes the status.
  */
 public final class EventStreams implements SmartLifecycle {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
-
     private final Duration heartbeat;
     /** A shared sink would copy the array of all its subscribers whenever one comes or goes. */
-    private final Set<Sinks.Empty<Void>> open = ConcurrentHashMap.newKeySet();
+    private final Set<EventStream> open = ConcurrentHashMap.newKeySet();
     /** Written before {@link #open} is read, and read after it is written, so no stream misses the stop. */
     private volatile boolean stopped;
 
@@ -75,59 +69,47 @@ public final class EventStreams implements SmartLifecycle {
      *
      * @param <V> the values
      * @param values the data of the events
-     * @param id gives the id of a value, or null to leave the client's last id as it is
+     * @param id gives the id of a value, or null to leave the client's last id as it is. Its {@code toString()} must
+     *     fit into a header: printable ASCII, with no blank at either end. Any other id fails the stream.
      * @return what the controller returns
      */
-    public <V> Flux<ServerSentEvent<V>> of(Flux<V> values, Function<? super V, ? extends @Nullable Number> id) {
-        ServerSentEvent<V> beat = ServerSentEvent.<V>builder().comment("").build();
-        Flux<ServerSentEvent<V>> events = values.map(value -> event(value, id.apply(value)))
-                .onErrorResume(EventStreams::mayPass, EventStreams::logAndEnd);
-        // An empty response would have no content type on WebFlux, and an EventSource gives up without one.
-        return Flux.using(this::opened, end -> withHeartbeat(events, beat).takeUntilOther(end.asMono()), open::remove)
-                .defaultIfEmpty(beat);
+    public <V> Flux<ServerSentEvent<V>> of(Flux<V> values, Function<? super V, ? extends @Nullable Object> id) {
+        return of(values, id, _ -> null);
     }
 
-    private static <V> ServerSentEvent<V> event(V value, @Nullable Number id) {
-        ServerSentEvent.Builder<V> event = ServerSentEvent.builder(value);
-        return id == null ? event.build() : event.id(id.toString()).build();
+    /**
+     * Events with ids and names. A page gets an event with a name by {@code addEventListener(name, …)}.
+     *
+     * @param <V> the values
+     * @param values the data of the events
+     * @param id as in {@link #of(Flux, Function)}
+     * @param name gives the name of a value's event, or null for the usual {@code message}. A line break in it fails
+     *     the stream.
+     * @return what the controller returns
+     */
+    @SuppressWarnings("unchecked") // kay's own events have no value of V
+    public <V> Flux<ServerSentEvent<V>> of(Flux<V> values, Function<? super V, ? extends @Nullable Object> id,
+            Function<? super V, ? extends @Nullable String> name) {
+        return serve(values.map(value -> Events.of(value, id.apply(value), name.apply(value))), true)
+                .map(event -> (ServerSentEvent<V>) event);
     }
 
-    private <V> Flux<V> withHeartbeat(Flux<V> events, V beat) {
-        return Flux.defer(() -> {
-            Sinks.Empty<Void> ended = Sinks.empty();
-            Flux<V> beats = Flux.interval(heartbeat)
-                    .onBackpressureDrop()
-                    .map(_ -> beat)
-                    .takeUntilOther(ended.asMono());
-            return Flux.merge(1, beats, events.doOnComplete(ended::tryEmitEmpty));
-        });
+    /** Wraps the body of any response with events. It changes nothing unless a stream of kay feeds that body. */
+    Flux<Object> body(Flux<?> body) {
+        return serve(body, false);
     }
 
-    private static boolean mayPass(Throwable failure) {
-        return failure instanceof SubscriptionLostException || failure instanceof AskTimeoutException
-                || failure instanceof InboxFullException || failure instanceof DomainLostException
-                || failure instanceof ActorSystemStoppedException || failure instanceof UnknownMessageException
-                || failure instanceof PanickedException || failure instanceof SnapshotException
-                || failure instanceof JournalException;
+    private Flux<Object> serve(Flux<?> events, boolean explicit) {
+        return Flux.using(() -> opened(explicit), stream -> stream.serve(events), open::remove);
     }
 
-    private static <V> Mono<V> logAndEnd(Throwable failure) {
-        if (failure instanceof SubscriptionLostException lost
-                && lost.reason() == SubscriptionLostException.Reason.UNREADABLE) {
-            LOG.warn("A stream has ended, and its client will connect again. {}", lost.getMessage());
-        } else {
-            LOG.debug("A stream has ended with a {}, and its client will connect again", failure.getClass().getName());
-        }
-        return Mono.empty();
-    }
-
-    private Sinks.Empty<Void> opened() {
-        Sinks.Empty<Void> end = Sinks.empty();
-        open.add(end);
+    private EventStream opened(boolean explicit) {
+        EventStream stream = new EventStream(heartbeat, explicit);
+        open.add(stream);
         if (stopped) {
-            var _ = end.tryEmitEmpty();
+            stream.stop();
         }
-        return end;
+        return stream;
     }
 
     @Override
@@ -139,7 +121,7 @@ public final class EventStreams implements SmartLifecycle {
     @Override
     public void stop() {
         stopped = true;
-        open.forEach(Sinks.Empty::tryEmitEmpty);
+        open.forEach(EventStream::stop);
     }
 
     @Override

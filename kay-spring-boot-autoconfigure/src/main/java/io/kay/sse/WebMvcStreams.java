@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import java.util.function.Supplier;
 
 import jakarta.servlet.http.HttpServletRequest;
@@ -34,6 +35,7 @@ import org.springframework.web.servlet.LocaleResolver;
 import org.springframework.web.servlet.ViewResolver;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitterReturnValueHandler;
+import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 
 import io.kay.api.Internal;
@@ -52,6 +54,12 @@ public final class WebMvcStreams implements HandlerMethodReturnValueHandler {
     private final HandlerMethodReturnValueHandler others;
     /** Looked up at the first stream, as some of these beans need the adapter. */
     private final Supplier<Beans> beans;
+
+    private enum Kind {
+        EVENTS,
+        OTHER_STREAM,
+        WHOLE
+    }
 
     private record Beans(@Nullable EventStreams streams, TaskExecutor writers, ContentNegotiationManager negotiation,
             List<ViewResolver> views, @Nullable LocaleResolver locales) {
@@ -94,29 +102,25 @@ public final class WebMvcStreams implements HandlerMethodReturnValueHandler {
     @Override
     public boolean supportsReturnType(MethodParameter returnType) {
         Class<?> type = returnType.getParameterType(); // the class of the value, not the declared one
-        return Flux.class.isAssignableFrom(type) || ResponseEntity.class.isAssignableFrom(type);
+        return Flux.class.isAssignableFrom(type) || Flow.Publisher.class.isAssignableFrom(type)
+                || ResponseEntity.class.isAssignableFrom(type);
     }
 
     @Override
     public void handleReturnValue(@Nullable Object value, MethodParameter returnType, ModelAndViewContainer container,
             NativeWebRequest request) throws Exception {
         ResponseEntity<?> entity = value instanceof ResponseEntity<?> given ? given : null;
-        if (!((entity != null ? entity.getBody() : value) instanceof Flux<?> flux)) {
+        Flux<?> flux = switch (entity != null ? entity.getBody() : value) {
+            case Flux<?> same -> same;
+            case Flow.Publisher<?> publisher -> JdkFlowAdapter.flowPublisherToFlux(publisher);
+            case null, default -> null;
+        };
+        Kind kind = flux == null ? Kind.WHOLE : kind(entity, returnType, request);
+        if (flux == null || kind == Kind.WHOLE) {
             others.handleReturnValue(value, returnType, container, request);
             return;
         }
-        // These are the rules by which Spring decides whether to stream a Flux, or to collect it.
-        Class<?> element = ResolvableType.forMethodParameter(entity != null ? returnType.nested() : returnType)
-                .getGeneric()
-                .toClass();
-        Collection<MediaType> types = mediaTypes(entity, request);
-        boolean events = ServerSentEvent.class.isAssignableFrom(element)
-                || types.stream().anyMatch(MediaType.TEXT_EVENT_STREAM::includes);
-        if (!events && !CharSequence.class.isAssignableFrom(element)
-                && types.stream().noneMatch(WebMvcStreams::isJsonLines)) {
-            others.handleReturnValue(value, returnType, container, request);
-            return;
-        }
+        boolean events = kind == Kind.EVENTS;
         HttpServletRequest servlet = Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class));
         if (events && (entity == null || !entity.getHeaders().containsHeader(Events.BUFFERING))) {
             HttpServletResponse response = Objects.requireNonNull(request.getNativeResponse(HttpServletResponse.class));
@@ -128,6 +132,22 @@ public final class WebMvcStreams implements HandlerMethodReturnValueHandler {
         springsHandler(WebMvcStreamFilter.returned(servlet)).handleReturnValue(
                 entity != null ? new ResponseEntity<>(body, entity.getHeaders(), entity.getStatusCode()) : body,
                 returnType, container, request);
+    }
+
+    /** These are the rules by which Spring decides whether to stream values, or to collect them. */
+    private Kind kind(@Nullable ResponseEntity<?> entity, MethodParameter returnType, NativeWebRequest request)
+            throws HttpMediaTypeNotAcceptableException {
+        Class<?> element = ResolvableType.forMethodParameter(entity != null ? returnType.nested() : returnType)
+                .getGeneric()
+                .toClass();
+        Collection<MediaType> types = mediaTypes(entity, request);
+        if (ServerSentEvent.class.isAssignableFrom(element)
+                || types.stream().anyMatch(MediaType.TEXT_EVENT_STREAM::includes)) {
+            return Kind.EVENTS;
+        }
+        return CharSequence.class.isAssignableFrom(element) || types.stream().anyMatch(WebMvcStreams::isJsonLines)
+                ? Kind.OTHER_STREAM
+                : Kind.WHOLE;
     }
 
     @SuppressWarnings("unchecked")

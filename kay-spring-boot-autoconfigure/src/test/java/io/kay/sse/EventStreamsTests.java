@@ -9,11 +9,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 import reactor.test.publisher.TestPublisher;
 
+import io.kay.NoSuchInstanceException;
+import io.kay.reactive.StreamListener;
 import io.kay.subscription.SubscriptionLostException;
 import io.kay.subscription.SubscriptionLostException.Reason;
 
@@ -32,6 +35,69 @@ class EventStreamsTests {
         StepVerifier.create(streams.of(Flux.just(1, 2, 3), n -> n == 2 ? null : n).map(EventStreamsTests::text))
                 .expectNext("1=1", "null=2", "3=3")
                 .expectComplete()
+                .verify(PATIENCE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" a", "a ", "a\nb", "a\0", "Grüße", "kay-end"})
+    void anIdThatWouldNotComeBackAsItIsFailsTheStream(String id) {
+        StepVerifier.create(streams.of(Flux.just(1), _ -> id))
+                .expectErrorSatisfies(failure -> assertThat(failure).isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining(id.replace("\n", "\\n")))
+                .verify(PATIENCE);
+    }
+
+    @Test
+    void aNameKeepsItsBlankAndMustBeOneLine() {
+        StepVerifier.create(streams.of(Flux.just(" a", "a\nid:7"), _ -> null, name -> name).map(ServerSentEvent::event))
+                .expectNext("  a")
+                .expectErrorMessage("The name of an event is \"a\\nid:7\"; give one without a line break")
+                .verify(PATIENCE);
+    }
+
+    @Test
+    void aFailureOvertakesNoValueOfASlowClient() {
+        StepVerifier.create(streams.body(Flux.just(1).concatWith(Flux.error(new SecurityException()))), 0)
+                .thenRequest(1)
+                .expectNext(1)
+                .expectError(SecurityException.class)
+                .verify(PATIENCE);
+    }
+
+    @Test
+    void aBodyGetsHeartbeatsAndIsStoppedOnlyIfKayFeedsIt() {
+        EventStreams beating = new EventStreams(Duration.ofSeconds(1));
+
+        StepVerifier.withVirtualTime(() -> beating.body(StreamListener.told(Flux.never())))
+                .thenAwait(Duration.ofSeconds(1))
+                .expectNext(Events.HEARTBEAT)
+                .then(beating::stop)
+                .expectComplete()
+                .verify(PATIENCE);
+        StepVerifier.withVirtualTime(() -> beating.body(Flux.never()))
+                .expectSubscription()
+                .expectNoEvent(Duration.ofHours(1))
+                .thenCancel()
+                .verify(PATIENCE);
+    }
+
+    @Test
+    void aLossOfABareSubscriptionIsAStatusOnlyBeforeTheHeader() {
+        Flux<String> lost = StreamListener.told(Flux.error(new SubscriptionLostException(Reason.TOO_MANY, "lost")));
+
+        StepVerifier.create(streams.body(lost)).expectError(SubscriptionLostException.class).verify(PATIENCE);
+        StepVerifier.create(streams.body(lost.startWith("a"))).expectNext("a").expectComplete().verify(PATIENCE);
+    }
+
+    @Test
+    void theAbsenceOfAnotherInstanceIsNoDeath() {
+        Flux<String> enriched = StreamListener.told(Flux.just("a", "b"))
+                .concatMap(value -> value.equals("a") ? Flux.just(value)
+                        : Flux.error(new NoSuchInstanceException("another")));
+
+        StepVerifier.create(streams.of(enriched))
+                .expectNextCount(1)
+                .expectError(NoSuchInstanceException.class)
                 .verify(PATIENCE);
     }
 

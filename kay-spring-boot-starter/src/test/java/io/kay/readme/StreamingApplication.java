@@ -50,14 +50,16 @@ final class StreamingApplication implements AutoCloseable {
     private final Path folder;
     private final Web web;
     private final boolean withAgent;
+    private final List<String> arguments;
     private final int port = FreePorts.two();
     private Process process;
 
     /** Starts what was {@linkplain #build built}, with its state and its log in a folder. */
-    StreamingApplication(Path classes, Path folder, Web web) throws IOException {
+    StreamingApplication(Path classes, Path folder, Web web, String... arguments) throws IOException {
         this.classes = classes;
         this.folder = folder;
         this.web = web;
+        this.arguments = List.of(arguments);
         this.withAgent = Files.exists(classes.resolve("com/example/Agent.class"));
         process = launch();
     }
@@ -72,14 +74,15 @@ final class StreamingApplication implements AutoCloseable {
     }
 
     /** The chat alone gets neither kay-events nor a storage. */
-    static void buildChat(Path classes) throws IOException {
-        build(classes, source -> source.contains("Chat"));
+    static void buildChat(Path classes, String... moreSources) throws IOException {
+        build(classes, source -> source.contains("Chat"), moreSources);
     }
 
-    private static void build(Path classes, Predicate<String> wanted) throws IOException {
+    private static void build(Path classes, Predicate<String> wanted, String... moreSources) throws IOException {
         List<String> sources = new ArrayList<>(Documentation.blocks(GUIDE, "java"));
         sources.removeIf(wanted.negate());
         sources.add(MAIN);
+        sources.addAll(List.of(moreSources));
         Documentation.compile(sources, classes, "-parameters"); // as Spring Boot has it
         Path pages = Files.createDirectories(classes.resolve("static"));
         Files.writeString(pages.resolve("chat.html"), Documentation.blocks(GUIDE, "html").getFirst());
@@ -93,6 +96,7 @@ final class StreamingApplication implements AutoCloseable {
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
                         "-Xmx256m", "-cp", Programs.path(libraries, classes), "com.example.Streaming",
                         "--server.address=127.0.0.1", "--server.port=" + port));
+        command.addAll(arguments);
         if (withAgent) {
             command.add("--kay.storage=file:state");
         }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -19,6 +20,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
+import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 
 import io.kay.Actors;
@@ -113,6 +115,11 @@ public class Rooms {
         @GetMapping(path = "/ndjson/{name}", produces = APPLICATION_NDJSON_VALUE)
         Flux<Line> ndjson(@PathVariable String name) {
             return lines(name, 0);
+        }
+
+        @GetMapping(path = "/flow/{name}", produces = TEXT_EVENT_STREAM_VALUE)
+        Flow.Publisher<Line> flow(@PathVariable String name) {
+            return JdkFlowAdapter.publisherToFlowPublisher(lines(name, 0));
         }
 
         @GetMapping("/texts/{name}")

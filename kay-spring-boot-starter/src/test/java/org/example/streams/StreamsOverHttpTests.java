@@ -117,7 +117,7 @@ class StreamsOverHttpTests {
         BufferedReader healthy = open("/events/" + name);
         String busy = name + "-busy";
         for (int i = 0; i < 8; i++) { // of each way, as many as Spring's executor has threads
-            for (String way : List.of("/events/", "/bare/", "/later/", "/ndjson/")) {
+            for (String way : List.of("/events/", "/bare/", "/later/", "/ndjson/", "/flow/")) {
                 Socket socket = new Socket();
                 sockets.add(socket);
                 socket.setReceiveBufferSize(4096);
@@ -142,7 +142,7 @@ class StreamsOverHttpTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/events/", "/bare/", "/later/", "/ndjson/"})
+    @ValueSource(strings = {"/events/", "/bare/", "/later/", "/ndjson/", "/flow/"})
     void headDoesNotSubscribe(String way) throws Exception {
         HttpResponse<Void> head = http.send(request(way + name).method("HEAD", BodyPublishers.noBody()).build(),
                 BodyHandlers.discarding());
@@ -192,7 +192,7 @@ class StreamsOverHttpTests {
         rooms.of(name).say("one");
         Flux<Line> lines = WebClient.create().get().uri(uri("/events/" + name)).retrieve().bodyToFlux(Line.class);
 
-        assertThat(lines.doOnNext(_ -> rooms.run(name, Room::close).isDone()).collectList().block())
+        assertThat(lines.doOnNext(_ -> rooms.send(rooms.key(name), Room::close)).collectList().block())
                 .containsExactly(new Line(1, "one"));
     }
 

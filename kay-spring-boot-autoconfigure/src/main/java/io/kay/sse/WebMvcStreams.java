@@ -79,23 +79,22 @@ public final class WebMvcStreams implements HandlerMethodReturnValueHandler {
         }
     }
 
-    private WebMvcStreams(RequestMappingHandlerAdapter adapter, List<HandlerMethodReturnValueHandler> others,
-            ApplicationContext context) {
+    private WebMvcStreams(RequestMappingHandlerAdapter adapter, List<HandlerMethodReturnValueHandler> others) {
         this.adapter = adapter;
         this.others = new HandlerMethodReturnValueHandlerComposite().addHandlers(others);
-        this.beans = SingletonSupplier.of(() -> Beans.of(context))::obtain;
+        this.beans = SingletonSupplier
+                .of(() -> Beans.of(Objects.requireNonNull(adapter.getApplicationContext())))::obtain;
     }
 
     /**
      * Puts this handler before Spring's own, which a {@code WebMvcConfigurer} cannot do.
      *
      * @param adapter an adapter that is initialized, and serves no requests yet
-     * @param context has the beans of Spring MVC
      */
-    public static void addTo(RequestMappingHandlerAdapter adapter, ApplicationContext context) {
+    public static void addTo(RequestMappingHandlerAdapter adapter) {
         List<HandlerMethodReturnValueHandler> handlers = new ArrayList<>(
                 Objects.requireNonNull(adapter.getReturnValueHandlers()));
-        handlers.addFirst(new WebMvcStreams(adapter, handlers, context));
+        handlers.addFirst(new WebMvcStreams(adapter, handlers));
         adapter.setReturnValueHandlers(handlers);
     }
 

@@ -5,7 +5,6 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.codec.ServerCodecConfigurer;
@@ -37,13 +36,13 @@ public final class KayStreamsAutoConfiguration {
     static class WebMvc {
 
         @Bean
-        static BeanPostProcessor kayStreamsPostProcessor(ApplicationContext context) {
+        static BeanPostProcessor kayStreamsPostProcessor() {
             return new BeanPostProcessor() {
 
                 @Override
                 public Object postProcessAfterInitialization(Object bean, String name) {
                     if (bean instanceof RequestMappingHandlerAdapter adapter) {
-                        WebMvcStreams.addTo(adapter, context);
+                        WebMvcStreams.addTo(adapter);
                     }
                     return bean;
                 }

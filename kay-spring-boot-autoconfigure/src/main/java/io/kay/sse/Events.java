@@ -34,7 +34,8 @@ final class Events {
 
     private static String checkedId(String id) {
         if (id.equals(END)) {
-            throw new IllegalArgumentException("The id of an event is " + END + ", which tells of a death; use another");
+            throw new IllegalArgumentException(
+                    "The id of an event is " + END + ", which tells of a death; use another");
         } else if (!FITS_A_HEADER.matcher(id).matches()) {
             throw new IllegalArgumentException("The id of an event is \"" + oneLine(id) + "\", which would not come "
                     + "back unchanged as " + LAST_ID + ". Use printable ASCII with no blank at either end, such as "

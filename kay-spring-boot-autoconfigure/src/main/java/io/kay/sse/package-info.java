@@ -7,7 +7,8 @@
  * <ul>
  *   <li>Spring MVC writes it on virtual threads, with the application's {@code TaskDecorator} beans, instead of on its
  *       executor for asynchronous requests. So a client that does not read holds up nobody else.
- *   <li>On Spring MVC, a {@code HEAD} request does not subscribe to it. WebFlux does the same for events and JSON Lines.
+ *   <li>On Spring MVC, a {@code HEAD} request does not subscribe to it. WebFlux does the same for events and
+ *       JSON Lines.
  *   <li>Server-sent events get the header {@code X-Accel-Buffering: no}, unless the application has set that header.
  * </ul>
  *

@@ -14,9 +14,9 @@ import io.kay.api.Internal;
 
 /**
  * Keeps the user of a request for its second dispatch, in which Spring MVC writes the result of a future or ends a
- * stream. Spring Security authorizes that dispatch again, but a {@code OncePerRequestFilter} that reads a token skips it.
- * The client would be told 401 or 403 for a call that has taken effect. Spring Security's own token filters keep the user
- * in the same attribute.
+ * stream. Spring Security authorizes that dispatch again, but a {@code OncePerRequestFilter} that reads a token skips
+ * it. The client would be told 401 or 403 for a call that has taken effect. Spring Security's own token filters keep
+ * the user in the same attribute.
  */
 @Internal
 public final class WebMvcAsyncUser implements AsyncHandlerInterceptor {

@@ -37,10 +37,10 @@
  *
  * <h2>Spring Security</h2>
  *
- * <p>MVC writes the result of a future or a {@code Mono}, and ends a stream, in a second dispatch, which Spring Security
- * authorizes again. A user whom a filter has signed in for one request is kept for that dispatch, in all controllers. That
- * needs a {@code RequestAttributeSecurityContextRepository}, which a filter chain has unless you replace its repository.
- * Exclude {@code KayAsyncUserAutoConfiguration} to turn it off.
+ * <p>MVC writes the result of a future or a {@code Mono}, and ends a stream, in a second dispatch, which Spring
+ * Security authorizes again. A user whom a filter has signed in for one request is kept for that dispatch, in all
+ * controllers. That needs a {@code RequestAttributeSecurityContextRepository}, which a filter chain has unless you
+ * replace its repository. Exclude {@code KayAsyncUserAutoConfiguration} to turn it off.
  *
  * <h2>Exceptions and their statuses</h2>
  *

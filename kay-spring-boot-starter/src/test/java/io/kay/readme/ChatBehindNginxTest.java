@@ -69,7 +69,9 @@ class ChatBehindNginxTest {
                 @Configuration
                 @ConditionalOnClass(TomcatConnectorCustomizer.class)
                 static class Tomcat {
-                    @Bean TomcatConnectorCustomizer buffers() { return c -> c.setProperty("socket.txBufSize", "16384"); }
+                    @Bean TomcatConnectorCustomizer buffers() {
+                        return connector -> connector.setProperty("socket.txBufSize", "16384");
+                    }
                 }
 
                 @Configuration

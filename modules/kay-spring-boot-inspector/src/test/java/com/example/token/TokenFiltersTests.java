@@ -64,7 +64,7 @@ import io.kay.fixtures.Tier;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.sse.EventStreams;
 
-/** Futures, Monos and streams behind filters that read a token. It is in this module, whose tests have Spring Security. */
+/** Futures, Monos and streams behind filters that read a token. The tests of this module have Spring Security. */
 @FromTier(Tier.CI)
 @SpringBootTest(classes = TokenFiltersTests.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,

@@ -55,7 +55,7 @@ module io.kay.engine {
     exports io.kay.copy to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
     exports io.kay.door to io.kay.cluster, io.kay.jdbc, io.kay.test;
     exports io.kay.durability to io.kay.events, io.kay.spring.boot.autoconfigure;
-    exports io.kay.emit to io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.emit to io.kay.gateway, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.extension
             to io.kay.bookings, io.kay.events, io.kay.gateway, io.kay.imports, io.kay.spring.boot.autoconfigure,
             io.kay.spring.boot.starter.test, io.kay.test;

@@ -630,7 +630,7 @@ public final class ActorSystemBuilder {
      * Bounds the subscriptions of this process; 100,000 and 4,096 by default.
      *
      * @param open the most subscriptions that may be open at a time
-     * @param buffer the most values that may wait for one subscriber before its subscription ends
+     * @param buffer the most values that may wait for one subscriber, unless it gains on them within five seconds
      * @return this
      */
     public ActorSystemBuilder subscriptionLimits(int open, int buffer) {

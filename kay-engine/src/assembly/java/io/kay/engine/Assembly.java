@@ -34,6 +34,7 @@ import io.kay.durability.ReadOnly;
 import io.kay.durability.Relayed;
 import io.kay.durability.Volatile;
 import io.kay.emit.Feeds;
+import io.kay.emit.SubscriberBudget;
 import io.kay.guest.GuestHost;
 import io.kay.inbox.BlockPool;
 import io.kay.inspect.Inspection;
@@ -150,6 +151,7 @@ final class Assembly {
     final Questions questions;
     final Asks asks;
     final Rechecks rechecks;
+    final SubscriberBudget.Account subscriberBudget;
     final Feeds feeds;
     final Subscribers subscribers;
     /** Present if the system belongs to a cluster. */
@@ -262,7 +264,10 @@ final class Assembly {
         domainAnswers = pendingAsks.ofMany();
         List<PendingReplies> replies = new ArrayList<>();
         expiry = new AskExpiry(pendingAsks, replies, panics, timers, callbacks, execution);
-        feeds = new Feeds(ingress, timers, callbacks);
+        subscriberBudget = (execution.isVirtual() ? new SubscriberBudget() : SubscriberBudget.ofProcess())
+                .open(ingress.room().heap(), timers);
+        feeds = new Feeds(ingress, timers, callbacks, subscriberBudget);
+        subscriberBudget.add(feeds);
         commits.listen(feeds);
         partitions = new Partitions(registry,
                 new PartitionServices(storage, routing, deadLetters, panics, timers, replies, expiry, this::diagnosis,
@@ -281,8 +286,10 @@ final class Assembly {
         rechecks = new Rechecks(ingress, questions, expiry, pendingAsks, callbacks, sending.askTimeout(),
                 past.claim().filter(ClaimedDomain::isCheckedWhileIdle).isPresent());
         asks = new Asks(ingress, questions, expiry, pages, rechecks);
-        subscribers = new Subscribers(new Subscribers.Parts(ingress, asks, feeds, partitions, calls, timers, callbacks),
+        subscribers = new Subscribers(
+                new Subscribers.Parts(ingress, asks, feeds, partitions, calls, timers, callbacks, subscriberBudget),
                 settings.subscribing(), firstAsk);
+        subscriberBudget.add(subscribers);
 
         // Other domains, and browsers
         endpoint = place.inCluster() ? new LocalEndpoint(ingress, questions, pages, pendingAsks, expiry, timers, calls)
@@ -292,7 +299,7 @@ final class Assembly {
         streams = endpoint == null ? null : link(endpoint, past, messages, front);
         guests = place.hasGuests()
                 ? new GuestHost(name, place.guests(), past.guestNumbers(registry.others().ownGuests()), ingress,
-                        pendingAsks, expiry, callbacks)
+                        pendingAsks, expiry, callbacks, subscriberBudget)
                 : null;
 
         steps = new Steps(new StepHost(ingress, partitions, panics, results, callbacks, timers, lifeCycle, calls,

@@ -158,6 +158,7 @@ final class Shutdown {
         }
         steps.run("ending subscriptions", parts.subscribers::stop);
         steps.run("ending feeds", parts.feeds::stop);
+        steps.run("leaving the budget of subscribers", parts.subscriberBudget::close);
         LocalEndpoint endpoint = parts.endpoint;
         if (endpoint != null) {
             steps.run("leaving the other domains", endpoint::stop);

@@ -22,6 +22,7 @@ import io.kay.door.Entry;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
+import io.kay.emit.SubscriberBudget;
 import io.kay.guard.Quota;
 import io.kay.guest.Guest.Asked;
 import io.kay.guest.Guest.Outcome;
@@ -57,6 +58,7 @@ public final class GuestHost implements AutoCloseable {
     private final PendingAsks asks;
     private final AskExpiry expiry;
     private final Callbacks callbacks;
+    private final SubscriberBudget.Account budget;
     private final Registry registry;
     private final GuestNumbers numbers;
     private final GuestIncarnations incarnations;
@@ -67,13 +69,14 @@ public final class GuestHost implements AutoCloseable {
 
     /** The host of the system with a name, for guests with instances of some types. */
     public GuestHost(String system, List<GuestType> types, GuestNumbers numbers, Ingress ingress, PendingAsks asks,
-            AskExpiry expiry, Callbacks callbacks) {
+            AskExpiry expiry, Callbacks callbacks, SubscriberBudget.Account budget) {
         this.types = types;
         this.numbers = numbers;
         this.ingress = ingress;
         this.asks = asks;
         this.expiry = expiry;
         this.callbacks = callbacks;
+        this.budget = budget;
         this.registry = ingress.routing().registry();
         this.incarnations = registry.others().ownGuests();
         this.departures = new Departures(system, ingress, this);
@@ -84,6 +87,11 @@ public final class GuestHost implements AutoCloseable {
     /** The actor types and traits whose instances live at guests. */
     public List<GuestType> types() {
         return types;
+    }
+
+    /** What waits for pages is charged to this, as is what waits for other subscribers. */
+    public SubscriberBudget.Account budget() {
+        return budget;
     }
 
     /** The constraints that calls of guests must meet. */

@@ -33,7 +33,7 @@ final class FeedProtocol {
     private static final byte UNWRITTEN = 3;
     private static final byte DIED = 4;
     private static final byte INTERRUPTED = 5;
-    private static final byte TOO_SLOW = 6;
+    private static final byte DROPPED = 7;
 
     /** The most bytes of an event or a request without its texts and numbers. */
     private static final int HEAD_BYTES = 32;
@@ -100,8 +100,9 @@ final class FeedProtocol {
                     block.putString(value.reason());
                 }
                 case FeedEvent.Died died -> begin(block, DIED, died.instance());
+                case FeedEvent.Dropped dropped -> begin(block, DROPPED, dropped.instance());
                 case FeedEvent.Lost lost -> {
-                    block.putByte(lost.reason() == Reason.TOO_SLOW ? TOO_SLOW : INTERRUPTED);
+                    block.putByte(INTERRUPTED);
                     block.putString(lost.message());
                 }
             }
@@ -160,7 +161,7 @@ final class FeedProtocol {
                 case UNWRITTEN -> new FeedEvent.Unwritten(block.nextLong(), read(block, classes), block.nextString());
                 case DIED -> new FeedEvent.Died(block.nextLong());
                 case INTERRUPTED -> new FeedEvent.Lost(Reason.INTERRUPTED, block.nextString());
-                case TOO_SLOW -> new FeedEvent.Lost(Reason.TOO_SLOW, block.nextString());
+                case DROPPED -> new FeedEvent.Dropped(block.nextLong());
                 default -> throw new IllegalArgumentException("No event has the kind " + kind);
             });
         }

@@ -37,12 +37,6 @@ final class FeedReader {
     private long fetchedAt;
     private boolean ended;
 
-    /** The subscribers of one instance, and the last item that it has emitted. */
-    private static final class Chain {
-        final Set<Subscription<?>> subscriptions = new LinkedHashSet<>(2);
-        Item last = new Item();
-    }
-
     FeedReader(Subscribers all, FeedSource source, int domain, long number) {
         this.all = all;
         this.source = source;
@@ -126,7 +120,12 @@ final class FeedReader {
             effects.wake();
         }
         all.deliveries.add(effects.ready);
-        effects.slow.forEach(Subscription::failAsSlow);
+        if (!effects.behind.isEmpty()) {
+            all.laggards.watch(effects.behind);
+        }
+        effects.dropped.forEach(subscription -> subscription.fail(lost(Reason.TOO_SLOW, "The heap for all subscribers"
+                + " is used up at domain " + domain + ", where values waited for their commit or for this process")));
+        all.budget.charge(effects.bytes);
         effects.missing.forEach(subscription -> subscription
                 .fail(new NoSuchInstanceException("The instance to subscribe to is dead, or never existed")));
         effects.unwanted.forEach(source::close);
@@ -141,13 +140,15 @@ final class FeedReader {
     /** Applies the events of one response under the lock, and collects what must be done outside it. */
     private final class Effects {
 
-        /** The chains that have changed, each with the item that was its last before. */
-        final Map<Chain, Item> changed = new LinkedHashMap<>();
+        final long now = all.time.nanoTime();
+        final Set<Chain> changed = new LinkedHashSet<>();
         final List<Subscription<?>> ready = new ArrayList<>();
-        final List<Subscription<?>> slow = new ArrayList<>();
+        final List<Subscription<?>> behind = new ArrayList<>();
+        final List<Subscription<?>> dropped = new ArrayList<>();
         final List<Subscription<?>> missing = new ArrayList<>();
         final List<Long> unwanted = new ArrayList<>();
         FeedEvent.@Nullable Lost lost;
+        long bytes;
 
         void apply(FeedEvent event) {
             switch (event) {
@@ -164,6 +165,12 @@ final class FeedReader {
                 }
                 case FeedEvent.Unwritten value -> append(instances.get(value.instance()), event);
                 case FeedEvent.Died died -> append(instances.remove(died.instance()), event);
+                case FeedEvent.Dropped of -> {
+                    Chain chain = instances.remove(of.instance());
+                    if (chain != null) {
+                        dropped.addAll(chain.subscriptions);
+                    }
+                }
                 case FeedEvent.Lost end -> lost = end;
             }
         }
@@ -178,27 +185,29 @@ final class FeedReader {
             Chain chain = instances.computeIfAbsent(opened.instance(), _ -> new Chain());
             chain.subscriptions.add(subscription);
             subscription.instance = opened.instance();
-            subscription.opened(chain.last);
+            subscription.opened(chain);
             wake(subscription);
         }
 
         private void append(@Nullable Chain chain, FeedEvent event) {
             if (chain != null) {
-                changed.putIfAbsent(chain, chain.last);
-                chain.last = chain.last.append(event);
+                Item item = chain.last;
+                Item last = item.fill(event, now);
+                chain.last = last;
+                bytes += last.bytes - item.bytes;
+                changed.add(chain);
             }
         }
 
         void wake() {
-            changed.forEach((chain, before) -> {
+            for (Chain chain : changed) {
                 for (Subscription<?> subscription : chain.subscriptions) {
-                    if (subscription.lags(before, chain.last)) {
-                        slow.add(subscription);
-                    } else {
-                        wake(subscription);
+                    wake(subscription);
+                    if (subscription.isBeyondBuffer()) {
+                        behind.add(subscription);
                     }
                 }
-            });
+            }
         }
 
         private void wake(Subscription<?> subscription) {

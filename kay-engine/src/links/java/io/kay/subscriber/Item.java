@@ -1,41 +1,57 @@
 package io.kay.subscriber;
 
+import java.lang.ref.WeakReference;
+
 import org.jspecify.annotations.Nullable;
 
 import io.kay.emit.FeedEvent;
 
 /**
  * One link in the chain of what an instance has emitted. All its subscribers in this process share the chain, and each
- * points at the last item that it has taken. So a value is kept and decoded once, and is freed when the slowest has passed it.
+ * points at the item that it takes next. So a value is kept once, and is freed when the slowest has passed it. The last
+ * item is empty until the next event comes, so a subscriber that has taken all keeps no value.
  */
 final class Item {
 
-    /** Null for the item with which a chain begins. */
-    final @Nullable FeedEvent event;
-
-    /** The number and the size of the items up to this one. */
+    /** The number and the size of the items before this one. */
     final long position;
     final long bytes;
 
-    /** Volatile: set once by the thread that fetches, and read by those that deliver. */
+    /** These two are written before {@link #next}, and read after it. */
+    @Nullable FeedEvent event;
+    long arrivedAt;
+
+    /** Null while it is empty. Volatile: set once by the thread that fetches, and read by those that deliver. */
     volatile @Nullable Item next;
 
-    /** Volatile: set under the lock of this item by the first subscriber that wants it. */
-    volatile @Nullable Object decoded;
+    /**
+     * Volatile: set under the lock of this item by the first subscriber that wants it. It is weak, so that a slow
+     * subscriber keeps only the text, for which it is charged.
+     */
+    volatile @Nullable WeakReference<Object> decoded;
 
     Item() {
-        this(null, 0, 0);
+        this(0, 0);
     }
 
-    private Item(@Nullable FeedEvent event, long position, long bytes) {
-        this.event = event;
+    private Item(long position, long bytes) {
         this.position = position;
         this.bytes = bytes;
     }
 
-    Item append(FeedEvent added) {
-        Item item = new Item(added, position + 1, bytes + added.bytes());
-        next = item;
-        return item;
+    /** Gives the last item its event, and returns the new last one. */
+    Item fill(FeedEvent arrived, long now) {
+        Item last = new Item(position + 1, bytes + arrived.bytes());
+        event = arrived;
+        arrivedAt = now;
+        next = last;
+        return last;
+    }
+
+    /** Null if no subscriber has decoded the value, or that copy has been collected. */
+    @Nullable
+    Object decoded() {
+        WeakReference<Object> known = decoded;
+        return known == null ? null : known.get();
     }
 }

@@ -31,6 +31,7 @@ import io.kay.door.Ingress;
 import io.kay.door.outside.Asks;
 import io.kay.emit.EmittedClass;
 import io.kay.emit.Feeds;
+import io.kay.emit.SubscriberBudget;
 import io.kay.emit.SubscriptionNumbers;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.Callbacks;
@@ -49,11 +50,13 @@ import io.kay.timer.Timers;
 import io.kay.turn.run.Partitions;
 
 /** The subscriptions that the subscribers of one system have, to instances of any domain. Any thread. */
-public final class Subscribers {
+public final class Subscribers implements SubscriberBudget.Holder {
 
     final Timers timers;
     final TimeSource time;
     final Deliveries deliveries;
+    final Laggards laggards;
+    final SubscriberBudget.Account budget;
     final LongAdder received = new LongAdder();
     final LongAdder delivered = new LongAdder();
 
@@ -71,13 +74,12 @@ public final class Subscribers {
 
     /** The parts of a system that subscribers use. */
     public record Parts(Ingress ingress, Asks asks, Feeds feeds, Partitions partitions, DomainCalls calls,
-            Timers timers,
-            Callbacks callbacks) {}
+            Timers timers, Callbacks callbacks, SubscriberBudget.Account budget) {}
 
     /**
      * What bounds subscribers.
      *
-     * @param buffer the values that may wait for one of them
+     * @param buffer the values that may wait for one of them although it does not gain on them
      * @param timeout that of a first call
      */
     public record Limits(int subscriptions, int buffer, Duration timeout) {}
@@ -94,6 +96,8 @@ public final class Subscribers {
         this.timers = parts.timers;
         this.time = parts.ingress.time();
         this.deliveries = new Deliveries(parts.callbacks, timers);
+        this.laggards = new Laggards(timers, time);
+        this.budget = parts.budget;
         this.feedNumbers = new SplittableRandom(new SplittableRandom(start).nextLong() + registry.domain());
         for (Reason reason : Reason.values()) {
             lost.put(reason, 0L);
@@ -241,7 +245,7 @@ public final class Subscribers {
                 fail(subscription, failure);
             } else {
                 feed.answered(subscription);
-                subscription.answered(hasList ? (List<?>) list : null);
+                subscription.answered(hasList && list != null ? (List<?>) list : List.of());
             }
         });
     }
@@ -289,6 +293,15 @@ public final class Subscribers {
         if (reason instanceof SubscriptionLostException known) {
             lost.merge(known.reason(), 1L, Long::sum);
         }
+    }
+
+    @Override
+    public void addBacklogs(List<SubscriberBudget.Backlog> all) {
+        List<Subscription<?>> present;
+        synchronized (this) {
+            present = List.copyOf(open);
+        }
+        Backlogs.add(present, time.nanoTime(), all);
     }
 
     int buffer() {

@@ -1,6 +1,5 @@
 package io.kay.subscriber;
 
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -12,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.emit.FeedEvent;
+import io.kay.guard.Heap;
 import io.kay.guard.UserCode;
 import io.kay.subscription.SubscriptionLostException;
 import io.kay.subscription.SubscriptionLostException.Reason;
@@ -24,10 +24,14 @@ import io.kay.subscription.Subscriptions.Beginning;
  */
 final class Subscription<V> implements Flow.Subscription {
 
-    private static final long MAX_BYTES = 16 << 20;
-
     /** After so many values, the other subscribers get their turn. */
     private static final int VALUES_PER_TURN = 256;
+
+    /** In the place of a value: the subscription has moved on, but has nothing to pass yet. */
+    private static final Object NOTHING = new Object();
+
+    /** In the place of a value: the instance has died. */
+    private static final Object DEATH = new Object();
 
     private final Subscribers all;
     private final Flow.Subscriber<? super V> subscriber;
@@ -41,11 +45,15 @@ final class Subscription<V> implements Flow.Subscription {
     /** Whether it has given up its place in its feed and in the count. */
     private final AtomicBoolean released = new AtomicBoolean();
 
-    private volatile @Nullable Iterator<?> first;
-    private volatile @Nullable Item taken;
+    /** These three are null once it is released, as a subscriber that blocks must not keep what has waited for it. */
+    private volatile @Nullable FirstList first;
+    private volatile @Nullable Item next;
+    private volatile @Nullable Chain chain;
+
     private volatile @Nullable Throwable failure;
     private volatile @Nullable FeedReader feed;
     private volatile boolean firstIsDelivered;
+    private volatile boolean delivering;
     private volatile boolean over;
 
     /** Under the lock of its feed, as are the next two. */
@@ -54,6 +62,22 @@ final class Subscription<V> implements Flow.Subscription {
 
     /** When its domain confirmed it. The event that it has begun must follow. */
     long answeredAt;
+
+    /** The answer of the first call, which stays on the heap until its last value is taken. */
+    static final class FirstList {
+
+        final long bytes;
+        final long since;
+        private final Iterator<?> values;
+        private final AtomicInteger left;
+
+        private FirstList(List<?> list, long now) {
+            this.values = list.iterator();
+            this.left = new AtomicInteger(list.size());
+            this.bytes = list.stream().mapToLong(value -> Integer.BYTES + Heap.sizeOf(value)).sum();
+            this.since = now;
+        }
+    }
 
     Subscription(Subscribers all, Flow.Subscriber<? super V> subscriber, Class<V> type, ValueReader reader) {
         this.all = all;
@@ -86,33 +110,69 @@ final class Subscription<V> implements Flow.Subscription {
         return !released.get();
     }
 
-    void answered(@Nullable List<?> values) {
-        first = values == null ? Collections.emptyIterator() : values.iterator();
+    /** Its first call has returned. The caller has no lock. */
+    void answered(List<?> values) {
+        FirstList list = new FirstList(values, all.time.nanoTime());
+        first = list;
+        forgetIfReleased();
         signal();
+        all.budget.charge(list.bytes);
     }
 
-    /** It gets the items after one. The caller must {@link #wakes wake} it. */
-    void opened(Item last) {
-        taken = last;
+    /** It gets the items that are added to a chain from now on. The caller must {@link #wakes wake} it. */
+    void opened(Chain joined) {
+        chain = joined;
+        next = joined.last;
+        forgetIfReleased();
     }
 
-    /**
-     * Whether too many items wait. Those that have just arrived do not count as far as the subscriber has asked for them,
-     * so a burst does not end a subscriber that keeps up.
-     */
-    boolean lags(Item before, Item last) {
-        Item at = taken;
-        if (at == null) {
-            return false;
-        }
-        long asked = Math.min(demand.get(), last.position - before.position);
-        return last.position - at.position - asked > all.buffer() || before.bytes - at.bytes > MAX_BYTES;
+    @Nullable
+    FirstList firstList() {
+        return first;
+    }
+
+    @Nullable
+    Item nextItem() {
+        return next;
+    }
+
+    @Nullable
+    Chain chain() {
+        return chain;
+    }
+
+    private long waitingItems() {
+        Item at = next;
+        Chain joined = chain;
+        return at == null || joined == null ? 0 : joined.last.position - at.position;
+    }
+
+    /** Whether more emitted values wait for it than its buffer. */
+    boolean isBeyondBuffer() {
+        return waitingItems() > all.buffer();
+    }
+
+    /** The values that wait for it, with those of its first list. */
+    long waiting() {
+        FirstList list = first;
+        return waitingItems() + (list == null ? 0 : list.left.get());
+    }
+
+    /** Whether it would take a value, so that a delay is not its fault. */
+    boolean awaitsTurn() {
+        return demand.get() > 0 && !delivering;
     }
 
     void failAsSlow() {
-        fail(new SubscriptionLostException(Reason.TOO_SLOW, "More than " + all.buffer() + " values or "
-                + (MAX_BYTES >> 20) + " MiB have waited for a subscriber of " + type.getSimpleName()
-                + ". Take them faster, or subscribe again"));
+        fail(new SubscriptionLostException(Reason.TOO_SLOW, "More than " + all.buffer() + " values"
+                + " (kay.subscriptions.buffer) have waited for a subscriber of " + type.getSimpleName() + ", and for "
+                + Laggards.PATIENCE_SECONDS + " s it has not gained on them. Take them faster, or subscribe again"));
+    }
+
+    void failForRoom() {
+        fail(new SubscriptionLostException(Reason.TOO_SLOW, "The heap for all subscribers is used up, and this"
+                + " subscriber of " + type.getSimpleName() + " was furthest behind. Take values faster, make first"
+                + " lists and bursts smaller, or raise -Xmx; then subscribe again"));
     }
 
     void fail(Throwable reason) {
@@ -134,8 +194,8 @@ final class Subscription<V> implements Flow.Subscription {
     }
 
     private boolean hasMore() {
-        Item at = taken;
-        return first != null && at != null && (at.next != null || !firstIsDelivered);
+        Item at = next;
+        return at != null && (first != null || at.next != null);
     }
 
     @Override
@@ -152,9 +212,18 @@ final class Subscription<V> implements Flow.Subscription {
         if (joined != null) {
             joined.remove(this);
         }
-        taken = null; // a subscriber that blocks must not keep the chain
+        forgetIfReleased();
         all.released(this);
         return true;
+    }
+
+    /** Follows each write of these fields, which a release on another thread may have overtaken. */
+    private void forgetIfReleased() {
+        if (released.get()) {
+            first = null;
+            next = null;
+            chain = null;
+        }
     }
 
     /** Notes a change. If this returns true, the caller must have it delivered. */
@@ -171,12 +240,14 @@ final class Subscription<V> implements Flow.Subscription {
     void deliver() {
         int seen = signals.get();
         boolean more = false;
+        delivering = true;
         try {
             more = !over && passValues();
         } catch (Throwable thrown) { // any of them: it counts as a cancellation (§2.13), and other subscribers go on
             cancel();
             UserCode.report("Subscriber.onNext", subscriber, thrown);
         }
+        delivering = false;
         Throwable reason = failure;
         if (reason != null && !over) {
             over = true;
@@ -187,76 +258,83 @@ final class Subscription<V> implements Flow.Subscription {
         }
     }
 
-    /** Returns whether it has stopped only to let others run. */
+    /** Returns whether it has stopped only to let others run. While the subscriber runs, no frame keeps an item. */
+    @SuppressWarnings("ReferenceEquality") // a marker
     private boolean passValues() {
-        Iterator<?> values = first;
-        if (values == null) {
-            return false;
-        }
         for (int left = VALUES_PER_TURN; !released.get(); left--) {
             if (left == 0) {
                 return true;
             }
-            if (!(firstIsDelivered ? passItem() : passFirst(values))) {
+            Object value = firstIsDelivered ? takeItem() : takeFirst();
+            if (value == null) {
                 return false;
+            } else if (value == DEATH) {
+                complete();
+            } else if (value != NOTHING) {
+                pass(value);
             }
         }
         return false;
     }
 
-    /** The list waits until the subscription has begun, so whoever sees a value of it knows that nothing will be missed. */
-    private boolean passFirst(Iterator<?> values) {
-        if (taken == null) {
-            return false;
-        } else if (!values.hasNext()) {
-            first = Collections.emptyIterator();
+    /**
+     * The list waits until the subscription has begun, so whoever sees a value of it knows that nothing will be missed.
+     * Returns null if it must wait.
+     */
+    private @Nullable Object takeFirst() {
+        FirstList list = first;
+        if (list == null || next == null) {
+            return null;
+        } else if (!list.values.hasNext()) {
+            first = null;
             firstIsDelivered = true;
             if (subscriber instanceof Beginning beginning) {
                 beginning.onBegin();
             }
-            return true;
+            return NOTHING;
         } else if (demand.get() == 0) {
-            return false;
+            return null;
         }
-        Object value = values.next();
-        if (type.isInstance(value)) {
-            pass(value);
-        } else {
+        Object value = list.values.next();
+        list.left.decrementAndGet();
+        if (!type.isInstance(value)) {
             fail(new IllegalArgumentException("The first call has returned a list with "
                     + (value == null ? "null" : "a " + value.getClass().getName()) + "; each element must be a "
                     + type.getName()));
+            return null;
         }
-        return true;
+        return value;
     }
 
-    private boolean passItem() {
-        Item at = taken;
-        Item next = at == null ? null : at.next;
-        if (next == null) {
-            return false;
-        }
-        if (next.event instanceof FeedEvent.Died) {
-            if (release()) {
-                over = true;
-                UserCode.run("Subscriber.onComplete", subscriber, subscriber::onComplete);
-            }
-            return false;
+    /** Returns null if it must wait. */
+    private @Nullable Object takeItem() {
+        Item item = next;
+        Item following = item == null ? null : item.next;
+        if (item == null || following == null) {
+            return null;
+        } else if (item.event instanceof FeedEvent.Died) {
+            return DEATH;
         }
         Object value;
         try {
-            value = reader.read(next);
+            value = reader.read(item);
         } catch (SubscriptionLostException e) {
             fail(e);
-            return false;
+            return null;
         }
         if (value != null && demand.get() == 0) {
-            return false;
+            return null;
         }
-        taken = next;
-        if (value != null) {
-            pass(value);
+        next = following;
+        forgetIfReleased();
+        return value == null ? NOTHING : value;
+    }
+
+    private void complete() {
+        if (release()) {
+            over = true;
+            UserCode.run("Subscriber.onComplete", subscriber, subscriber::onComplete);
         }
-        return true;
     }
 
     private void pass(Object value) {

@@ -1,5 +1,6 @@
 package io.kay.subscriber;
 
+import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,7 +41,7 @@ final class ValueReader {
      */
     @Nullable
     Object read(Item item) {
-        Object known = item.decoded;
+        Object known = item.decoded();
         if (wanted.isInstance(known)) {
             return known;
         }
@@ -55,10 +56,12 @@ final class ValueReader {
             return null;
         }
         synchronized (item) {
-            if (!record.isInstance(item.decoded)) {
-                item.decoded = decode(value, record);
+            Object decoded = item.decoded();
+            if (!record.isInstance(decoded)) {
+                decoded = decode(value, record);
+                item.decoded = new WeakReference<>(decoded);
             }
-            return item.decoded;
+            return decoded;
         }
     }
 

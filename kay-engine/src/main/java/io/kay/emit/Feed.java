@@ -3,8 +3,10 @@ package io.kay.emit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,33 @@ final class Feed {
     /** @param onEnd runs when it ends while its instance's domain goes on; it must not block */
     record Subscription(long instance, @Nullable Runnable onEnd) {}
 
-    private record Held(FeedEvent event, long commit) {}
+    /** An event, which the feeds of several processes may share. */
+    static final class Held {
+
+        private final FeedEvent event;
+        final long bytes;
+        private final long commit;
+        private final long since;
+        private int feeds;
+
+        Held(FeedEvent event, long commit, long now) {
+            this.event = event;
+            this.bytes = event.bytes();
+            this.commit = commit;
+            this.since = now;
+        }
+    }
+
+    /** The events of one instance: when the oldest came, and their heap. */
+    static final class Waiting {
+
+        final long since;
+        long bytes;
+
+        private Waiting(long since) {
+            this.since = since;
+        }
+    }
 
     /** That of the subscribers, which on a pod is its front. */
     final int domain;
@@ -36,23 +64,55 @@ final class Feed {
     FeedEvent.@Nullable Lost lost;
 
     private final ArrayDeque<Held> events = new ArrayDeque<>();
-    private long bytes;
+    private final Set<Long> dropped = new LinkedHashSet<>();
 
     Feed(int domain, long now) {
         this.domain = domain;
         this.seenAt = now;
     }
 
-    void add(FeedEvent event, long commit) {
-        events.add(new Held(event, commit));
-        bytes += event.bytes();
+    void add(Held held) {
+        purge();
+        events.add(held);
+        held.feeds++;
     }
 
-    long bytes() {
-        return bytes;
+    /** What waits of each instance. The feeds that share an event are charged with equal parts of it. */
+    Map<Long, Waiting> byInstance() {
+        purge();
+        Map<Long, Waiting> all = new LinkedHashMap<>();
+        for (Held held : events) {
+            if (held.event instanceof FeedEvent.OfInstance event) {
+                all.computeIfAbsent(event.instance(), _ -> new Waiting(held.since)).bytes += held.bytes / held.feeds;
+            }
+        }
+        return all;
+    }
+
+    /** Puts the notice of a loss in the place of all that an instance has emitted. */
+    void drop(long instance) {
+        dropped.add(instance);
+    }
+
+    /** Precedes each use of the queue. One pass removes the events of all instances that were dropped together. */
+    private void purge() {
+        if (dropped.isEmpty()) {
+            return;
+        }
+        for (int left = events.size(); left > 0; left--) {
+            Held held = events.remove();
+            if (held.event instanceof FeedEvent.OfInstance event && dropped.contains(event.instance())) {
+                held.feeds--;
+            } else {
+                events.add(held);
+            }
+        }
+        dropped.forEach(instance -> events.add(new Held(new FeedEvent.Dropped(instance), OutputGate.NO_COMMIT, 0)));
+        dropped.clear();
     }
 
     boolean hasDue(OutputGate gate) {
+        purge();
         return lost != null || isFirstDurable(gate);
     }
 
@@ -63,20 +123,17 @@ final class Feed {
 
     /** Takes the oldest events whose commits are durable. */
     List<FeedEvent> takeDue(OutputGate gate) {
+        purge();
         List<FeedEvent> due = new ArrayList<>();
-        long before = bytes;
-        while (before - bytes < RESPONSE_BYTES && isFirstDurable(gate)) {
-            due.add(events.remove().event);
-            bytes -= due.getLast().bytes();
+        for (long bytes = 0; bytes < RESPONSE_BYTES && isFirstDurable(gate);) {
+            Held held = events.remove();
+            held.feeds--;
+            due.add(held.event);
+            bytes += held.bytes;
         }
         if (lost != null) {
             due.add(lost);
         }
         return due;
-    }
-
-    void clear() {
-        events.clear();
-        bytes = 0;
     }
 }

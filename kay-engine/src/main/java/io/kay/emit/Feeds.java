@@ -18,6 +18,7 @@ import io.kay.commit.Commits;
 import io.kay.door.Durability;
 import io.kay.door.Ingress;
 import io.kay.door.OutputGate;
+import io.kay.emit.SubscriberBudget.Backlog;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.subscription.SubscriptionLostException.Reason;
@@ -32,7 +33,7 @@ import io.kay.timer.Timers;
  *
  * <p>Any thread. No user code runs under the lock of this object.
  */
-public final class Feeds implements Commits.Listener {
+public final class Feeds implements Commits.Listener, SubscriberBudget.Holder {
 
     /** A fetch of another domain gets its response within this time, even if there are no events. */
     public static final Duration HEARTBEAT = Duration.ofSeconds(2);
@@ -40,14 +41,13 @@ public final class Feeds implements Commits.Listener {
     /** A feed of another domain ends if no fetch has begun for so long. */
     public static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private static final long MAX_BYTES = 64 << 20;
-
     private final int domain;
     private final OutputGate gate;
     private final Durability durability;
     private final Timers timers;
     private final Callbacks callbacks;
     private final TimeSource time;
+    private final SubscriberBudget.Account budget;
 
     private final Map<Long, Feed> feeds = new LinkedHashMap<>();
 
@@ -67,13 +67,14 @@ public final class Feeds implements Commits.Listener {
      */
     public record Subscriber(long subscription, int domain, boolean present) {}
 
-    public Feeds(Ingress ingress, Timers timers, Callbacks callbacks) {
+    public Feeds(Ingress ingress, Timers timers, Callbacks callbacks, SubscriberBudget.Account budget) {
         this.domain = ingress.routing().registry().domain();
         this.gate = ingress.gate();
         this.durability = ingress.durability();
         this.time = ingress.time();
         this.timers = timers;
         this.callbacks = callbacks;
+        this.budget = budget;
     }
 
     // For the partitions
@@ -102,17 +103,24 @@ public final class Feeds implements Commits.Listener {
     }
 
     /** Queues what a call that has succeeded has emitted. It leaves when the open commit is durable. */
-    public synchronized void emit(long instance, FeedEvent event) {
+    public void emit(long instance, FeedEvent event) {
+        budget.charge(queue(instance, event));
+    }
+
+    /** Returns the bytes that it has added. */
+    private synchronized long queue(long instance, FeedEvent event) {
         Map<Feed, Set<Long>> subscribed = instances.get(instance);
-        if (subscribed != null) {
-            long commit = awaitCommit();
-            List.copyOf(subscribed.keySet()).forEach(feed -> add(feed, event, commit));
+        if (subscribed == null) {
+            return 0;
         }
+        Feed.Held held = new Feed.Held(event, awaitCommit(), time.nanoTime());
+        List.copyOf(subscribed.keySet()).forEach(feed -> add(feed, held));
+        return held.bytes;
     }
 
     /** Completes the subscriptions to an instance. */
     public synchronized void died(long instance) {
-        emit(instance, new FeedEvent.Died(instance));
+        var _ = queue(instance, new FeedEvent.Died(instance));
         Map<Feed, Set<Long>> subscribed = instances.remove(instance);
         if (subscribed != null) {
             subscribed.forEach((feed, numbers) -> numbers
@@ -148,17 +156,32 @@ public final class Feeds implements Commits.Listener {
     }
 
     private void add(Feed feed, FeedEvent event, long commit) {
-        if (feed.lost != null) {
-            return;
+        add(feed, new Feed.Held(event, commit, time.nanoTime()));
+    }
+
+    private void add(Feed feed, Feed.Held held) {
+        if (feed.lost == null) {
+            feed.add(held);
+            respondIfDue(feed);
         }
-        feed.add(event, commit);
-        if (feed.bytes() > MAX_BYTES) {
-            feed.clear();
-            lose(feed,
-                    new FeedEvent.Lost(Reason.TOO_SLOW, "More than " + (MAX_BYTES >> 20) + " MiB of values have waited"
-                            + " in domain " + domain + " for their commit or for this process"));
+    }
+
+    @Override
+    public synchronized void addBacklogs(List<Backlog> all) {
+        long now = time.nanoTime();
+        for (Feed feed : feeds.values()) {
+            feed.byInstance()
+                    .forEach((instance, waiting) -> all
+                            .add(new Backlog(waiting.bytes, now - waiting.since, () -> drop(feed, instance))));
         }
-        respondIfDue(feed);
+    }
+
+    /** The feed goes on, so an instance that floods it ends only its own subscriptions. */
+    private synchronized void drop(Feed feed, long instance) {
+        List.copyOf(instances.getOrDefault(instance, Map.of()).getOrDefault(feed, Set.of()))
+                .forEach(number -> close(feed, number));
+        feed.drop(instance);
+        respond(feed);
     }
 
     private Feed feed(long number, int from) {

@@ -12,7 +12,7 @@ public final class SubscriptionLostException extends RuntimeException {
     public enum Reason {
         /** The domain of the instance has moved, stopped or been taken over, or its pod does not answer. */
         INTERRUPTED,
-        /** More values have waited for the subscriber, or for its process, than may. */
+        /** The subscriber or its process has not kept up, or was furthest behind when no more values could wait. */
         TOO_SLOW,
         /** The process had as many subscriptions as it may, so this one has not begun. */
         TOO_MANY,

@@ -56,8 +56,9 @@ class ValueReaderTest {
         EmittedClass own = EmittedClass.of(value.getClass());
         FeedEvent sent = new EmittedClass(name, own.formerNames(), own.schema()).write(1, value);
         FeedEvent arrived = FeedProtocol.read(FeedProtocol.write(List.of(sent, sent))).getLast();
-        return new ValueReader(wanted, ValueReaderTest.class.getClassLoader(), new KeptRefusals())
-                .read(new Item().append(arrived));
+        Item item = new Item();
+        var _ = item.fill(arrived, 0);
+        return new ValueReader(wanted, ValueReaderTest.class.getClassLoader(), new KeptRefusals()).read(item);
     }
 
     @Test

@@ -128,20 +128,41 @@ class EmissionsTest {
             Room room = kay.actors(Room.class).of("a");
             Listener<Line> slow = lines(kay, "a", 1);
             Listener<Line> late = lines(kay, "a", 0);
+            Listener<Line> oneByOne = lines(kay, "a", 0);
             Listener<Line> fast = lines(kay, "a");
 
             room.sayMany(8);
-            kay.run();
+            kay.advance(Duration.ofMinutes(1));
             late.subscription().request(1000);
             kay.run();
             assertThat(slow.failure).isNull();
             room.sayMany(100);
-            kay.run();
+            for (int second = 0; second < 108; second++) {
+                oneByOne.subscription().request(1);
+                kay.advance(Duration.ofSeconds(1));
+            }
 
             assertThat(slow.lost()).isEqualTo(Reason.TOO_SLOW);
             assertThat(slow.values).hasSize(1);
-            assertThat(late.values).hasSize(108).isEqualTo(fast.values);
+            assertThat(late.values).hasSize(108).isEqualTo(fast.values).isEqualTo(oneByOne.values);
             assertThat(Subscriptions.of(kay.system()).statistics().lost()).containsEntry(Reason.TOO_SLOW, 1L);
+        }
+    }
+
+    @Test
+    void aSubscriberThatTakesLessThanIsEmittedEndsOnceItIsBeyondItsBuffer() {
+        try (ActorTestKit kay = builder.settings(settings -> settings.subscriptionLimits(10, 8)).inOrder()) {
+            Listener<Line> slow = lines(kay, "a", 0);
+
+            for (int second = 0; second < 12; second++) {
+                kay.actors(Room.class).of("a").sayMany(3);
+                slow.subscription().request(1);
+                kay.advance(Duration.ofSeconds(1));
+                assertThat(second > 5 || slow.failure == null).as("open after %d s", second).isTrue();
+            }
+
+            assertThat(slow.lost()).isEqualTo(Reason.TOO_SLOW);
+            assertThat(slow.failure).hasMessageContaining("kay.subscriptions.buffer");
         }
     }
 

@@ -25,7 +25,7 @@ public class PlantedSubscriptionFaultsTest {
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
-        VALUE_BEFORE_COMMIT("once and in order", new Change("emit.Feeds#emit", "awaitCommit", "")),
+        VALUE_BEFORE_COMMIT("once and in order", new Change("emit.Feeds#queue", "awaitCommit", "")),
         UNDONE_CALL_EMITS("once and in order",
                 new Change("world.TurnWorld#emit", "whenKept", "subscribing.PlantedSubscriptionFaultsTest#atOnce")),
         LOST_FEED_TELLS_NOBODY("no silent gap", new Change("subscriber.FeedReader#end", "forEach", "")),

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.emit.SubscriberBudget.Backlog;
 import io.kay.engine.Engine;
 import io.kay.guard.Quota;
 import io.kay.guest.Guest;
@@ -78,7 +79,9 @@ public final class Gateway implements AutoCloseable {
         this.newCounts = new PageCounts(settings.pages());
         this.arrivals = new Quota<>(settings.newPagesPerMinute(), MINUTE_NANOS, System.nanoTime());
         this.ticketArrivals = new Quota<>(settings.newPagesPerMinute(), MINUTE_NANOS, System.nanoTime());
-        this.memory = new QueueMemory(settings.memoryBytes(), this::closeTheSlowest);
+        this.memory = new QueueMemory(settings.memoryBytes(), this::closeTheSlowest,
+                bytes -> served.host.budget().charge(bytes));
+        host.budget().add(this::addBacklogs);
         this.sessions = new SessionWatch(pages, settings.sessionCheck());
         sessions.start();
         if (system != null) {
@@ -87,9 +90,10 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void follow(Engine system) {
-        system.guests()
-                .filter(host -> !host.equals(served.host))
-                .ifPresent(host -> served = Served.by(host, system, settings, messageBytes));
+        system.guests().filter(host -> !host.equals(served.host)).ifPresent(host -> {
+            host.budget().add(this::addBacklogs);
+            served = Served.by(host, system, settings, messageBytes);
+        });
     }
 
     /**
@@ -175,6 +179,13 @@ public final class Gateway implements AutoCloseable {
         if (pages.remove(page)) {
             counts.leave(page.owner());
         }
+    }
+
+    private void addBacklogs(List<Backlog> all) {
+        pages.stream()
+                .map(page -> page.queue().backlog(() -> page.end(CloseCode.SLOW)))
+                .filter(Objects::nonNull)
+                .forEach(all::add);
     }
 
     private void closeTheSlowest() {

@@ -3,14 +3,18 @@ package io.kay.gateway;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+
+import io.kay.emit.SubscriberBudget.Backlog;
 
 /**
  * What waits for one page. While one frame is on its way, the next records gather in another, so frames grow with the
@@ -18,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * it, so that another connection can send it again. Any thread adds; one connection at a time takes.
  */
 final class SendQueue {
+
+    /** The heap of a frame beside its bytes: the buffer, the head of its array, and its place in a queue. */
+    static final int FRAME_OVERHEAD = 88;
 
     private static final int FIRST_BYTES = 1 << 10;
     private static final int FRAME_BYTES = 64 << 10;
@@ -38,6 +45,8 @@ final class SendQueue {
     private long sentBytes;
     /** How many frames the page has received. */
     private long received;
+    /** When the page last confirmed a frame, or had nothing to confirm. */
+    private long behindSince;
     private @Nullable Object taker;
     private boolean closed;
 
@@ -80,7 +89,7 @@ final class SendQueue {
                 append(latest.takeFor(to));
             }
             writing.accept(room(size, size));
-            bytes += size;
+            grow(size);
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -108,7 +117,7 @@ final class SendQueue {
                 added -= replaced.size();
                 result = Result.REPLACED;
             }
-            bytes += added;
+            grow(added);
             if (bytes > limit) {
                 result = Result.TOO_MUCH;
             }
@@ -118,6 +127,13 @@ final class SendQueue {
         }
         memory.add(added);
         return result;
+    }
+
+    private void grow(long added) {
+        if (bytes == 0) {
+            behindSince = System.nanoTime();
+        }
+        bytes += added;
     }
 
     /** Nothing replaces the records any more. */
@@ -188,6 +204,9 @@ final class SendQueue {
             }
             bytes -= freed;
             sentBytes -= freed;
+            if (freed > 0) {
+                behindSince = System.nanoTime();
+            }
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -224,6 +243,9 @@ final class SendQueue {
             if (frame == null) {
                 return null;
             }
+            if (frame.remaining() < frame.capacity() / 2) { // it stays until it is confirmed, maybe among thousands
+                frame = ByteBuffer.wrap(Arrays.copyOf(frame.array(), frame.limit())).order(ByteOrder.LITTLE_ENDIAN);
+            }
             sent.add(frame);
             sentBytes += frame.remaining();
             return frame.duplicate();
@@ -249,6 +271,27 @@ final class SendQueue {
         lock.lock();
         try {
             return bytes;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * The heap that it takes, for the budget of all subscribers; null if nothing waits.
+     *
+     * @param end closes the page
+     */
+    @Nullable
+    Backlog backlog(Runnable end) {
+        lock.lock();
+        try {
+            if (bytes == 0) {
+                return null;
+            }
+            long spare = Stream.concat(full.stream(), sent.stream())
+                    .mapToLong(frame -> FRAME_OVERHEAD + frame.capacity() - frame.limit())
+                    .sum() + (open == null ? 0 : FRAME_OVERHEAD + open.remaining());
+            return new Backlog(bytes + spare, System.nanoTime() - behindSince, end);
         } finally {
             lock.unlock();
         }

@@ -23,7 +23,7 @@ class SendQueueTest {
     private static final long OTHER = Id.bits(9000, 1, 2, 1);
     private static final long EACH = Id.bits(Id.EVERYWHERE, 1, Id.ALL_SLOTS, 0);
 
-    private final QueueMemory memory = new QueueMemory(Long.MAX_VALUE, () -> {});
+    private final QueueMemory memory = new QueueMemory(Long.MAX_VALUE, () -> {}, _ -> {});
     private final SendQueue queue = new SendQueue(10_000, memory);
     private long frames;
 

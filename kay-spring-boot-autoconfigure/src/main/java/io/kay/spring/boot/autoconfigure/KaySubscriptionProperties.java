@@ -12,7 +12,8 @@ import io.kay.engine.ActorSystemBuilder;
  * The limits of subscriptions.
  *
  * @param limit Subscriptions that this process may have open at a time, 0 or more.
- * @param buffer Values that may wait for one subscriber before its subscription ends, 1 or more.
+ * @param buffer Values that may wait for one subscriber, 1 or more. With more, it ends unless it gains on them within
+ *     five seconds.
  */
 @ConfigurationProperties(KaySubscriptionProperties.PREFIX)
 record KaySubscriptionProperties(@DefaultValue("100000") int limit, @DefaultValue("4096") int buffer) {

@@ -1,7 +1,9 @@
 package io.kay.emit;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.kay.annotation.Formerly;
@@ -39,9 +41,32 @@ public record EmittedClass(String name, List<String> formerNames, String schema)
         }
     };
 
+    private static final ClassValue<Boolean> IMMUTABLE = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return isImmutable(KeptValues.typeOf(type), new HashSet<>());
+        }
+    };
+
     /** Describes a class, and throws an {@code IllegalArgumentException} if its values cannot be emitted. */
     public static EmittedClass of(Class<?> type) {
         return KNOWN.get(type);
+    }
+
+    /** Whether no value of a class can change after its handler, as one with a collection or an array could. */
+    public static boolean isImmutable(Class<?> type) {
+        return IMMUTABLE.get(type);
+    }
+
+    private static boolean isImmutable(ValueType type, Set<ValueType> seen) {
+        return !seen.add(type) || switch (type) {
+            case ValueType.Simple simple -> !simple.type().isArray();
+            case ValueType.Option option -> isImmutable(option.element(), seen);
+            case ValueType.Converted converted -> converted.type().getPackageName().equals("java.time");
+            case ValueType.Composite composite -> composite.type().isRecord()
+                    && composite.components().stream().allMatch(component -> isImmutable(component.type(), seen));
+            default -> false;
+        };
     }
 
     private static String simple(String name) {

@@ -89,6 +89,8 @@ public final class Feeds implements Commits.Listener, SubscriberBudget.Holder {
         if (feed.lost != null) {
             tell(onEnd);
             return;
+        } else if (feed.subscriptions.containsKey(subscription)) {
+            return; // it has begun while its message waited for a lock
         }
         feed.subscriptions.put(subscription, new Feed.Subscription(instance, onEnd));
         instances.computeIfAbsent(instance, _ -> new LinkedHashMap<>(2))

@@ -132,11 +132,8 @@ final class CalleeWorld extends CallingWorld {
     @Override
     public void emit(Object value) {
         frame();
-        Runnable emission = site.turn.emissions().prepare(site.turn.dispatcher().id(), value);
+        writes.actions.add(site.turn.emissions().prepareHeld(site.turn.dispatcher().id(), value));
         emits = true;
-        if (emission != null) {
-            writes.actions.add(emission);
-        }
     }
 
     @Override

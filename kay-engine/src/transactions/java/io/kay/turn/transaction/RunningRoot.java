@@ -73,6 +73,7 @@ public final class RunningRoot implements TransactionHooks {
         if (calling && unique.exist()) {
             keptRuns = new KeptRuns(site);
             turn.dispatchBy(keptRuns);
+            turn.emissions().holdEffects();
         }
     }
 

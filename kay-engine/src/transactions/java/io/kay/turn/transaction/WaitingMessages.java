@@ -61,6 +61,7 @@ public final class WaitingMessages {
             context = site.turn.probe().postpone();
             letter = Parking.letter(block, offset);
             enter(block, offset);
+            site.turn.emissions().waitsAtLock(block, offset, true);
             KeyedRows keys = site.store.keys();
             entry = store(Envelope.isSpawn(Envelope.kind(block, offset))
                     && (keys == null || NamedRecipients.owner(keys, block, offset) == InstanceStore.NONE));
@@ -137,6 +138,9 @@ public final class WaitingMessages {
         @Override
         public void end() {
             context.end(null);
+            if (site.turn.emissions().hasSubscriptionsAtLocks()) {
+                site.turn.emissions().waitsAtLock(EncodedMessage.open(letter), 0, false);
+            }
             count(-1);
             site.stored.remove(entry);
         }

@@ -269,6 +269,9 @@ final class Assembly {
         feeds = new Feeds(ingress, timers, callbacks, subscriberBudget);
         subscriberBudget.add(feeds);
         commits.listen(feeds);
+        past.claim()
+                .filter(ClaimedDomain::isCheckedWhileIdle)
+                .ifPresent(claim -> feeds.endWhile(() -> claim.outage().isPresent()));
         partitions = new Partitions(registry,
                 new PartitionServices(storage, routing, deadLetters, panics, timers, replies, expiry, this::diagnosis,
                         ingress, workers, execution, execution, firstAsk, parking.intake(routing, storage, execution),

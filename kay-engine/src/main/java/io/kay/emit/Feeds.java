@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,9 @@ public final class Feeds implements Commits.Listener, SubscriberBudget.Holder {
     private boolean reviewPlanned;
     private FeedEvent.@Nullable Lost stopped;
 
+    /** Whether the store has been away for its timeout. Null if no store could let another process take over unseen. */
+    private @Nullable BooleanSupplier storeIsAway;
+
     /**
      * A subscription, as the inspector shows it.
      *
@@ -75,6 +79,11 @@ public final class Feeds implements Commits.Listener, SubscriberBudget.Holder {
         this.timers = timers;
         this.callbacks = callbacks;
         this.budget = budget;
+    }
+
+    /** Has all subscriptions end while the store is away, as a successor may be emitting meanwhile. */
+    public synchronized void endWhile(BooleanSupplier away) {
+        storeIsAway = away;
     }
 
     // For the partitions
@@ -97,6 +106,9 @@ public final class Feeds implements Commits.Listener, SubscriberBudget.Holder {
                 .computeIfAbsent(feed, _ -> new LinkedHashSet<>(2))
                 .add(subscription);
         add(feed, new FeedEvent.Opened(subscription, instance), OutputGate.NO_COMMIT);
+        if (storeIsAway != null) {
+            planReview();
+        }
     }
 
     /** Tells a subscriber that its instance is not alive. */
@@ -304,6 +316,7 @@ public final class Feeds implements Commits.Listener, SubscriberBudget.Holder {
     /** A feed to the domain's own subscribers needs no heartbeat, as both ends die together. */
     private synchronized void review() {
         reviewPlanned = false;
+        reviewStore();
         long now = time.nanoTime();
         for (Feed feed : List.copyOf(feeds.values())) {
             if (feed.domain == domain && feed.known && (feed.lost == null || feed.fetch != null)) {
@@ -317,6 +330,18 @@ public final class Feeds implements Commits.Listener, SubscriberBudget.Holder {
                 planReview();
             }
         }
+    }
+
+    private void reviewStore() {
+        if (storeIsAway == null || instances.isEmpty()) {
+            return;
+        }
+        if (storeIsAway.getAsBoolean()) {
+            FeedEvent.Lost why = new FeedEvent.Lost(Reason.INTERRUPTED,
+                    "Domain " + domain + " does not reach its database, so another process may have taken it over");
+            List.copyOf(feeds.values()).forEach(feed -> lose(feed, why));
+        }
+        planReview();
     }
 
     /** Ends all feeds, as the domain will emit nothing more. */

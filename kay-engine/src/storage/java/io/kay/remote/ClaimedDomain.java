@@ -63,6 +63,12 @@ public interface ClaimedDomain extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** {@return the same, once it has failed for so long that new calls are refused} */
+    @Internal
+    default Optional<SnapshotException> outage() {
+        return Optional.empty();
+    }
+
     /**
      * Adds a commit to the log, without waiting.
      *

@@ -101,6 +101,11 @@ final class JdbcClaim implements ClaimedDomain {
     }
 
     @Override
+    public Optional<SnapshotException> outage() {
+        return writer.outage();
+    }
+
+    @Override
     public void append(ByteBuffer commit) {
         backlog.append(Body.of(commit));
         writer.wake();

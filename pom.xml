@@ -95,10 +95,12 @@
         <nullaway.version>0.14.3</nullaway.version>
         <osmpbf.version>1.6.1</osmpbf.version>
         <protobuf.version>4.36.2</protobuf.version>
+        <reactive-streams-tck.version>1.0.4</reactive-streams-tck.version>
         <selenium.version>4.52.0</selenium.version>
         <springdoc.version>3.1.1</springdoc.version>
         <swagger.version>2.2.55</swagger.version>
         <teavm.version>0.16.0</teavm.version>
+        <testng.version>7.3.0</testng.version>
 
         <build-helper-maven-plugin.version>3.8.0</build-helper-maven-plugin.version>
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
@@ -302,6 +304,16 @@
                 <groupId>org.openstreetmap.pbf</groupId>
                 <artifactId>osmpbf</artifactId>
                 <version>${osmpbf.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.reactivestreams</groupId>
+                <artifactId>reactive-streams-tck</artifactId>
+                <version>${reactive-streams-tck.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.testng</groupId>
+                <artifactId>testng</artifactId>
+                <version>${testng.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.openjdk.jcstress</groupId>

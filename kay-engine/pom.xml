@@ -18,6 +18,8 @@
         <!-- Tests start processes with their own class path. ModulesIT of the starter tries the module. -->
         <surefire.useModulePath>false</surefire.useModulePath>
         <failsafe.useModulePath>false</failsafe.useModulePath>
+        <!-- Hides TestNG from Surefire and Failsafe, so that it has no say in their choice of a provider. -->
+        <testNGArtifactName>none:none</testNGArtifactName>
         <!-- Javadoc shows all that a module exports. Only the packages for users need every tag. -->
         <additionalJOption>-Xdoclint/package:${javadoc.checked.packages}</additionalJOption>
         <jcstress.skip>true</jcstress.skip>
@@ -56,6 +58,29 @@
             <artifactId>kay-processor</artifactId>
             <type>pom</type>
             <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.reactivestreams</groupId>
+            <artifactId>reactive-streams-tck</artifactId>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <!-- Only for the assertions of that TCK, whose methods JUnit runs. -->
+        <dependency>
+            <groupId>org.testng</groupId>
+            <artifactId>testng</artifactId>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
     </dependencies>
 

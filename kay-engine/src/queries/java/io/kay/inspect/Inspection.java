@@ -1,5 +1,6 @@
 package io.kay.inspect;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -412,7 +413,10 @@ public final class Inspection {
         sampler.accompany(watch);
         CompletableFuture<Watch> begun = lookAt(partition, id, owner -> {
             owner.turn().watches().add(watch);
-            timers.after(within, () -> callbacks.run(() -> watch.end(Watch.End.TIME_OVER)));
+            // The partition keeps an active watch. The clock must not keep a closed one, with its calls and its reader.
+            WeakReference<Watch> active = new WeakReference<>(watch);
+            timers.after(within, () -> callbacks
+                    .run(() -> Optional.ofNullable(active.get()).ifPresent(late -> late.end(Watch.End.TIME_OVER))));
             return watch;
         });
         var _ = begun.whenComplete((_, failure) -> {

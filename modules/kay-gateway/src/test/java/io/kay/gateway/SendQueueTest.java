@@ -13,6 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.emit.SubscriberBudget.Backlog;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
@@ -87,6 +88,21 @@ class SendQueueTest {
 
         assertThat(take()).containsExactly(new Sent(ONE, 1, 1), new Sent(ONE, 0, 3), new Sent(ONE, 1, 4),
                 new Sent(OTHER, 1, 5));
+    }
+
+    @Test
+    void smallFramesThatAreNotConfirmedAreCountedWithTheirHeap() throws InterruptedException {
+        queue.hand(this);
+        for (int i = 0; i < 100; i++) {
+            assertThat(send(new Sent(ONE, 0, i))).isTrue();
+            assertThat(queue.take(this, 0)).isNotNull().extracting(ByteBuffer::capacity).isEqualTo(24);
+        }
+
+        assertThat(queue.backlog(() -> {})).isNotNull()
+                .extracting(Backlog::bytes)
+                .isEqualTo(100L * (24 + SendQueue.FRAME_OVERHEAD));
+        assertThat(queue.confirm(100)).isTrue();
+        assertThat(queue.backlog(() -> {})).isNull();
     }
 
     @Test

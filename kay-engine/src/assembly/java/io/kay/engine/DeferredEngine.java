@@ -488,6 +488,11 @@ final class DeferredEngine extends Engine {
     }
 
     @Override
+    public Runnable keepAlive(Object to) {
+        return claimed().keepAlive(to);
+    }
+
+    @Override
     public SubscriptionStatistics subscriptionStatistics() {
         return current().subscriptionStatistics();
     }

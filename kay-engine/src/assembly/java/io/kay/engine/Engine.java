@@ -621,6 +621,12 @@ public class Engine
 
     @Internal
     @Override
+    public Runnable keepAlive(Object to) {
+        return parts.subscribers.keepAlive(to);
+    }
+
+    @Internal
+    @Override
     public SubscriptionStatistics subscriptionStatistics() {
         return parts.subscribers.statistics();
     }

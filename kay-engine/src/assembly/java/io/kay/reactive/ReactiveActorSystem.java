@@ -30,6 +30,7 @@ import io.kay.guard.Durations;
 import io.kay.route.Watchable;
 import io.kay.route.WatchedQuestion;
 import io.kay.subscription.SubscriptionLostException;
+import io.kay.subscription.Subscriptions.Provider;
 import io.kay.worker.WorkerMarks;
 
 /**
@@ -399,7 +400,7 @@ public final class ReactiveActorSystem {
      */
     public <A, R> Flux<R> watchAnswers(Id<A> to, Question<? super A, R> question, Duration period) {
         return watch(Mono.fromSupplier(() -> system instanceof Watchable own ? own.watched(to, question) : null),
-                ask(to, question), period);
+                to, ask(to, question), period);
     }
 
     /**
@@ -415,17 +416,22 @@ public final class ReactiveActorSystem {
      */
     public <A, R> Flux<R> watchAnswers(KeyAddress<A> to, Question<? super A, R> question, Duration period) {
         return watch(Mono.fromSupplier(() -> system instanceof Watchable own ? own.watched(to, question) : null),
-                ask(to, question), period);
+                to, ask(to, question), period);
     }
 
     /** The question is empty for a system that the application has written. There each subscriber asks for itself. */
-    private <R> Flux<R> watch(Mono<WatchedQuestion<R>> question, Mono<R> ask, Duration period) {
+    private <R> Flux<R> watch(Mono<WatchedQuestion<R>> question, Object to, Mono<R> ask, Duration period) {
         Flux<R> unshared = repeated(ask, period);
-        return mayWait(question).map(watched -> watchers.watch(watched, ask, Durations.nanos(period)))
+        return mayWait(question).map(watched -> keepingAlive(to, watchers.watch(watched, ask, Durations.nanos(period))))
                 .defaultIfEmpty(unshared)
                 .flatMapMany(answers -> answers)
                 .distinctUntilChanged()
                 .transform(StreamListener::told);
+    }
+
+    private <R> Flux<R> keepingAlive(Object to, Flux<R> answers) {
+        return system instanceof Provider own ? Flux.using(() -> own.keepAlive(to), _ -> answers, Runnable::run)
+                : answers;
     }
 
     /**

@@ -63,6 +63,7 @@ public final class Subscribers implements SubscriberBudget.Holder {
     private final Parts parts;
     private final Registry registry;
     private final Limits limits;
+    private final KeepAlives keepAlives;
     private final Map<List<Class<?>>, ValueReader> readers = new ConcurrentHashMap<>();
 
     /** The lock of this object guards all that follows. It is taken before that of a {@link FeedReader}. */
@@ -98,6 +99,7 @@ public final class Subscribers implements SubscriberBudget.Holder {
         this.deliveries = new Deliveries(parts.callbacks, timers);
         this.laggards = new Laggards(timers, time);
         this.budget = parts.budget;
+        this.keepAlives = new KeepAlives(parts);
         this.feedNumbers = new SplittableRandom(new SplittableRandom(start).nextLong() + registry.domain());
         for (Reason reason : Reason.values()) {
             lost.put(reason, 0L);
@@ -147,6 +149,11 @@ public final class Subscribers implements SubscriberBudget.Holder {
                 attempt(subscription, () -> begin(subscription, type, to, first));
             }
         };
+    }
+
+    /** Keeps the instance with an id or a key from expiring when it is idle, until the result is run. */
+    public Runnable keepAlive(Object to) {
+        return keepAlives.keep(to);
     }
 
     /** The answer of a first call must show the state at one known point among the emitted values. */

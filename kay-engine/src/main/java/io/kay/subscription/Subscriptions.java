@@ -40,6 +40,14 @@ public final class Subscriptions {
          */
         <V> Flow.Publisher<V> subscribe(Object to, Class<V> values, @Nullable Object first);
 
+        /**
+         * Keeps an instance whose answers are watched from expiring when it is idle.
+         *
+         * @param to an id or a key's address
+         * @return ends that; run it once
+         */
+        Runnable keepAlive(Object to);
+
         /** {@return the counts of this process} */
         SubscriptionStatistics subscriptionStatistics();
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ public final class Emissions {
     /** Whether any instance has ever had a subscriber. */
     private boolean used;
     private boolean holdsEffects;
+    private LongConsumer onWatched = _ -> {};
 
     Emissions(RegisteredType<?> type, InstanceStore store, Supplier<Runner> runner, Feeds feeds, int domain) {
         this.type = type;
@@ -157,6 +159,21 @@ public final class Emissions {
     private void open(long subscription, int from, long instance) {
         use();
         feeds.open(subscription, from, instance, onEnd.remove(subscription));
+        watched(instance);
+    }
+
+    /** Names who is told of each instance that somebody watches. Before the first turn. */
+    public void onWatched(LongConsumer listener) {
+        onWatched = listener;
+    }
+
+    /** An instance has got a subscriber, or its answers are being watched. */
+    public void watched(long instance) {
+        onWatched.accept(instance);
+    }
+
+    public boolean hasSubscribers(long instance) {
+        return feeds.hasSubscribers(instance);
     }
 
     private void use() {

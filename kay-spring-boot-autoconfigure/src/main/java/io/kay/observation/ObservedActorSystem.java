@@ -150,6 +150,12 @@ public final class ObservedActorSystem
 
     @Internal
     @Override
+    public Runnable keepAlive(Object to) {
+        return system instanceof Subscriptions.Provider own ? own.keepAlive(to) : () -> {};
+    }
+
+    @Internal
+    @Override
     public SubscriptionStatistics subscriptionStatistics() {
         return subscriptions().subscriptionStatistics();
     }

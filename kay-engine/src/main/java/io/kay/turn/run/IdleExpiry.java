@@ -1,5 +1,9 @@
 package io.kay.turn.run;
 
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,33 +14,45 @@ import io.kay.reply.PendingReplies;
 import io.kay.store.InstanceStore;
 import io.kay.timer.PartitionTimers;
 import io.kay.timer.TimerRecipients;
+import io.kay.timer.Timers;
 import io.kay.turn.TurnState;
 import io.kay.turn.request.OwedAnswers;
 
 /**
  * Keeps the instances of one partition from expiring while they wait for something that will come: an alarm or a timer
- * that fires once, or a reply. What repeats is never over, so it keeps nobody. Owner only.
+ * that fires once, or a reply. What repeats is never over, so it keeps nobody. An instance that somebody watches is not
+ * idle either. Owner only.
  */
 final class IdleExpiry {
 
     private static final Logger LOG = LoggerFactory.getLogger(Alarm.class);
 
+    /** The idle times of watched instances start again so often in one idle time, but at most once a second. */
+    private static final int RENEWALS = 16;
+    private static final Duration LEAST_PAUSE = Duration.ofSeconds(1);
+
     private final TurnState turn;
     private final InstanceStore store;
     private final AlarmRules rules;
-    private final AwaitedReplies replies = new AwaitedReplies(this::replied);
+    private final AwaitedReplies replies = new AwaitedReplies(this::renew);
     private final TimerRecipients timers;
     private final OwedAnswers owed;
+    private final Timers clock;
+
+    /** Those that have been watched since the last renewal. */
+    private final Set<Long> watched = new LinkedHashSet<>();
     private boolean reportedRepeating;
 
-    IdleExpiry(TurnState turn, PendingReplies pending, PartitionTimers own, OwedAnswers owed) {
+    IdleExpiry(TurnState turn, PendingReplies pending, PartitionTimers own, OwedAnswers owed, Timers clock) {
         this.turn = turn;
         this.store = turn.store();
         this.rules = turn.alarms().rules();
         this.timers = new TimerRecipients(own, store);
         this.owed = owed;
+        this.clock = clock;
         if (rules.expires()) {
             pending.listIn(replies);
+            turn.emissions().onWatched(this::watch);
         }
     }
 
@@ -51,7 +67,7 @@ final class IdleExpiry {
 
     /** Whether the instance in a row is not idle although its time is over. */
     boolean hasWork(int row) {
-        return awaitsAlarmOrReply(row) || timers.contains(store.id(row));
+        return awaitsAlarmOrReply(row) || watched.contains(store.id(row)) || timers.contains(store.id(row));
     }
 
     private boolean awaitsAlarmOrReply(int row) {
@@ -59,8 +75,30 @@ final class IdleExpiry {
                 || replies.isWaiting(store.id(row));
     }
 
-    /** The message of a reply goes to the end of the inbox, where a tick may be ahead of it. */
-    private void replied(long id) {
+    private void watch(long id) {
+        if (watched.add(id) && watched.size() == 1) {
+            planRenewal();
+        }
+    }
+
+    private void planRenewal() {
+        Duration pause = AlarmRules.idleTime(turn.type().definition()).orElseThrow().dividedBy(RENEWALS);
+        clock.after(pause.compareTo(LEAST_PAUSE) < 0 ? LEAST_PAUSE : pause,
+                () -> turn.mailbox().execute(this::renewWatched, _ -> {}));
+    }
+
+    /** The stored deadline stays far away, so a client has time to come back after a reload, a move or a restart. */
+    private void renewWatched() {
+        store.settle();
+        watched.forEach(this::renew);
+        watched.removeIf(id -> !turn.emissions().hasSubscribers(id));
+        if (!watched.isEmpty()) {
+            planRenewal();
+        }
+    }
+
+    /** Also for a reply, whose message goes to the end of the inbox, where a tick may be ahead of it. */
+    private void renew(long id) {
         int row = store.find(id);
         if (row != InstanceStore.NONE) {
             turn.watermark().raise();

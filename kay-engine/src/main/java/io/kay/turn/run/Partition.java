@@ -145,7 +145,7 @@ public final class Partition implements Asker {
         this.ownTimers = timers.of(mailbox);
         OwedAnswers owed = requests.answers().owed();
         this.alarmPass =
-                new AlarmPass(turn, failures, new IdleExpiry(turn, replies, ownTimers, owed), owed);
+                new AlarmPass(turn, failures, new IdleExpiry(turn, replies, ownTimers, owed, timers), owed);
         this.handlerTimers = new HandlerTimers(timers, ownTimers, turn.time(), new TimerTurn(turn));
         this.orphans = new OrphanSweep(ownTimers, store);
         this.leftovers = new Leftovers(store);

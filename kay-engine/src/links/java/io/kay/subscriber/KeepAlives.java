@@ -1,0 +1,119 @@
+package io.kay.subscriber;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.KeyAddress;
+import io.kay.dispatch.AlarmRules;
+import io.kay.door.Capability;
+import io.kay.guard.UserCode;
+import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
+import io.kay.turn.run.Partition;
+
+/**
+ * Keeps the instances whose answers this process watches from expiring. The asks of a watcher cannot do that: its period
+ * may be longer than the idle time, and without demand it asks nothing. No handler runs for this. Any thread.
+ */
+final class KeepAlives {
+
+    /** The request is the id of an instance, and the response is empty. */
+    private static final String SERVICE = "kay.keep-alive.1";
+
+    /** So many signs come in one idle time, so one may be lost. */
+    private static final int SIGNS = 3;
+
+    private final Subscribers.Parts parts;
+    private final Registry registry;
+
+    /** By id or key. The lock of this object guards it, and the fields of its values. */
+    private final Map<Object, Kept> kept = new HashMap<>();
+
+    private static final class Kept {
+        int watchers;
+        @Nullable Future<?> nextSign;
+    }
+
+    KeepAlives(Subscribers.Parts parts) {
+        this.parts = parts;
+        this.registry = parts.ingress().routing().registry();
+        parts.calls().serve(SERVICE, request -> {
+            renewHere(ByteBuffer.wrap(request).getLong());
+            return CompletableFuture.completedFuture(new byte[0]);
+        });
+    }
+
+    /** Keeps the instance with an id or a key until the result is run, once. */
+    Runnable keep(Object to) {
+        RegisteredType<?> type = registry
+                .typeAnywhere(to instanceof KeyAddress<?> key ? registry.recipient(key).to() : ((Id<?>) to).bits());
+        Duration idle = type == null ? null : AlarmRules.idleTime(type.definition()).orElse(null);
+        // A journal would not record the signs, so its replay would end an instance that has lived.
+        if (idle == null || parts.ingress().durability().obstacleTo(Capability.WATCHED_PAGES).isPresent()) {
+            return () -> {};
+        }
+        join(to, idle.dividedBy(SIGNS));
+        return () -> leave(to);
+    }
+
+    private synchronized void join(Object to, Duration pause) {
+        Kept instance = kept.computeIfAbsent(to, _ -> new Kept());
+        if (instance.watchers++ == 0) {
+            plan(to, instance, pause);
+        }
+    }
+
+    private synchronized void leave(Object to) {
+        Kept instance = kept.get(to);
+        if (instance != null && --instance.watchers == 0) {
+            kept.remove(to);
+            if (instance.nextSign != null) {
+                instance.nextSign.cancel(false);
+            }
+        }
+    }
+
+    private synchronized void plan(Object to, Kept instance, Duration pause) {
+        if (instance.watchers > 0) {
+            instance.nextSign = parts.timers().cancellable(pause, () -> {
+                plan(to, instance, pause);
+                parts.callbacks().run(() -> sign(to));
+            });
+        }
+    }
+
+    /** A sign that fails is not repeated, as the next one follows. */
+    private void sign(Object to) {
+        if (to instanceof KeyAddress<?> key) {
+            var _ = UserCode.attempt(() -> {
+                var _ = parts.asks().find(registry.recipient(key)).thenAccept(found -> found.ifPresent(this::renew));
+            });
+        } else {
+            renew((Id<?>) to);
+        }
+    }
+
+    private void renew(Id<?> id) {
+        int domain = Id.domain(id.bits());
+        if (domain == registry.domain()) {
+            renewHere(id.bits());
+        } else {
+            byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(id.bits()).array();
+            var _ = parts.calls().callBriefly(domain, SERVICE, request, RemoteFeed.TIMEOUT);
+        }
+    }
+
+    private void renewHere(long instance) {
+        Partition partition = parts.partitions().of(instance);
+        if (partition != null) {
+            partition.mailbox().execute(() -> partition.turn().emissions().watched(instance), _ -> {});
+        }
+    }
+}

@@ -8,37 +8,40 @@ import java.util.TreeMap;
 
 import io.kay.emit.SubscriberBudget.Backlog;
 
-/** Tells the budget what waits for the subscribers of this process, with each value counted once. Any thread. */
+/** Gathers what waits for the subscribers of this process, with each value counted once. For one thread and one use. */
 final class Backlogs {
 
-    /** The subscriptions that take the same item next. */
-    private record Group(Item next, List<Subscription<?>> subscriptions) {}
+    private final long now;
+    private final List<Backlog> all;
+    private final Map<Chain<?>, TreeMap<Long, Group>> chains = new LinkedHashMap<>();
 
-    private Backlogs() {}
+    /** The subscriptions that take the same item next. */
+    private record Group(Item next, List<Runnable> ends) {}
+
+    Backlogs(long now, List<Backlog> all) {
+        this.now = now;
+        this.all = all;
+    }
+
+    /** Something that one subscription has for itself. */
+    void addOwn(long bytes, long since, Runnable end) {
+        all.add(new Backlog(bytes, now - since, end));
+    }
+
+    /** A subscription has yet to take an item, which is not empty, and all that follow it. */
+    void addShared(Chain<?> chain, Item next, Runnable end) {
+        chains.computeIfAbsent(chain, _ -> new TreeMap<>())
+                .computeIfAbsent(next.position, _ -> new Group(next, new ArrayList<>(1))).ends.add(end);
+    }
 
     /** A group is charged with the items up to the next group of its chain, as its end would free only those. */
-    static void add(List<Subscription<?>> open, long now, List<Backlog> all) {
-        Map<Chain, TreeMap<Long, Group>> chains = new LinkedHashMap<>();
-        for (Subscription<?> subscription : open) {
-            Subscription.FirstList first = subscription.firstList();
-            if (first != null && first.bytes > 0) {
-                all.add(new Backlog(first.bytes, now - first.since, subscription::failForRoom));
-            }
-            Item next = subscription.nextItem();
-            Chain chain = subscription.chain();
-            if (next != null && next.next != null && chain != null) {
-                chains.computeIfAbsent(chain, _ -> new TreeMap<>())
-                        .computeIfAbsent(next.position, _ -> new Group(next, new ArrayList<>(1))).subscriptions
-                        .add(subscription);
-            }
-        }
+    void finish() {
         chains.forEach((chain, groups) -> {
-            long end = chain.last.bytes;
+            long until = chain.last.bytes;
             for (Group group : groups.descendingMap().values()) {
-                List<Subscription<?>> subscriptions = group.subscriptions;
-                all.add(new Backlog(Math.max(0, end - group.next.bytes), now - group.next.arrivedAt,
-                        () -> subscriptions.forEach(Subscription::failForRoom)));
-                end = group.next.bytes;
+                List<Runnable> ends = group.ends;
+                addOwn(Math.max(0, until - group.next.bytes), group.next.arrivedAt, () -> ends.forEach(Runnable::run));
+                until = group.next.bytes;
             }
         });
     }

@@ -32,7 +32,7 @@ final class FeedReader {
     /** By number: those whose beginning has not arrived yet, and those of them that their domain has answered. */
     private final Map<Long, Subscription<?>> opening = new LinkedHashMap<>();
     private final Set<Subscription<?>> answered = new LinkedHashSet<>();
-    private final Map<Long, Chain> instances = new LinkedHashMap<>();
+    private final Map<Long, Chain<Subscription<?>>> instances = new LinkedHashMap<>();
     private int numbered;
     private long fetchedAt;
     private boolean ended;
@@ -79,7 +79,7 @@ final class FeedReader {
     private synchronized boolean removeIfOpen(Subscription<?> subscription) {
         opening.remove(subscription.number);
         answered.remove(subscription);
-        Chain chain = instances.get(subscription.instance);
+        Chain<Subscription<?>> chain = instances.get(subscription.instance);
         if (chain == null || !chain.subscriptions.remove(subscription)) {
             return false;
         }
@@ -141,7 +141,7 @@ final class FeedReader {
     private final class Effects {
 
         final long now = all.time.nanoTime();
-        final Set<Chain> changed = new LinkedHashSet<>();
+        final Set<Chain<Subscription<?>>> changed = new LinkedHashSet<>();
         final List<Subscription<?>> ready = new ArrayList<>();
         final List<Subscription<?>> behind = new ArrayList<>();
         final List<Subscription<?>> dropped = new ArrayList<>();
@@ -166,7 +166,7 @@ final class FeedReader {
                 case FeedEvent.Unwritten value -> append(instances.get(value.instance()), event);
                 case FeedEvent.Died died -> append(instances.remove(died.instance()), event);
                 case FeedEvent.Dropped of -> {
-                    Chain chain = instances.remove(of.instance());
+                    Chain<Subscription<?>> chain = instances.remove(of.instance());
                     if (chain != null) {
                         dropped.addAll(chain.subscriptions);
                     }
@@ -182,14 +182,14 @@ final class FeedReader {
                 return;
             }
             answered.remove(subscription);
-            Chain chain = instances.computeIfAbsent(opened.instance(), _ -> new Chain());
+            Chain<Subscription<?>> chain = instances.computeIfAbsent(opened.instance(), _ -> new Chain<>());
             chain.subscriptions.add(subscription);
             subscription.instance = opened.instance();
             subscription.opened(chain);
             wake(subscription);
         }
 
-        private void append(@Nullable Chain chain, FeedEvent event) {
+        private void append(@Nullable Chain<Subscription<?>> chain, FeedEvent event) {
             if (chain != null) {
                 Item item = chain.last;
                 Item last = item.fill(event, now);
@@ -200,7 +200,7 @@ final class FeedReader {
         }
 
         void wake() {
-            for (Chain chain : changed) {
+            for (Chain<Subscription<?>> chain : changed) {
                 for (Subscription<?> subscription : chain.subscriptions) {
                     wake(subscription);
                     if (subscription.isBeyondBuffer()) {

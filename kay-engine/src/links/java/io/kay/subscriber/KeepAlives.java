@@ -13,10 +13,16 @@ import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.dispatch.AlarmRules;
 import io.kay.door.Capability;
+import io.kay.door.Ingress;
+import io.kay.door.outside.Asks;
 import io.kay.guard.UserCode;
+import io.kay.lifecycle.Callbacks;
+import io.kay.link.DomainCalls;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
+import io.kay.timer.Timers;
 import io.kay.turn.run.Partition;
+import io.kay.turn.run.Partitions;
 
 /**
  * Keeps the instances whose answers this process watches from expiring. The asks of a watcher cannot do that: its period
@@ -30,7 +36,12 @@ final class KeepAlives {
     /** So many signs come in one idle time, so one may be lost. */
     private static final int SIGNS = 3;
 
-    private final Subscribers.Parts parts;
+    private final Ingress ingress;
+    private final Asks asks;
+    private final Partitions partitions;
+    private final DomainCalls calls;
+    private final Timers timers;
+    private final Callbacks callbacks;
     private final Registry registry;
 
     /** By id or key. The lock of this object guards it, and the fields of its values. */
@@ -41,10 +52,16 @@ final class KeepAlives {
         @Nullable Future<?> nextSign;
     }
 
-    KeepAlives(Subscribers.Parts parts) {
-        this.parts = parts;
-        this.registry = parts.ingress().routing().registry();
-        parts.calls().serve(SERVICE, request -> {
+    KeepAlives(Ingress ingress, Asks asks, Partitions partitions, DomainCalls calls, Timers timers,
+            Callbacks callbacks) {
+        this.ingress = ingress;
+        this.asks = asks;
+        this.partitions = partitions;
+        this.calls = calls;
+        this.timers = timers;
+        this.callbacks = callbacks;
+        this.registry = ingress.routing().registry();
+        calls.serve(SERVICE, request -> {
             renewHere(ByteBuffer.wrap(request).getLong());
             return CompletableFuture.completedFuture(new byte[0]);
         });
@@ -56,7 +73,7 @@ final class KeepAlives {
                 .typeAnywhere(to instanceof KeyAddress<?> key ? registry.recipient(key).to() : ((Id<?>) to).bits());
         Duration idle = type == null ? null : AlarmRules.idleTime(type.definition()).orElse(null);
         // A journal would not record the signs, so its replay would end an instance that has lived.
-        if (idle == null || parts.ingress().durability().obstacleTo(Capability.WATCHED_PAGES).isPresent()) {
+        if (idle == null || ingress.durability().obstacleTo(Capability.WATCHED_PAGES).isPresent()) {
             return () -> {};
         }
         join(to, idle.dividedBy(SIGNS));
@@ -82,9 +99,9 @@ final class KeepAlives {
 
     private synchronized void plan(Object to, Kept instance, Duration pause) {
         if (instance.watchers > 0) {
-            instance.nextSign = parts.timers().cancellable(pause, () -> {
+            instance.nextSign = timers.cancellable(pause, () -> {
                 plan(to, instance, pause);
-                parts.callbacks().run(() -> sign(to));
+                callbacks.run(() -> sign(to));
             });
         }
     }
@@ -93,7 +110,7 @@ final class KeepAlives {
     private void sign(Object to) {
         if (to instanceof KeyAddress<?> key) {
             var _ = UserCode.attempt(() -> {
-                var _ = parts.asks().find(registry.recipient(key)).thenAccept(found -> found.ifPresent(this::renew));
+                var _ = asks.find(registry.recipient(key)).thenAccept(found -> found.ifPresent(this::renew));
             });
         } else {
             renew((Id<?>) to);
@@ -106,12 +123,12 @@ final class KeepAlives {
             renewHere(id.bits());
         } else {
             byte[] request = ByteBuffer.allocate(Long.BYTES).putLong(id.bits()).array();
-            var _ = parts.calls().callBriefly(domain, SERVICE, request, RemoteFeed.TIMEOUT);
+            var _ = calls.callBriefly(domain, SERVICE, request, RemoteFeed.TIMEOUT);
         }
     }
 
     private void renewHere(long instance) {
-        Partition partition = parts.partitions().of(instance);
+        Partition partition = partitions.of(instance);
         if (partition != null) {
             partition.mailbox().execute(() -> partition.turn().emissions().watched(instance), _ -> {});
         }

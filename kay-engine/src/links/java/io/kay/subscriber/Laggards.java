@@ -25,8 +25,23 @@ final class Laggards {
     private final TimeSource time;
 
     /** The lock of this object guards both. */
-    private final Map<Subscription<?>, Lag> watched = new LinkedHashMap<>();
+    private final Map<Reader, Lag> watched = new LinkedHashMap<>();
     private boolean reviewPlanned;
+
+    /** A subscription, as far as its pace is concerned. */
+    interface Reader {
+
+        /** Whether more emitted values wait for it than its buffer. */
+        boolean isBeyondBuffer();
+
+        /** The values that wait for it, with those of its first list. */
+        long waiting();
+
+        /** Whether it would take a value, so that a delay is not its fault. */
+        boolean awaitsTurn();
+
+        void failAsSlow();
+    }
 
     /** How many values waited at the last review, and for how many seconds their number has not fallen. */
     private record Lag(long values, int seconds) {}
@@ -37,28 +52,28 @@ final class Laggards {
     }
 
     /** More values than their buffer wait for these. */
-    synchronized void watch(Collection<Subscription<?>> behind) {
-        behind.forEach(subscription -> watched.putIfAbsent(subscription, new Lag(subscription.waiting(), 0)));
+    synchronized void watch(Collection<? extends Reader> behind) {
+        behind.forEach(reader -> watched.putIfAbsent(reader, new Lag(reader.waiting(), 0)));
         planReview();
     }
 
     private void planReview() {
         if (!reviewPlanned && !watched.isEmpty()) {
             reviewPlanned = true;
-            timers.after(SECOND, () -> review().forEach(Subscription::failAsSlow));
+            timers.after(SECOND, () -> review().forEach(Reader::failAsSlow));
         }
     }
 
     /** Returns those whose time is over. */
-    private synchronized List<Subscription<?>> review() {
+    private synchronized List<Reader> review() {
         reviewPlanned = false;
-        watched.keySet().removeIf(subscription -> !subscription.isBeyondBuffer());
-        List<Subscription<?>> slow = new ArrayList<>();
-        watched.replaceAll((subscription, before) -> {
-            long values = subscription.waiting();
-            int seconds = values < before.values ? 0 : before.seconds + (subscription.awaitsTurn() ? 0 : 1);
+        watched.keySet().removeIf(reader -> !reader.isBeyondBuffer());
+        List<Reader> slow = new ArrayList<>();
+        watched.replaceAll((reader, before) -> {
+            long values = reader.waiting();
+            int seconds = values < before.values ? 0 : before.seconds + (reader.awaitsTurn() ? 0 : 1);
             if (seconds >= PATIENCE_SECONDS) {
-                slow.add(subscription);
+                slow.add(reader);
             }
             return new Lag(values, seconds);
         });

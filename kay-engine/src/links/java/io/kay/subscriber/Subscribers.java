@@ -99,7 +99,8 @@ public final class Subscribers implements SubscriberBudget.Holder {
         this.deliveries = new Deliveries(parts.callbacks, timers);
         this.laggards = new Laggards(timers, time);
         this.budget = parts.budget;
-        this.keepAlives = new KeepAlives(parts);
+        this.keepAlives = new KeepAlives(parts.ingress, parts.asks, parts.partitions, parts.calls, timers,
+                parts.callbacks);
         this.feedNumbers = new SplittableRandom(new SplittableRandom(start).nextLong() + registry.domain());
         for (Reason reason : Reason.values()) {
             lost.put(reason, 0L);
@@ -308,7 +309,9 @@ public final class Subscribers implements SubscriberBudget.Holder {
         synchronized (this) {
             present = List.copyOf(open);
         }
-        Backlogs.add(present, time.nanoTime(), all);
+        Backlogs backlogs = new Backlogs(time.nanoTime(), all);
+        present.forEach(subscription -> subscription.addTo(backlogs));
+        backlogs.finish();
     }
 
     int buffer() {

@@ -22,7 +22,7 @@ import io.kay.subscription.Subscriptions.Beginning;
  * may signal; {@link #deliver} runs on one at a time. All shared fields are volatile, and {@link #signals} orders each
  * change before the delivery that acts on it.
  */
-final class Subscription<V> implements Flow.Subscription {
+final class Subscription<V> implements Flow.Subscription, Laggards.Reader {
 
     /** After so many values, the other subscribers get their turn. */
     private static final int VALUES_PER_TURN = 256;
@@ -48,7 +48,7 @@ final class Subscription<V> implements Flow.Subscription {
     /** These three are null once it is released, as a subscriber that blocks must not keep what has waited for it. */
     private volatile @Nullable FirstList first;
     private volatile @Nullable Item next;
-    private volatile @Nullable Chain chain;
+    private volatile @Nullable Chain<?> chain;
 
     private volatile @Nullable Throwable failure;
     private volatile @Nullable FeedReader feed;
@@ -64,14 +64,14 @@ final class Subscription<V> implements Flow.Subscription {
     long answeredAt;
 
     /** The answer of the first call, which stays on the heap until its last value is taken. */
-    static final class FirstList {
+    private static final class FirstList {
 
         final long bytes;
         final long since;
-        private final Iterator<?> values;
-        private final AtomicInteger left;
+        final Iterator<?> values;
+        final AtomicInteger left;
 
-        private FirstList(List<?> list, long now) {
+        FirstList(List<?> list, long now) {
             this.values = list.iterator();
             this.left = new AtomicInteger(list.size());
             this.bytes = list.stream().mapToLong(value -> Integer.BYTES + Heap.sizeOf(value)).sum();
@@ -120,56 +120,55 @@ final class Subscription<V> implements Flow.Subscription {
     }
 
     /** It gets the items that are added to a chain from now on. The caller must {@link #wakes wake} it. */
-    void opened(Chain joined) {
+    void opened(Chain<?> joined) {
         chain = joined;
         next = joined.last;
         forgetIfReleased();
     }
 
-    @Nullable
-    FirstList firstList() {
-        return first;
-    }
-
-    @Nullable
-    Item nextItem() {
-        return next;
-    }
-
-    @Nullable
-    Chain chain() {
-        return chain;
+    /** Tells what waits for it. */
+    void addTo(Backlogs backlogs) {
+        FirstList list = first;
+        if (list != null && list.bytes > 0) {
+            backlogs.addOwn(list.bytes, list.since, this::failForRoom);
+        }
+        Item item = next;
+        Chain<?> joined = chain;
+        if (item != null && item.next != null && joined != null) {
+            backlogs.addShared(joined, item, this::failForRoom);
+        }
     }
 
     private long waitingItems() {
         Item at = next;
-        Chain joined = chain;
+        Chain<?> joined = chain;
         return at == null || joined == null ? 0 : joined.last.position - at.position;
     }
 
-    /** Whether more emitted values wait for it than its buffer. */
-    boolean isBeyondBuffer() {
+    @Override
+    public boolean isBeyondBuffer() {
         return waitingItems() > all.buffer();
     }
 
-    /** The values that wait for it, with those of its first list. */
-    long waiting() {
+    @Override
+    public long waiting() {
         FirstList list = first;
         return waitingItems() + (list == null ? 0 : list.left.get());
     }
 
-    /** Whether it would take a value, so that a delay is not its fault. */
-    boolean awaitsTurn() {
+    @Override
+    public boolean awaitsTurn() {
         return demand.get() > 0 && !delivering;
     }
 
-    void failAsSlow() {
+    @Override
+    public void failAsSlow() {
         fail(new SubscriptionLostException(Reason.TOO_SLOW, "More than " + all.buffer() + " values"
                 + " (kay.subscriptions.buffer) have waited for a subscriber of " + type.getSimpleName() + ", and for "
                 + Laggards.PATIENCE_SECONDS + " s it has not gained on them. Take them faster, or subscribe again"));
     }
 
-    void failForRoom() {
+    private void failForRoom() {
         fail(new SubscriptionLostException(Reason.TOO_SLOW, "The heap for all subscribers is used up, and this"
                 + " subscriber of " + type.getSimpleName() + " was furthest behind. Take values faster, make first"
                 + " lists and bursts smaller, or raise -Xmx; then subscribe again"));

@@ -25,8 +25,8 @@ import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
 /**
- * Keeps the instances whose answers this process watches from expiring. The asks of a watcher cannot do that: its period
- * may be longer than the idle time, and without demand it asks nothing. No handler runs for this. Any thread.
+ * Keeps the instances whose answers this process watches from expiring. The asks of a watcher cannot do that: its
+ * period may be longer than the idle time, and without demand it asks nothing. No handler runs. Any thread.
  */
 final class KeepAlives {
 

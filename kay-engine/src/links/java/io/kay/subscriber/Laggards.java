@@ -11,8 +11,9 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.timer.Timers;
 
 /**
- * Ends the subscribers that do not keep up. The number of waiting values cannot tell that, as a burst leaves as many for
- * the fastest subscriber. So one with more than its buffer is watched, and ends if it does not gain on them. Any thread.
+ * Ends the subscribers that do not keep up. The number of waiting values cannot tell that, as a burst leaves as many
+ * for the fastest subscriber. So one with more than its buffer is watched, and ends if it does not gain on them. Any
+ * thread.
  */
 final class Laggards {
 

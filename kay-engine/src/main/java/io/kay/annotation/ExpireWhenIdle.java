@@ -51,9 +51,9 @@ import java.lang.annotation.Target;
  *
  * <p>In a browser's page, only an alarm keeps an idle instance, and large jumps of the clock count as idle time.
  *
- * <p>An instance does not expire while it has a subscriber on any pod, or while {@code watchAnswers} watches it, whatever
- * the period. Its new deadline is committed up to sixteen times in each idle time. A stream of watched answers goes on
- * when its domain moves.
+ * <p>An instance does not expire while it has a subscriber on any pod, or while {@code watchAnswers} watches it,
+ * whatever the period. Its new deadline is committed up to sixteen times in each idle time. A stream of watched answers
+ * goes on when its domain moves.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -56,7 +56,7 @@ public final class SubscriberBudget {
     /** Opens the account of a system, and charges it to that system's common limit of the heap. */
     public Account open(QueueLimit limit, Timers timers) {
         Account account = new Account(limit, timers);
-        limit.count(() -> account.counted);
+        limit.count(account::reserved);
         return account;
     }
 
@@ -64,7 +64,7 @@ public final class SubscriberBudget {
     private synchronized void makeRoom(QueueLimit limit) {
         uncounted.set(0);
         List<Backlog> waiting = count();
-        long ofOtherQueues = Math.max(0, limit.bytes() - sum(waiting));
+        long ofOtherQueues = Math.max(0, limit.bytes() - accounts.stream().mapToLong(Account::reserved).sum());
         long allowed = Math.max(limit.share(1), limit.total() / 2 - ofOtherQueues);
         // A backlog may free less than its bytes, if a subscriber that was spared needs the same values.
         for (int before = Integer.MAX_VALUE; sum(waiting) > allowed && waiting.size() < before; waiting = count()) {
@@ -141,18 +141,27 @@ public final class SubscriberBudget {
             }
         }
 
-        /** Counts again until nothing waits, or the other queues would never get back what subscribers have taken. */
+        /** What other queues must leave to it. The rest gives way, so no call is refused for a stalled client. */
+        private long reserved() {
+            return Math.min(counted, limit.share(1));
+        }
+
+        /** Counts again until nothing waits, so that the other queues get back what subscribers have taken. */
         private List<Backlog> count() {
             List<Backlog> own = new ArrayList<>();
             holders.forEach(holder -> holder.addBacklogs(own));
             counted = sum(own);
             if (!own.isEmpty() && recountPlanned.compareAndSet(false, true)) {
-                timers.after(RECOUNT, () -> {
-                    recountPlanned.set(false);
-                    var _ = count();
-                });
+                timers.after(RECOUNT, this::recount);
             }
             return own;
+        }
+
+        private void recount() {
+            recountPlanned.set(false);
+            if (sum(count()) > limit.share(1)) {
+                makeRoom(limit);
+            }
         }
 
         /** The system has ended its subscriptions. */

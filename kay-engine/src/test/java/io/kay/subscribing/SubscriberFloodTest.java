@@ -3,7 +3,6 @@ package io.kay.subscribing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,13 +26,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Id;
-import io.kay.KayException;
 import io.kay.SnapshotSettings;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.Flood;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.guard.Heap;
@@ -155,16 +155,7 @@ class SubscriberFloodTest {
     @ParameterizedTest
     @ValueSource(strings = {"here", "elsewhere"})
     void onlyThoseWhoDoNotReadPay(String where, @TempDir Path directory) throws IOException, InterruptedException {
-        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-ea", "-Xmx96m",
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-cp",
-                System.getProperty("java.class.path"), SubscriberFloodTest.class.getName(), where,
-                directory.toString()).redirectErrorStream(true).start();
-        try {
-            String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(child.waitFor()).as(output).isZero();
-        } finally {
-            child.destroyForcibly();
-        }
+        Flood.inSmallProcess(directory, 96, SubscriberFloodTest.class, where, directory.toString());
     }
 
     public static void main(String[] arguments) throws IOException {
@@ -257,7 +248,7 @@ class SubscriberFloodTest {
             Client calm = new Client(away.subscribe(ticker, Part.class), true, null);
             long heap = usedHeap();
 
-            // The values pile up at the subscriber. Then bursts beyond the budget wait for their commit at the instance.
+            // Values pile up at the subscriber. Then bursts beyond the budget wait at the instance for their commit.
             int reports = 0;
             for (int parts : new int[] {10, (int) (OFFERED / 8 / (2 * CHARS))}) {
                 for (long bytes = 0; bytes < OFFERED;) {
@@ -317,17 +308,8 @@ class SubscriberFloodTest {
     }
 
     /** Adds state until the memory is full, and returns how much it has taken. */
-    private static int fill(ActorSystem system) {
+    private static long fill(ActorSystem system) {
         Actors<Ticker> tickers = system.actors(Ticker.class);
-        int loads = 0;
-        try {
-            while (true) {
-                tickers.of(1 + loads / 10).load(10);
-                loads += 10;
-            }
-        } catch (KayException full) {
-            assertThat(loads).as("until %s", full).isPositive();
-            return loads;
-        }
+        return Flood.capacity(number -> tickers.of(1 + (int) number).load(5), HandlerFailedException.class);
     }
 }

@@ -40,7 +40,8 @@ class WatchedInstancesTest {
     }
 
     private static long alive(ActorTestKit kay) {
-        return IntStream.range(0, SQUARES).filter(key -> kay.find(kay.actors(Square.class).key(key)).isPresent()).count();
+        Actors<Square> squares = kay.actors(Square.class);
+        return IntStream.range(0, SQUARES).filter(key -> kay.find(squares.key(key)).isPresent()).count();
     }
 
     private static void assertExpiresOneIdleTimeLater(ActorTestKit kay) {
@@ -54,8 +55,9 @@ class WatchedInstancesTest {
     void aSubscriberOnAnyMachineKeepsItsInstance() {
         ActorTestKit.of(Square.class).machines(2).seeds(1, kay -> {
             Actors<Square> squares = kay.actors(Square.class);
+            Subscriptions subscriptions = Subscriptions.of(kay.system());
             List<Listener<Move>> viewers = IntStream.range(0, SQUARES)
-                    .mapToObj(key -> Listener.to(Subscriptions.of(kay.system()).subscribe(squares.key(key), Move.class)))
+                    .mapToObj(key -> Listener.to(subscriptions.subscribe(squares.key(key), Move.class)))
                     .toList();
             assertThat(IntStream.range(0, SQUARES)
                     .map(key -> Id.domain(kay.find(squares.key(key)).orElseThrow().bits()))).contains(0, 1);

@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
+import io.kay.fixtures.Flood;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
@@ -27,17 +29,8 @@ class BrowserFloodTests {
     private static final int CHARS = 50_000;
 
     @Test
-    void pagesThatDoNotReadAreClosedBeforeTheHeapIsFull() throws IOException, InterruptedException {
-        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-ea", "-Xmx128m",
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-cp",
-                System.getProperty("java.class.path"), BrowserFloodTests.class.getName()).redirectErrorStream(true)
-                .start();
-        try {
-            String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(child.waitFor()).as(output).isZero();
-        } finally {
-            child.destroyForcibly();
-        }
+    void pagesThatDoNotReadAreClosedBeforeTheHeapIsFull(@TempDir Path folder) throws IOException, InterruptedException {
+        Flood.inSmallProcess(folder, 128, BrowserFloodTests.class);
     }
 
     public static void main(String[] arguments) {
@@ -74,7 +67,10 @@ class BrowserFloodTests {
         await().untilAsserted(() -> assertThat(quiet).filteredOn(page -> page.closed.getNow(0) == 4008)
                 .hasSizeGreaterThan(PAGES * 3 / 4));
         assertThat(reader.closed).isNotDone();
-        gateway.list().stream().filter(page -> page.queuedBytes() > CHARS).forEach(page -> gateway.close(page.domain()));
+        gateway.list()
+                .stream()
+                .filter(page -> page.queuedBytes() > CHARS)
+                .forEach(page -> gateway.close(page.domain()));
         await().untilAsserted(() -> assertThat(usedHeap()).isLessThan(heap + Heap.MAX_BYTES / 16));
     }
 

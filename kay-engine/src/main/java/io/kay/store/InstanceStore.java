@@ -1,6 +1,8 @@
 package io.kay.store;
 
 import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +36,15 @@ public final class InstanceStore implements Rows {
     public static final int NONE = -1;
 
     private static final int CACHE_LINE = 64;
+    private static final VarHandle WRITES;
+
+    static {
+        try {
+            WRITES = MethodHandles.lookup().findVarHandle(InstanceStore.class, "writes", long.class);
+        } catch (ReflectiveOperationException e) {
+            throw new ExceptionInInitializerError(e);
+        }
+    }
 
     private final StateLayout layout;
     private final boolean columnar;
@@ -60,6 +71,8 @@ public final class InstanceStore implements Rows {
     private final List<UnreadRows> readers = new ArrayList<>();
     private int count;
     private long deaths;
+    /** The owner counts with plain writes, which the end of its turn publishes. Other threads read it opaquely. */
+    private long writes;
     private long[] freed = new long[SlotReservations.RANGE];
     private int freedCount;
     /** A sum of what was read only to prefetch it. Without it the JIT would leave the reads out. */
@@ -220,8 +233,27 @@ public final class InstanceStore implements Rows {
         return Math.min(columnar ? Columns.ROWS - (row & (Columns.ROWS - 1)) : rows.restOfChunk(row), count - row);
     }
 
+    /**
+     * A number that grows whenever instances may change. It grows just before they do, and no query reads in between.
+     * So a query that begins after this call sees all that the number stands for. Any thread.
+     */
+    public long writes() {
+        return (long) WRITES.getOpaque(this);
+    }
+
+    /** Counts one of the {@link #writes}, for a batch of messages or for a change that touches no row. */
+    public void countWrite() {
+        writes++;
+    }
+
     /** Announces writes to a row, up to the next cut, {@link #touchOnly} or {@link #settle}. */
     public void touch(int row) {
+        countWrite();
+        touchInBatch(row);
+    }
+
+    /** As {@link #touch}, for a batch that is {@linkplain #countWrite counted} as a whole. */
+    public void touchInBatch(int row) {
         noteRecent(row);
         if (!rows.isOpen(row)) {
             touchUnmarked(row);
@@ -259,6 +291,7 @@ public final class InstanceStore implements Rows {
      * @return how many of them may be written, at least 1
      */
     public int touchOnly(int first, int number) {
+        countWrite();
         if (recent != null) {
             recent.addAll();
         }
@@ -274,6 +307,7 @@ public final class InstanceStore implements Rows {
     void touchLate(long id) {
         int row = find(id);
         if (row != NONE) {
+            countWrite();
             noteRecent(row);
             touchUnmarked(row);
             if (changes != null) {
@@ -397,6 +431,7 @@ public final class InstanceStore implements Rows {
         }
         int row = count;
         rows.ensure(row + 1);
+        countWrite();
         noteRecent(row);
         touchUnmarked(row);
         if (changes != null) { // nothing stored has the bytes of new room, so comparing would miss some
@@ -438,6 +473,7 @@ public final class InstanceStore implements Rows {
     }
 
     private void takeOut(int row, boolean keyed, int lastVersion) {
+        countWrite();
         long id = id(row);
         if (keys != null && keyed) {
             keys.remove(row);

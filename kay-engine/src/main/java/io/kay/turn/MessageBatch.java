@@ -138,6 +138,7 @@ public final class MessageBatch {
         }
         count = found;
         end = at;
+        store.countWrite();
         if (!store.find(recipients, rows, found)) {
             prepareEach(block);
         } else if (lastRun == 0) {
@@ -166,11 +167,12 @@ public final class MessageBatch {
             at = follower + Envelope.length(head);
         }
         named.prefetch(block, offsets, found);
+        store.countWrite();
         boolean copies = false;
         while (count < found && !copies && byKey(block, count) != InstanceStore.NONE) {
             if (writes(handlers[count])) {
                 copies = store.willCopy(rows[count]);
-                store.touch(rows[count]);
+                store.touchInBatch(rows[count]);
             }
             count++;
         }
@@ -203,7 +205,7 @@ public final class MessageBatch {
                     count = i + 1;
                     end = offsets[count];
                 }
-                store.touch(row);
+                store.touchInBatch(row);
             }
         }
     }

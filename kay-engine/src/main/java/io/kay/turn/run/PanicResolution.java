@@ -73,6 +73,7 @@ final class PanicResolution {
             skipAlarm(row);
         }
         turn.forget(resolved.evidence());
+        store.countWrite(); // unless its call was undone, queries have read the instance as it was before
         resume(id, again, first, retry);
         if (panic.scope() == PanicScope.INSTANCE && !(retryAlarm && turn.alarms().isIdle(panic.subject()))) {
             turn.alarms().renewAfterPanic(id.bits(), turn.cause().moment());

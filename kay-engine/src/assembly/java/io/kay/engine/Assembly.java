@@ -313,7 +313,8 @@ final class Assembly {
         queries = new Queries(new QueryHost(partitions, ingress, panics, results, callbacks, timers, lifeCycle,
                 execution, new Courtesy(workers, pendingAsks, execution), queryBudget,
                 () -> DomainQueries.of(transactions().domain), () -> transactions != null), calls,
-                settings.readOnly() ? null : new ClaimLookup(() -> transactions().domain.rules(), asks));
+                settings.readOnly() ? null : new ClaimLookup(() -> transactions().domain.rules(), asks),
+                rechecks::trustsClaim);
         if (place.inCluster()
                 || registry.types().stream().anyMatch(type -> type.undoes() && CallingTypes.calls(type.definition()))) {
             var _ = transactions(); // in a cluster, other domains may begin one at any time

@@ -5,8 +5,6 @@ import static io.kay.reactive.Subscriptions.onDemand;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
@@ -20,14 +18,13 @@ import io.kay.route.WatchedQuestion;
 
 /**
  * The subscribers of {@link ReactiveActorSystem#watchAnswers}. Each keeps its own pace, by its period and its demand, and
- * gets its own copies of the answers. Only the asks are {@linkplain SharedQuestion shared}. Any thread.
+ * gets its own copies of the answers. Only the asks are {@linkplain SharedQuestion shared}. All viewers of a query who
+ * have the same period are one such subscriber. Any thread.
  */
 final class AnswerWatchers {
 
     /** By the identity of the question, for as long as somebody watches it. */
-    private final ConcurrentMap<Object, Watched> questions = new ConcurrentHashMap<>();
-
-    private record Watched(SharedQuestion shared, int watchers) {}
+    private final InUse<SharedQuestion> questions = new InUse<>(_ -> {});
 
     /**
      * The answers whose bytes differ from those before.
@@ -36,18 +33,8 @@ final class AnswerWatchers {
      * @param period in nanoseconds
      */
     <R> Flux<R> watch(WatchedQuestion<R> question, Mono<R> first, long period) {
-        return Flux.using(() -> join(question.identity()),
-                shared -> new Watcher<>(question, shared, first, period).answers(), _ -> leave(question.identity()));
-    }
-
-    private SharedQuestion join(Object identity) {
-        return questions.merge(identity, new Watched(new SharedQuestion(), 1),
-                (present, _) -> new Watched(present.shared, present.watchers + 1)).shared;
-    }
-
-    private void leave(Object identity) {
-        questions.computeIfPresent(identity,
-                (_, present) -> present.watchers == 1 ? null : new Watched(present.shared, present.watchers - 1));
+        return questions.using(question.identity(), SharedQuestion::new,
+                shared -> new Watcher<>(question, shared, first, period).answers());
     }
 
     /** How many questions are watched. */

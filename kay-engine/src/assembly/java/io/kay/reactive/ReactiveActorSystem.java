@@ -27,6 +27,7 @@ import io.kay.RefusedException;
 import io.kay.Spawning;
 import io.kay.annotation.CheckReturnValue;
 import io.kay.guard.Durations;
+import io.kay.query.Query;
 import io.kay.route.Watchable;
 import io.kay.route.WatchedQuestion;
 import io.kay.subscription.SubscriptionLostException;
@@ -54,7 +55,10 @@ import io.kay.worker.WorkerMarks;
 @CheckReturnValue("subscribe to it: nothing happens before")
 public final class ReactiveActorSystem {
 
+    private static final int WATCHED_QUERIES = 10_000;
+
     final AnswerWatchers watchers = new AnswerWatchers();
+    final QueryViewers viewers;
     private final ActorSystem system;
 
     /**
@@ -63,7 +67,21 @@ public final class ReactiveActorSystem {
      * @param system what sends and asks; the caller stops it
      */
     public ReactiveActorSystem(ActorSystem system) {
+        this(system, WATCHED_QUERIES);
+    }
+
+    /**
+     * A reactive view with another limit than 10,000 for {@link #watchQuery}.
+     *
+     * @param system what sends and asks; the caller stops it
+     * @param watchedQueries how many different queries may be watched at a time; 1 or more
+     */
+    public ReactiveActorSystem(ActorSystem system, int watchedQueries) {
+        if (watchedQueries < 1) {
+            throw new IllegalArgumentException("watchedQueries is " + watchedQueries + "; use 1 or more");
+        }
         this.system = system;
+        this.viewers = new QueryViewers(watchedQueries);
     }
 
     /**
@@ -524,6 +542,23 @@ public final class ReactiveActorSystem {
     public <A, V> Flux<V> subscribe(KeyAddress<A> to, Class<V> values,
             Question<? super A, ? extends List<? extends V>> first) {
         return flux(subscriptions().subscribe(to, values, first));
+    }
+
+    /**
+     * Watches a query, for example to push a list to a page. All who watch equal queries through this object share one
+     * run, and there is none while the actor type is unchanged.
+     *
+     * <pre>{@code
+     * Flux<List<Offer>> cheapest = reactive.watchQuery(query.limit(20), Duration.ofSeconds(1)).list(Offer.class);
+     * }</pre>
+     *
+     * @param <A> the actor type
+     * @param query what to read
+     * @param period the pause between two looks for changes; more than zero; more than 146 years means forever
+     * @return the choice of the result, such as a list or a count
+     */
+    public <A> LiveQuery<A> watchQuery(Query<A> query, Duration period) {
+        return new LiveQuery<>(viewers, query, Durations.nanos(Durations.requirePositive("period", period)));
     }
 
     private io.kay.subscription.Subscriptions subscriptions() {

@@ -6,13 +6,14 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One question to one recipient, as it was when it was prepared. Any thread.
+ * Something that watchers ask again and again: one question to one recipient, as it was when it was prepared, or how
+ * often the result of a query has changed. Any thread.
  *
  * @param <R> type of the answer
  */
 public interface WatchedQuestion<R> {
 
-    /** Equal for the same bytes of the same question to the same recipient. */
+    /** Equal if one ask can serve both, as for the same bytes of the same question to the same recipient. */
     Object identity();
 
     /**

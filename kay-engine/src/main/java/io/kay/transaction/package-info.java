@@ -17,7 +17,8 @@
  * <tr><td>{@code of}, {@code existing}, {@code create}</td> <td>refuses</td> <td>refuses</td> <td>joins</td></tr>
  * <tr><td>{@code step}, {@code collect} by id, {@code askNext}, {@code resume}</td> <td>refuses</td> <td>refuses</td>
  *     <td>refuses</td></tr>
- * <tr><td>{@code watchAnswers}, {@code subscribe}</td> <td>warns</td> <td>warns</td> <td>warns</td></tr>
+ * <tr><td>{@code watchAnswers}, {@code watchQuery}, {@code subscribe}</td> <td>warns</td> <td>warns</td>
+ *     <td>warns</td></tr>
  * </table>
  *
  * <p>An operation that warns is outside the transaction: it happens at once, and again in each run. Sends, spawns and

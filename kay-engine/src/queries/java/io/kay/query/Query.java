@@ -404,6 +404,19 @@ public final class Query<A> {
                 List.of(), 0, Long.MAX_VALUE);
     }
 
+    QuerySource source() {
+        return source;
+    }
+
+    Query<A> on(QuerySource other) {
+        return new Query<>(other, scope, selected, order, skip, limit);
+    }
+
+    /** All but its source that decides its results. */
+    Object terms() {
+        return List.of(scope.calledBy(""), selected, order, skip, limit);
+    }
+
     Consumer<List<? extends Row<?>>> newSizeCheck() {
         return source.newSizeCheck();
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,15 +30,17 @@ public final class Queries implements DomainCalls.Service, FanOut.Neighbour {
     private final QueryHost host;
     private final DomainCalls calls;
     private final GuestViews guests;
+    final WriteCounts writes;
     /** Null if claims cannot be asked, as the system is read-only. */
     private final @Nullable ClaimLookup claims;
     private final Map<String, TypeQueries> types = new ConcurrentHashMap<>();
 
-    public Queries(QueryHost host, DomainCalls calls, @Nullable ClaimLookup claims) {
+    public Queries(QueryHost host, DomainCalls calls, @Nullable ClaimLookup claims, BooleanSupplier trustsClaim) {
         this.claims = claims;
         this.host = host;
         this.calls = calls;
         this.guests = new GuestViews(host, calls);
+        this.writes = new WriteCounts(host, calls, trustsClaim);
         calls.serve(QueryProtocol.SERVICE, this);
         calls.serve(QueryProtocol.SERVICE_OF_MACHINE, this);
     }

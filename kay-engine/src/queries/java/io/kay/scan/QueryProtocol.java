@@ -145,7 +145,7 @@ final class QueryProtocol {
         return plan;
     }
 
-    private static List<?> tree(Condition<?> condition) {
+    static List<?> tree(Condition<?> condition) {
         return switch (condition) {
             case AllOf<?> all -> List.of("all", all.parts().stream().map(QueryProtocol::tree).toList());
             case AnyOf<?> any -> List.of("any", any.parts().stream().map(QueryProtocol::tree).toList());

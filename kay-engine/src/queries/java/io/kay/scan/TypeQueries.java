@@ -126,10 +126,7 @@ final class TypeQueries implements QuerySource {
 
     @Override
     public CompletableFuture<Explanation> explain(Scope scope) {
-        return start(scope, true,
-                inOnePass(which -> new Plan(Plan.Kind.GROUPS, which, List.of(), List.of(), List.of(), 0),
-                        Partial::explanation),
-                "give queries more heap");
+        return start(scope, true, inOnePass(TypeQueries::counting, Partial::explanation), "give queries more heap");
     }
 
     private static <T> Reading<T> inOnePass(Function<Scope, Plan> plan, Function<Partial, T> result) {
@@ -152,6 +149,27 @@ final class TypeQueries implements QuerySource {
 
     <T> CompletableFuture<T> startAlone(Scope scope, Reading<T> reading, String advice) {
         return new QueryRun<>(host, type, scope.timeout(), reading.of(scope, new WholeRead(passes)), advice).start();
+    }
+
+    /** The {@link WriteCounts} of the domains that can have matches. */
+    CompletableFuture<Object> writes(Scope scope) {
+        return ofDomain.writes.of(type.name(), reachedBy(scope));
+    }
+
+    /** Waits for all that a query waits for, such as earlier messages and their commit, and reads no row. */
+    CompletableFuture<?> catchUp(Scope scope) {
+        return new QueryRun<>(host, type, scope.timeout(),
+                attempt -> passes.compile(attempt, counting(scope), AccessPath.SCAN, Sight.ANY.among(List.of()))
+                        .run(reachedBy(scope)),
+                "give queries more heap").start();
+    }
+
+    private List<Integer> reachedBy(Scope scope) {
+        return domains(scope.domain()).stream().filter(passes.accessOf(counting(scope)).route()::reaches).toList();
+    }
+
+    private static Plan counting(Scope scope) {
+        return new Plan(Plan.Kind.GROUPS, scope, List.of(), List.of(), List.of(), 0);
     }
 
     BackgroundScan newScan() {

@@ -41,6 +41,7 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Order;
+import io.kay.query.Query;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.reactive.ReactiveInspector;
 import io.kay.test.ActorTestKit;
@@ -156,6 +157,11 @@ class DurationParametersTest {
                 .dispose());
         CALLS.put("io.kay.reactive.ReactiveActorSystem.watchAnswers", time -> new ReactiveActorSystem(SYSTEM)
                 .watchAnswers(clerk, new Clerk.Total(), time)
+                .subscribe()
+                .dispose());
+        CALLS.put("io.kay.reactive.ReactiveActorSystem.watchQuery", time -> new ReactiveActorSystem(SYSTEM)
+                .watchQuery(Query.from(SYSTEM.actors(Clerk.class)), time)
+                .count()
                 .subscribe()
                 .dispose());
         CALLS.put("io.kay.reactive.ReactiveInspector.watch", time -> {

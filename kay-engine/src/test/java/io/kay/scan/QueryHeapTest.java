@@ -284,7 +284,7 @@ class QueryHeapTest {
 
     private static Object outcome(ActorTestKit kit, List<?> request) {
         CompletableFuture<byte[]> response =
-                new Queries(host(kit.system()), new DomainCalls(), null).answer(ValueBytes.of(request));
+                new Queries(host(kit.system()), new DomainCalls(), null, () -> true).answer(ValueBytes.of(request));
         kit.run();
         return ValueBytes.read(response.resultNow()).getFirst();
     }

@@ -298,7 +298,7 @@ public final class Rechecks implements StaleCalls {
      * Whether this process would know if it had lost the state: a former owner would find each answer unchanged for ever.
      * PostgreSQL's store checks idle claims by itself, and a pod reads its table. Other fences are checked only by commits.
      */
-    private boolean trustsClaim() {
+    public boolean trustsClaim() {
         return !gate.isRefusing() && gate.storeFailure().isEmpty()
                 && (claimIsChecked || streams != null || !gate.fencesReads());
     }

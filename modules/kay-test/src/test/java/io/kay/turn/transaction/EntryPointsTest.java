@@ -35,6 +35,8 @@ import io.kay.Timer;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.plain.Calls;
+import io.kay.query.Query;
+import io.kay.reactive.LiveQuery;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.test.ActorTestKitBuilder;
 import io.kay.turn.transaction.TestBed.Blank;
@@ -109,7 +111,7 @@ class EntryPointsTest {
                     ReactiveActorSystem REFUSES REFUSES REFUSES collect(Id,Question,Collector) askEach(Id,Question)
 
                     ReactiveActorSystem WARNS WARNS WARNS watchAnswers(Id,Question,Duration)
-                    watchAnswers(KeyAddress,Question,Duration)
+                    watchAnswers(KeyAddress,Question,Duration) watchQuery(Query,Duration)
                         subscribe(Id,Class) subscribe(Id,Class,Function) subscribe(Id,Class,Question)
                         subscribe(KeyAddress,Class) subscribe(KeyAddress,Class,Function) subscribe(KeyAddress,Class,Question)
 
@@ -209,6 +211,7 @@ class EntryPointsTest {
                     case Tally reference -> reference.bump();
                     case NamedTimer timer when method.getName().equals("timer") -> timer.sendAfter(PERIOD, id, bump);
                     case Publisher<?> lazy -> streams.add(Flux.from(lazy).take(1).subscribe(null, this::failed));
+                    case LiveQuery<?> live -> streams.add(live.count().take(1).subscribe(null, this::failed));
                     case null, default -> {}
                 }
             } catch (InvocationTargetException e) {
@@ -253,6 +256,7 @@ class EntryPointsTest {
                 case "Collector" -> Collectors.toList();
                 case "String" -> method.getName().equals("parse") ? id.toString() : "name";
                 case "Duration" -> PERIOD;
+                case "Query" -> Query.from(bed.tallies);
                 case "ResumeAction" -> ResumeAction.SKIP_MESSAGE;
                 case "long" -> AnswerPage.START;
                 case "int" -> 1;

@@ -36,6 +36,7 @@ import io.kay.benchmarks.stores.TransferTable;
 import io.kay.benchmarks.subscriptions.SubscriptionTable;
 import io.kay.benchmarks.transactions.SumTable;
 import io.kay.benchmarks.transactions.TransactionTable;
+import io.kay.benchmarks.viewers.ViewerTable;
 
 /** Measures the table that is named, and prints it. */
 public final class Benchmarks {
@@ -65,6 +66,7 @@ public final class Benchmarks {
                 "pods", PodTable::measure, "subscriptions", SubscriptionTable::measure,
                 "transactions", TransactionTable::measure));
         all.put("sums", SumTable::measure);
+        all.put("viewers", ViewerTable::measure);
         for (Table table : forked()) {
             all.put(table.name(), arguments -> Report.of(new Forks(Benchmarks.class), table, arguments));
         }

@@ -36,6 +36,7 @@ import io.kay.benchmarks.stores.PodTable;
 import io.kay.benchmarks.subscriptions.SubscriptionTable;
 import io.kay.benchmarks.transactions.SumTable;
 import io.kay.benchmarks.transactions.TransactionTable;
+import io.kay.benchmarks.viewers.ViewerTable;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -166,6 +167,12 @@ class BenchmarksTest {
         assertThat(SubscriptionTable.measure(List.of("--count=64", "--rounds=20", "--warmups=1", "--repeats=1")))
                 .contains("| one room, 400 lines/s | kay, 8 domains |", "| many rooms, 200 lines/s | NOTIFY |",
                         "An emit without a subscriber takes");
+    }
+
+    @Test
+    void viewersAreMeasuredAndAllSeeTheLastTrip() throws Exception {
+        assertThat(ViewerTable.measure(List.of("--count=2000", "--rounds=20", "--warmups=1", "--repeats=1")))
+                .contains("| 1,000 trips | 1 |", "| 2,000 trips | 1,000 |");
     }
 
     @Test

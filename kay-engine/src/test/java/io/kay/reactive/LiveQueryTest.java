@@ -272,9 +272,7 @@ class LiveQueryTest {
         var second = trips.find(2).join().orElseThrow();
         kit.send(second, trips.message(trip -> trip.drive(1)));
         shows.accept(List.of(10, 2));
-        kit.system().sendAll(List.of(second, second), id -> id, _ -> trips.message(trip -> trip.drive(1)));
-        shows.accept(List.of(10, 4));
-        IntStream.range(0, 3).forEach(_ -> trips.send(2, trip -> trip.drive(1)));
+        trips.send(2, trip -> trip.drive(5));
         shows.accept(List.of(10, 7));
         kit.send(trips.all(), trips.message(trip -> trip.drive(1)));
         shows.accept(List.of(11, 8));

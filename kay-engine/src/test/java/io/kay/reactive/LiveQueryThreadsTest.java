@@ -4,8 +4,10 @@ import static io.kay.reactive.Trip__Fields.KM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,7 @@ import reactor.test.StepVerifier;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.Actors;
+import io.kay.Id;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.query.Query;
@@ -83,6 +86,24 @@ class LiveQueryThreadsTest {
         }
 
         assertThat(ascends).succeedsWithin(TIMEOUT).isEqualTo(true);
+    }
+
+    /** The test kit handles each message by itself. */
+    @Test
+    void messagesThatAreHandledInBatchesArrive() {
+        trips.of(1).drive(1);
+        Id<Trip> id = trips.find(1).join().orElseThrow();
+
+        StepVerifier.create(kms.filter(km -> km % 8 == 1))
+                .expectNext(1)
+                .then(() -> engine.sendAll(Collections.nCopies(8, id), to -> to,
+                        _ -> trips.message(trip -> trip.drive(1))))
+                .expectNext(9)
+                .then(() -> engine
+                        .together(() -> IntStream.range(0, 8).forEach(_ -> trips.send(1, trip -> trip.drive(1)))))
+                .expectNext(17)
+                .thenCancel()
+                .verify(TIMEOUT);
     }
 
     @Test

@@ -37,7 +37,8 @@ final class Backlog {
     private long passedChecks;
     /** The last check that must also look for lost commits. The others only confirm the claim. */
     private long fullCheck;
-    private boolean closed;
+    /** Why nothing more is written; null until then. */
+    private @Nullable String closed;
     /** Whether a statement has carried the first commit, so that the database may have it. */
     private boolean attempted;
     /** The id of the server to which the domain may write; see {@link History#SERVER}. */
@@ -130,9 +131,8 @@ final class Backlog {
                 if (lost.isDone()) {
                     throw lost.join();
                 }
-                if (closed) {
-                    throw new SnapshotException("The store of domain " + ownership.domain() + " is closed. Close it"
-                            + " only after the system");
+                if (closed != null) {
+                    throw new SnapshotException(closed);
                 }
                 SnapshotException failure = outage.get().orElse(null);
                 if (failure != null) {
@@ -151,8 +151,19 @@ final class Backlog {
         }
     }
 
-    synchronized void close() {
-        closed = true;
+    /** The whole store is closed. */
+    void close() {
+        end("The store of domain " + ownership.domain() + " is closed. Close it only after the system");
+    }
+
+    /** The owner ends its claim, while the store stays open. */
+    void giveUp() {
+        end("This process has given up domain " + ownership.domain() + ", and writes nothing more of it. A pod does so"
+                + " when the cluster has removed it, or has given the domain to another pod");
+    }
+
+    private synchronized void end(String why) {
+        closed = closed == null ? why : closed;
         confirmed = null;
         var _ = lease.end();
         notifyAll();
@@ -175,7 +186,7 @@ final class Backlog {
     }
 
     synchronized boolean isClosed() {
-        return closed;
+        return closed != null;
     }
 
     synchronized boolean hasWork() {
@@ -227,7 +238,7 @@ final class Backlog {
         }
         savedRevision = step.revision;
         passedChecks = step.checks;
-        confirmed = closed ? null : step.begun;
+        confirmed = closed != null ? null : step.begun;
         notifyAll();
     }
 

@@ -274,7 +274,7 @@ final class JdbcClaim implements ClaimedDomain {
         if (backlog.hasUnsavedFiles()) {
             awaitFiles();
         }
-        backlog.close();
+        backlog.giveUp();
         cache.release(directory());
     }
 }

@@ -1,6 +1,7 @@
 package io.kay.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.door.Lease;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.remote.ClaimedDomain;
 
 /** These claims have no writer, whose own check each second might notice a change first. */
 @FromTier(Tier.CI)
@@ -47,6 +49,20 @@ class ClaimCheckTest extends StoreFixture {
         var _ = claim(2);
 
         assertThat(passes(false)).isFalse();
+    }
+
+    /** A pod closes the claims of its domains first when the cluster has removed it. */
+    @Test
+    void aClaimThatWasGivenUpDoesNotBlameAClosedStore() {
+        JdbcStore store = store(database, settings().domains(3));
+        ClaimedDomain givenUp = store.claim(0, 1);
+        ClaimedDomain kept = store.claim(2, 1);
+
+        givenUp.close();
+        store.close();
+
+        assertThatThrownBy(givenUp::confirm).hasMessageStartingWith("This process has given up domain 0");
+        assertThatThrownBy(kept::confirm).hasMessageStartingWith("The store of domain 2 is closed");
     }
 
     /** A restore writes all rows anew, also those that it leaves equal. */

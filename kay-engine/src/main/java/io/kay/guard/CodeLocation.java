@@ -4,6 +4,8 @@ package io.kay.guard;
 public final class CodeLocation {
 
     private static final String GENERATED = "__ActorType";
+    /** Lies between that code and a method of a plain class. */
+    private static final String OF_PLAIN_CLASS = "__Plain";
 
     private CodeLocation() {}
 
@@ -29,7 +31,7 @@ public final class CodeLocation {
     /** Generated code calls the handler. The handler may in turn call generated accessors. */
     private static int handler(StackTraceElement[] stack, int outermost) {
         int at = outermost;
-        while (at > 0 && isGenerated(stack[at])) {
+        while (at > 0 && (isGenerated(stack[at]) || stack[at].getClassName().contains(OF_PLAIN_CLASS))) {
             at--;
         }
         return at;

@@ -3,7 +3,7 @@ package io.kay.guard;
 import java.io.Serial;
 
 /** Replaces an exception that a log cannot print as it is: the same content as bounded one-line texts. */
-final class PrintableException extends Throwable {
+final class PrintableException extends Throwable implements Thrown.Substitute {
 
     @Serial private static final long serialVersionUID = 1L;
 

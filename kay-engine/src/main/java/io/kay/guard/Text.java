@@ -50,7 +50,7 @@ public final class Text {
     /** The text of an exception: its class, and its message if it has one. */
     public static String of(Throwable thrown) {
         String message = message(thrown);
-        if (thrown instanceof PrintableException && message != null) { // it begins with the class that it stands for
+        if (thrown instanceof Thrown.Substitute && message != null) {
             return message;
         }
         return message == null ? thrown.getClass().getName() : thrown.getClass().getName() + ": " + message;

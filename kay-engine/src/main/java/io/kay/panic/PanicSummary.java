@@ -11,6 +11,7 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
+import io.kay.guard.Thrown;
 import io.kay.message.Block;
 
 /**
@@ -42,7 +43,7 @@ public final class PanicSummary {
         String scope = panic.scope().name();
         String type = cut(panic.type());
         String subject = cut(panic.subject());
-        String cause = cut(panic.cause().getClass().getName());
+        String cause = cut(Thrown.classOf(panic.cause()));
         String worker = cut(panic.worker());
         byte[] bytes = new byte[4 * Long.BYTES + Integer.BYTES + Block.stringBound(scope) + Block.stringBound(type)
                 + Block.stringBound(subject) + Block.stringBound(cause) + Block.stringBound(worker)];
@@ -90,7 +91,7 @@ public final class PanicSummary {
     }
 
     /** Stands for an exception of another domain, which keeps the exception itself. */
-    private static final class DistantCauseException extends RuntimeException {
+    private static final class DistantCauseException extends RuntimeException implements Thrown.Substitute {
 
         private static final long serialVersionUID = 1L;
 

@@ -2,8 +2,10 @@ package io.kay.panic;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.guard.Thrown;
+
 /** Stands for what a handler of an earlier process threw, whose class may be gone: it has its text and stack trace. */
-public final class RestoredCause extends RuntimeException {
+public final class RestoredCause extends RuntimeException implements Thrown.Substitute {
 
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,7 @@
 package io.kay.parking;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -65,6 +66,11 @@ public interface ParkedMessage {
 
     /** {@return the beginning of that exception's text, without hidden values; empty if it has none} */
     String causeMessage();
+
+    /** {@return the same for each cause in the {@link #stackTrace}; none if an earlier release has parked the message} */
+    default List<String> deeperMessages() {
+        return List.of();
+    }
 
     /** {@return the classes and frames of that exception and its causes, without their texts} */
     String stackTrace();

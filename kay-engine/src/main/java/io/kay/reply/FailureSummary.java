@@ -16,6 +16,7 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.failure.HandlerFailedException;
 import io.kay.guard.Text;
+import io.kay.guard.Thrown;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.plain.CallerFrames;
@@ -185,7 +186,7 @@ public final class FailureSummary {
     }
 
     /** Stands for a cause that has not travelled. */
-    private static final class ClassOfCause extends RuntimeException {
+    private static final class ClassOfCause extends RuntimeException implements Thrown.Substitute {
 
         private static final long serialVersionUID = 1L;
 

@@ -27,8 +27,10 @@ public final class Counters {
 
     // The owner's own counts. No other thread may read them.
 
-    /** Messages handled; a broadcast counts once per instance. */
+    /** Messages handled; a broadcast counts once per instance. Turns are paced by it, so it includes the next. */
     public long handled;
+    /** Births that only came with a message by key, and that users do not count as messages of their own. */
+    public long uncounted;
     /** Messages whose recipient was dead or unknown. */
     public long dead;
     /** Panics. */
@@ -49,12 +51,18 @@ public final class Counters {
     public void publish(long instancesNow, long storeBytesNow) {
         published.setRelease(INSTANCES, instancesNow);
         published.setRelease(STORE_BYTES, storeBytesNow);
-        published.setRelease(HANDLED, handled);
+        published.setRelease(HANDLED, handled - uncounted);
         published.setRelease(DEAD, dead);
         published.setRelease(PANICS, panics);
         published.setRelease(REFUSED, refused);
         published.setRelease(TURN_NANOS, turnNanos);
         published.setRelease(TURNS, turns);
+    }
+
+    /** Births that came with messages by key have made no instance. Owner only. */
+    public void birthsInVain(int births) {
+        handled += births;
+        uncounted += births;
     }
 
     /** An external message was not enqueued, because the inbox was full. Any thread. */

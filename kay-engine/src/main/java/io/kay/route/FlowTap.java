@@ -53,23 +53,27 @@ public final class FlowTap {
             count(second, lane, block, weight);
         }
         for (int at = 0; recording != null && at < block.end(); at += Envelope.length(block, at)) {
-            Second.Edge edge = edge(lane, block, at);
+            Second.Edge edge = BirthPair.isAt(block, at) ? null : edge(lane, block, at);
             if (edge != null && edge.kind() != MessageKind.COLLECT) {
                 recording.add(edge, registry.messages().of(edge.tag()), block, at);
             }
         }
     }
 
+    /** Leaves out a birth that comes with a message. Only its recipient knows whether the key is taken. */
     private void count(Second second, int lane, Block block, int weight) {
         int at = 0;
         while (at < block.end()) {
+            if (BirthPair.isAt(block, at)) {
+                at += Envelope.length(block, at);
+            }
             int first = at;
             long group = group(block, first);
             int messages = 0;
             do {
                 at += Envelope.length(block, at);
                 messages++;
-            } while (at < block.end() && group(block, at) == group);
+            } while (at < block.end() && group(block, at) == group && !BirthPair.isAt(block, at));
             Second.Edge edge = edge(lane, block, first);
             if (edge != null) {
                 second.of(edge).add(messages, at - first, weight);

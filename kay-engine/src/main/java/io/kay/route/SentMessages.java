@@ -1,6 +1,7 @@
 package io.kay.route;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 import io.kay.Id;
@@ -28,9 +29,21 @@ public final class SentMessages {
         }
     }
 
-    /** Adds what a callee has written down, with its envelope. Commands for timers are left out. */
-    public void addLetter(byte[] letter, int senderType, Registry registry) {
-        Block block = EncodedMessage.open(letter);
+    /** Adds what a callee has written down. Commands for timers, and births that come with a message, are left out. */
+    public void addLetters(Collection<byte[]> letters, int senderType, Registry registry) {
+        List<Block> blocks = letters.stream().map(EncodedMessage::open).toList();
+        for (int i = 0; i < blocks.size(); i++) {
+            if (i + 1 == blocks.size() || !isFollower(blocks.get(i + 1))) {
+                addLetter(blocks.get(i), senderType, registry);
+            }
+        }
+    }
+
+    private static boolean isFollower(Block letter) {
+        return BirthPair.isFollower(Envelope.kind(letter, 0), Envelope.recipient(letter, 0));
+    }
+
+    private void addLetter(Block block, int senderType, Registry registry) {
         MessageKind kind = FlowTap.kind(block, 0);
         if (kind != null) {
             long to = Envelope.recipient(block, 0);

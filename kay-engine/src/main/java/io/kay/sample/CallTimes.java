@@ -8,7 +8,7 @@ public final class CallTimes {
 
     private static final int BUCKETS_PER_DOUBLING = 8;
 
-    /** Calls by the longest time of their bucket. Sparse, as each handler has one for each second. */
+    /** Runs by the longest time of their bucket. Sparse, as each handler has one for each second. */
     private final Map<Long, Long> histogram = new TreeMap<>();
     private long calls;
     private long nanos;
@@ -17,12 +17,16 @@ public final class CallTimes {
     private double waited;
     private boolean estimated;
 
-    /** Adds calls that took a time together, with their {@linkplain Thinning#weight weight}. */
-    public synchronized void add(long count, long took, long eachWaited, int weight) {
+    /**
+     * Adds runs that took a time together, with their {@linkplain Thinning#weight weight}.
+     *
+     * @param newCalls for how many calls they stand, as the handler of a transaction runs several times for one
+     */
+    public synchronized void add(long count, long newCalls, long took, long eachWaited, int weight) {
         long each = took / count;
         long width = Math.max(1, Long.highestOneBit(each) / BUCKETS_PER_DOUBLING);
         histogram.merge(each | (width - 1), count * weight, Long::sum);
-        calls += count * weight;
+        calls += newCalls * weight;
         nanos += took * weight;
         max = Math.max(max, each);
         waited += (double) eachWaited * count * weight;
@@ -38,9 +42,10 @@ public final class CallTimes {
         sum.estimated |= estimated;
     }
 
-    /** A time that a percentage of the calls did not exceed. */
+    /** A time that a percentage of the runs did not exceed. */
     public synchronized long percentile(int percent) {
-        long left = Math.ceilDiv(calls * percent, 100);
+        long runs = histogram.values().stream().mapToLong(Long::longValue).sum();
+        long left = Math.ceilDiv(runs * percent, 100);
         for (Map.Entry<Long, Long> bucket : histogram.entrySet()) {
             left -= bucket.getValue();
             if (left <= 0) {

@@ -2,11 +2,14 @@ package io.kay.turn;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
+import io.kay.message.MessageCodec;
 import io.kay.message.MessageKind;
 import io.kay.message.Origin;
 import io.kay.message.TraceContext;
+import io.kay.route.EncodedMessage;
 import io.kay.route.Mailbox;
 import io.kay.route.Routing;
 import io.kay.route.SentMessages;
@@ -35,10 +38,16 @@ public final class CallProbe {
     /** The worker of this turn; null if nobody looked when it began, and tracing is off. */
     private @Nullable Runner runner;
     private @Nullable Thinning thinning;
+    private @Nullable Thinning edges;
     /** Of the message that is read; unknown and 0 for a call that does not follow directly from an inbox. */
     private int sender;
     private int callerType = -1;
     private long queuedSince;
+    /** Whether the run is a callee's, and whether its call has had one before. */
+    private boolean callee;
+    private boolean repeated;
+    /** Of a single run that somebody has addressed; else none. */
+    private long addressed = Id.none().bits();
     /** The running call, if it is timed. */
     private Second.@Nullable Handler timed;
     private int weight;
@@ -134,6 +143,14 @@ public final class CallProbe {
         }
     }
 
+    /** The same for a callee. It runs again for each call that it makes, and if it turns out to need its lock alone. */
+    public void resumeCallee(CallContext call, boolean hasRun) {
+        if (runner != null) {
+            resume(call);
+            repeated = hasRun;
+        }
+    }
+
     /** No inbox is read any longer. */
     public void endReading() {
         resume(CallContext.NONE);
@@ -145,6 +162,39 @@ public final class CallProbe {
         if (second != null && mailbox.index() == 0 && sender != Origin.UNKNOWN) {
             second.of(new Second.Edge(sender, ownOrigin, mailbox.type().number(), MessageKind.COLLECT, tag))
                     .add(1, 0, 1);
+        }
+    }
+
+    /** Counts a call of a transaction for the flow, as it travels in no block. Its caller may be in any domain. */
+    public void called(CallContext call, EncodedMessage message) {
+        boolean birth = message.type().codec().kind() == MessageCodec.Kind.SPAWNING;
+        count(call.callerType() < 0 ? call.sender() : Origin.ofType(call.callerType()),
+                birth ? MessageKind.SPAWNING : MessageKind.QUESTION, message.type().tag(), message.size());
+    }
+
+    /** Counts the message that is read for the flow, as its sender has left it out. */
+    public void receives(MessageKind kind, short tag, int bytes) {
+        count(sender, kind, tag, bytes);
+    }
+
+    private void count(int from, MessageKind kind, short tag, int bytes) {
+        Second second = sampling.current();
+        if (second == null || from == Origin.UNKNOWN) {
+            return;
+        }
+        if (edges == null) {
+            edges = new Thinning(subjects, EXACT_CALLS);
+        }
+        int standsFor = edges.weight(second, tag, 1);
+        if (standsFor > 0) {
+            second.of(new Second.Edge(from, ownOrigin, mailbox.type().number(), kind, tag)).add(1, bytes, standsFor);
+        }
+    }
+
+    /** The running handler is none of the application's, so it is not timed. */
+    public void leaveOut() {
+        if (runner != null) {
+            timed = null;
         }
     }
 
@@ -166,12 +216,11 @@ public final class CallProbe {
         boolean traced = trace != null && way != Way.ALARM && trace.beforeCall((short) subject);
         Second second = sampling.current();
         earlier = 0;
+        callee = way == Way.CALLEE;
         if (second == null || runner == null) {
             return traced;
         }
-        if (batch == null && way.addressed && way != Way.BIRTH) {
-            recipients().called(second, recipient);
-        }
+        addressed = batch == null && way.addressed && way != Way.BIRTH ? recipient : Id.none().bits();
         if (watched) {
             runner.publishSent(); // so all blocks until the end of the call hold only its messages
             sent = new SentMessages();
@@ -207,17 +256,29 @@ public final class CallProbe {
         }
     }
 
-    /** The calls have ended. Does nothing if none was announced. */
-    void after(@Nullable Throwable thrown, boolean mayRunAgain) {
+    /**
+     * The runs have ended. Does nothing if none was announced. The time of each counts, but a call counts once: a callee
+     * with its first run, and any other with its last.
+     *
+     * @param suspended whether the last of them waits for a call or a lock, and will run again
+     */
+    void after(@Nullable Throwable thrown, boolean suspended) {
         Second second = sampling.current();
+        boolean mayRunAgain = suspended || callee;
+        int calls = earlier + ((callee ? repeated : suspended) ? 0 : 1);
         if (timed != null && second != null) {
             long took = time.nanoTime() - began;
             long waited = queuedSince == 0 ? 0 : Math.max(0, began - queuedSince);
-            second.of(timed).add(earlier + 1, took, waited, weight);
+            second.of(timed).add(earlier + 1, calls, took, waited, weight);
         }
-        for (int i = 0; batch != null && second != null && i <= earlier; i++) {
+        for (int i = 0; batch != null && second != null && i < calls; i++) {
             recipients().called(second, batch.recipient(first + i));
         }
+        if (addressed != Id.none().bits() && second != null && calls > 0) {
+            recipients().called(second, addressed);
+        }
+        addressed = Id.none().bits();
+        callee = false;
         timed = null;
         batch = null;
         stopRecording();

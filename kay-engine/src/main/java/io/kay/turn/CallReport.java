@@ -2,6 +2,7 @@ package io.kay.turn;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.RefusedException;
 import io.kay.route.SentMessages;
 import io.kay.state.RowView;
 
@@ -10,12 +11,13 @@ import io.kay.state.RowView;
  *
  * @param message the record, or a text that stands for an alarm or an unreadable message
  * @param thrown what the handler threw, null if nothing
- * @param after the state as the call left it
+ * @param after the state as the handler left it
+ * @param restored the state once the call was rolled back; null if what it has changed stays
  * @param sender the {@link io.kay.message.Origin} of the message
  * @param callerType as in {@link CallContext}
  */
 public record CallReport(long instance, Object message, boolean died, @Nullable Throwable thrown, RowView before,
-        RowView after, int sender, int callerType, SentMessages sent) {
+        RowView after, @Nullable RowView restored, int sender, int callerType, SentMessages sent) {
 
     /** Stands for the end of a callee that has returned, but whose transaction has not kept its effects. */
     public static final class RolledBack extends RuntimeException {
@@ -29,6 +31,13 @@ public record CallReport(long instance, Object message, boolean died, @Nullable 
 
     /** The same call without any effect. */
     public CallReport undone(Throwable reason) {
-        return new CallReport(instance, message, false, reason, before, before, sender, callerType, new SentMessages());
+        RowView shown = reason instanceof RefusedException ? before : after;
+        return new CallReport(instance, message, false, reason, before, shown, before, sender, callerType,
+                new SentMessages());
+    }
+
+    /** The same call, after which its instance has been given a state. */
+    CallReport rolledBackTo(RowView state) {
+        return new CallReport(instance, message, died, thrown, before, after, state, sender, callerType, sent);
     }
 }

@@ -1,5 +1,7 @@
 package io.kay.turn;
 
+import io.kay.state.RowView;
+
 /**
  * A handler call of a watched instance.
  *
@@ -10,6 +12,8 @@ package io.kay.turn;
 public record HandlerCall(long number, long nanos, long messageBytes, CallReport report) {
 
     long bytes() {
-        return messageBytes + report.before().bytes() + report.after().bytes() + report.sent().bytes();
+        RowView restored = report.restored();
+        return messageBytes + report.before().bytes() + report.after().bytes() + report.sent().bytes()
+                + (restored == null ? 0 : restored.bytes());
     }
 }

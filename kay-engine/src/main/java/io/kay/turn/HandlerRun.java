@@ -213,10 +213,12 @@ public final class HandlerRun {
     private void report(int row, boolean died, @Nullable Throwable thrown) {
         Object message = watched;
         watched = null;
-        probe.after(thrown, way == Way.CALLEE); // a callee runs again if it turns out to need its lock alone
+        probe.after(thrown, false);
         CallReport report = message == null ? null : turn.watches().describe(row, message, died, thrown);
         if (report != null && way == Way.CALLEE) {
-            ofCallee = report;
+            ofCallee = thrown == null ? report : report.rolledBackTo(report.before());
+        } else if (report != null && thrown != null) {
+            turn.watches().threw(report);
         } else if (report != null) {
             turn.watches().show(report);
         }

@@ -510,6 +510,6 @@ public final class TurnState {
     /** Whether the current turn has handled nothing yet: its first call is running. Any thread, as above. */
     public boolean hasJustBegun() {
         Position position = position();
-        return counters.handled() == position.handled() && position.reached() <= 0;
+        return counters.handled() + counters.uncounted == position.handled() && position.reached() <= 0;
     }
 }

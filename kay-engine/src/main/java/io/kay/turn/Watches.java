@@ -30,6 +30,8 @@ public final class Watches {
 
     private final TurnState turn;
     private final Map<Long, List<Watch>> byId = new HashMap<>();
+    /** The call that has thrown, until its ending is carried out. */
+    private @Nullable CallReport failing;
 
     Watches(TurnState turn) {
         this.turn = turn;
@@ -97,8 +99,7 @@ public final class Watches {
             // What a failure has changed helps to find it. A refusal is none, unless it panics.
             boolean refused = thrown instanceof RefusedException && (turn.undoes() || message instanceof Question);
             return new CallReport(turn.store().id(row), message, died, thrown, before,
-                    refused ? before : turn.view(row),
-                    probe.sender(), probe.callerType(),
+                    refused ? before : turn.view(row), null, probe.sender(), probe.callerType(),
                     thrown != null && turn.type().withdraws() ? new SentMessages() : sent);
         } catch (Throwable failure) { // any of them: an inspection must not panic the system
             LOG.error("A watch failed", failure);
@@ -106,10 +107,41 @@ public final class Watches {
         }
     }
 
-    /** A transaction has installed a change of which there is no report, as its call came before the watch. */
-    public void changed(int row, String subject, boolean died, RowView before) {
-        UserCode.run("A watch", subject, () -> show(new CallReport(turn.store().id(row), subject, died, null, before,
-                turn.view(row), Origin.UNKNOWN, -1, new SentMessages())));
+    /** Keeps the report of a call that has thrown. Only {@link #failed} knows what is left of it. */
+    void threw(CallReport call) {
+        failing = call;
+    }
+
+    /** Shows the call that has thrown, if its instance is watched. Never throws. */
+    public void failed(boolean rolledBack) {
+        CallReport call = failing;
+        if (call != null) {
+            failing = null;
+            int row = turn.store().find(call.instance());
+            UserCode.run("A watch", "a failed call",
+                    () -> show(rolledBack && row != InstanceStore.NONE ? call.rolledBackTo(turn.view(row)) : call));
+        }
+    }
+
+    /** The state of an instance that is about to be {@link #changed}; null unless it is watched. Never throws. */
+    public @Nullable RowView before(long id) {
+        int row = contains(id) ? turn.store().find(id) : InstanceStore.NONE;
+        return row == InstanceStore.NONE ? null : UserCode.call(() -> turn.view(row)).value();
+    }
+
+    /**
+     * Shows a change that no report of a call has, such as the resolution of a panic. Never throws.
+     *
+     * @param before what {@link #before} has returned
+     * @param dies whether the instance is dead although it still has its row
+     */
+    public void changed(long id, String subject, @Nullable RowView before, boolean dies) {
+        if (before != null) {
+            int row = turn.store().find(id);
+            boolean gone = row == InstanceStore.NONE;
+            UserCode.run("A watch", subject, () -> show(new CallReport(id, subject, dies || gone, null, before,
+                    gone ? before : turn.view(row), null, Origin.UNKNOWN, -1, new SentMessages())));
+        }
     }
 
     /** Shows a call to those who watch its instance by now. Never throws. */

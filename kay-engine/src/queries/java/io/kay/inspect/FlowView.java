@@ -16,6 +16,9 @@ import io.kay.sample.Second;
  * messages in 64 is counted, so a rare message within it can be missed. A broadcast or collect counts once for each
  * type or other domain that it reaches. Answers to outside code, and to a collect within a domain, are left out.
  *
+ * <p>A call by {@code world.of} or in a transaction counts as a question in the domain of its callee, and has no edge
+ * for its answer. A birth that comes with a message counts only if it happens, and that of a first use does not count.
+ *
  * @param covered the time that was sampled, up to now
  * @param edges the busiest first
  */

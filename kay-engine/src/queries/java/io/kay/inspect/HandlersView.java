@@ -19,6 +19,10 @@ import io.kay.sample.Second;
  * batch in 64 is timed and divided by its calls, as is each slice of a broadcast. So a single slow call of a busy
  * handler can be missed, or look shorter.
  *
+ * <p>A handler that calls others runs several times for one call. The call counts once, and {@code total} has all its
+ * runs, while the percentiles are those of single runs. A callee counts again if its transaction begins again after a
+ * conflict.
+ *
  * @param covered the time that was sampled, up to now
  * @param handlers the one with the most time first
  */

@@ -25,10 +25,12 @@ public record TypeView(String name, String className, List<String> traits, List<
      * Counters of a partition, or of all partitions of a type.
      *
      * @param instances living instances
-     * @param inboxMessages queued messages, a broadcast counted once for each partition
+     * @param inboxMessages queued messages, a broadcast counted once for each partition. A birth that comes with a
+     *     message counts too, until the partition has read it
      * @param inboxBytes queued bytes
      * @param oldestMessageAge age of the oldest queued message; zero if there is none
-     * @param handled messages handled; a broadcast counts once for every instance
+     * @param handled messages handled; a broadcast counts once for every instance. A birth that comes with a message
+     *     counts only if a {@code @Spawn} method has made an instance of it
      * @param dead messages that found no instance
      * @param rejected messages refused because the inbox was full
      * @param refusedBirths births refused by their handlers

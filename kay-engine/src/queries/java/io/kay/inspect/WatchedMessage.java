@@ -2,34 +2,58 @@ package io.kay.inspect;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.RefusedException;
 import io.kay.guard.Text;
 import io.kay.route.Registry;
+import io.kay.state.RowView;
 import io.kay.turn.CallReport;
 import io.kay.turn.HandlerCall;
 
 /**
  * A message that a watched instance has handled, sent to it alone or as part of a broadcast. A call in a transaction
  * appears when the transaction has ended. If that begins again after a conflict, its callees appear for each attempt.
+ * Applying the {@code changes} of all messages in their order gives the state of the instance.
  *
  * @param number 1 for the first since the watch began; a gap counts messages dropped because they were not taken in
  *     time
  * @param at when it was handled, since the watch began
- * @param message the record; for an alarm, a text that names it
+ * @param message the record; a text for an alarm, and for a change without a message, such as the resolution of a
+ *     panic
  * @param outcome what happened to the instance
  * @param thrown what the handler threw, null if nothing; for a call that was {@linkplain #rolledBack rolled back}, an
  *     exception that says so
- * @param changes what the handler changed; for a value too large to be shown whole, that it was written to
+ * @param changes what the call has changed for good; for a value too large to be shown whole, that it was written to
  * @param sender who sent the message
  * @param sent up to 32 messages that the handler sent, in order for each recipient; no timers, collects or returned answer
  * @param sentCount how many it sent
+ * @param undone what the handler had changed before its call was rolled back; empty for a refusal
  */
 public record WatchedMessage(long number, Duration at, Object message, Outcome outcome, @Nullable Throwable thrown,
-        List<FieldChange> changes, Party sender, List<SentMessage> sent, long sentCount) {
+        List<FieldChange> changes, Party sender, List<SentMessage> sent, long sentCount, List<FieldChange> undone) {
+
+    /**
+     * A message of which nothing was undone.
+     *
+     * @param number 1 for the first since the watch began
+     * @param at when it was handled, since the watch began
+     * @param message the record
+     * @param outcome what happened to the instance
+     * @param thrown what the handler threw, null if nothing
+     * @param changes what the handler changed
+     * @param sender who sent the message
+     * @param sent up to 32 messages that the handler sent
+     * @param sentCount how many it sent
+     */
+    public WatchedMessage(long number, Duration at, Object message, Outcome outcome, @Nullable Throwable thrown,
+            List<FieldChange> changes, Party sender, List<SentMessage> sent, long sentCount) {
+        this(number, at, message, outcome, thrown, changes, sender, sent, sentCount, List.of());
+    }
 
     /**
      * A message of an unknown sender, whose handler sent nothing.
@@ -70,10 +94,14 @@ public record WatchedMessage(long number, Duration at, Object message, Outcome o
         CallReport call = seen.report();
         boolean returned = call.thrown() == null || call.thrown() instanceof CallReport.RolledBack;
         Outcome outcome = call.died() ? Outcome.DIED : returned ? Outcome.LIVES : Outcome.PANICKED;
+        Map<String, Object> before = call.before().read();
+        List<FieldChange> made = FieldChange.between(before, call.after().read(), call.after().written());
+        RowView restored = call.restored();
         return new WatchedMessage(seen.number(), Duration.ofNanos(seen.nanos()), call.message(), outcome, call.thrown(),
-                FieldChange.between(call.before().read(), call.after().read(), call.after().written()),
+                restored == null ? made : FieldChange.between(before, restored.read(), Set.of()),
                 call.callerType() < 0 ? Party.sender(call.sender(), registry)
                         : Party.of(call.sender(), Party.typeName(call.callerType(), registry)),
-                call.sent().first().stream().map(each -> SentMessage.of(each, registry)).toList(), call.sent().count());
+                call.sent().first().stream().map(each -> SentMessage.of(each, registry)).toList(), call.sent().count(),
+                restored == null ? List.of() : made);
     }
 }

@@ -218,7 +218,8 @@ class InstanceWatchTest {
         assertThat(panicked).isNotNull();
         assertThat(panicked.outcome()).isEqualTo(Outcome.PANICKED);
         assertThat(panicked.thrown()).hasMessage("broken");
-        assertThat(panicked.changes()).containsExactly(level(0, -1));
+        assertThat(panicked.changes()).isEmpty();
+        assertThat(panicked.undone()).containsExactly(level(0, -1));
         assertThat(watch.next()).extracting(WatchedMessage::message).isEqualTo(new Vital());
     }
 

@@ -27,6 +27,7 @@ import io.kay.route.BirthPair;
 import io.kay.route.ContextPropagator.Scope;
 import io.kay.route.DeadLetters;
 import io.kay.route.EncodedMessage;
+import io.kay.state.RowView;
 import io.kay.store.InstanceStore;
 import io.kay.store.NoRoom;
 import io.kay.turn.Answers;
@@ -168,11 +169,13 @@ public final class FailedCalls {
         String name = turn.alarms().rules().subject(alarm);
         if (ending == Ending.PANICKED) {
             var _ = panics.panic(cause, instance, name, null, PanicEvidence.Kind.ALARM, withdrawn);
+            turn.watches().failed(withdrawn);
             return;
         }
         rollBack(instance);
         boolean throttled = cause instanceof Throttled && !(cause instanceof Throttled.Unavailable);
         Duration pause = alarmBackoff.postpone(instance, alarm, throttled || NoRoom.is(cause));
+        turn.watches().failed(true);
         if (!throttled) { // such an alarm only waits, and the limit has its own line in the log
             turn.counters().failed();
             turn.counters().handled++;
@@ -229,7 +232,7 @@ public final class FailedCalls {
      * @param letter copies the message with its envelope, to park it
      */
     private @Nullable KayException carryOut(Call call, Supplier<byte[]> letter) {
-        return switch (call.ending) {
+        KayException reason = switch (call.ending) {
             case REFUSED -> refuse(call);
             case FAILED -> fail(call);
             case PARKED -> keep(call, letter.get());
@@ -246,6 +249,8 @@ public final class FailedCalls {
                     call.kind(), call.withdrawn);
             case POSTPONED -> throw new IllegalStateException("Only alarms are postponed");
         };
+        turn.watches().failed(!call.isBirth() && (call.withdrawn || call.ending != Ending.PANICKED));
+        return reason;
     }
 
     private RefusedException refuse(Call call) {
@@ -352,7 +357,9 @@ public final class FailedCalls {
     public void abortBirth(long id) {
         int row = store.find(id);
         if (row != InstanceStore.NONE) {
+            RowView before = turn.watches().before(id); // the retry of a birth that has panicked
             store.remove(row);
+            turn.watches().changed(id, "the end of its birth", before, true);
         } else if (store.unborn(id)) {
             store.decline(id);
         }

@@ -9,6 +9,7 @@ import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
+import io.kay.message.MessageKind;
 import io.kay.message.MessageType;
 import io.kay.message.MessageTypes;
 import io.kay.panic.Panics;
@@ -17,6 +18,7 @@ import io.kay.route.DeadLetters;
 import io.kay.route.KeySuffix;
 import io.kay.state.KeyFormat;
 import io.kay.state.RowImage;
+import io.kay.state.RowView;
 import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
 import io.kay.store.SpentKeys;
@@ -70,8 +72,10 @@ final class Births {
         boolean unborn = store.unborn(id);
         int row = unborn ? InstanceStore.NONE : store.find(id);
         if (row != InstanceStore.NONE) { // a retry after a panic: the row was left for essential messages
+            RowView left = turn.watches().before(id);
             store.touchForRollback(row);
             RowImage.blank(store.layout()).restore(store.chunk(row), store.offset(row), store.tails());
+            turn.watches().changed(id, "the retry of its birth", left, false);
         } else if (!unborn) { // a retry, but an essential message has ended the instance
             turn.counters().dead++;
             deadLetters.dead(turn.type().name(), id, null, type(block, offset), block, offset);
@@ -96,6 +100,7 @@ final class Births {
         turn.dispatcher().spawn(handler, block, offset + Envelope.size(kind), turn.world());
         turn.run().returned(row, false);
         if (keys != null) {
+            count(block, offset);
             firstUse.born(block, offset);
             if (Envelope.attempts(block, offset) == 0) { // else its follower counts as the retry
                 turn.overtakeRetries(row);
@@ -108,6 +113,16 @@ final class Births {
         }
         if (Envelope.isAwaitedSpawn(kind)) {
             answers.instance(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset), id);
+        }
+    }
+
+    /** A birth that came with a message is known to be one only now. That of a first use is a part of its call. */
+    private void count(Block block, int offset) {
+        if (firstUse.isAt(block, offset)) {
+            turn.counters().uncounted++;
+            turn.probe().leaveOut();
+        } else if (turn.probe().isOn() && BirthPair.isAt(block, offset)) {
+            turn.probe().receives(MessageKind.SPAWNING, Envelope.tag(block, offset), Envelope.length(block, offset));
         }
     }
 
@@ -175,7 +190,11 @@ final class Births {
         if (row == InstanceStore.NONE) {
             return false;
         }
-        turn.counters().handled++;
+        if (BirthPair.isAt(block, offset)) {
+            turn.counters().birthsInVain(1);
+        } else {
+            turn.counters().handled++;
+        }
         byte kind = Envelope.kind(block, offset);
         if (kind == Envelope.FIND_OR_SPAWN) {
             answers.instance(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset),
@@ -192,7 +211,7 @@ final class Births {
         boolean repeated = requests.tombstones() != null && BirthPair.isAt(block, offset)
                 && requests.isKnownToDead(block, offset + Envelope.length(block, offset));
         if (repeated) {
-            turn.counters().handled++;
+            turn.counters().birthsInVain(1);
         }
         return repeated;
     }

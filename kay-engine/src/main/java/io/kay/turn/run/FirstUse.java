@@ -61,12 +61,16 @@ public final class FirstUse {
 
     /** The birth at an offset has returned, and is about to be kept. Its only effect can be a row of history. */
     public void born(Block block, int at) {
-        if (Boolean.FALSE.equals(applies) || !BirthPair.isAt(block, at) || !isImplicit(block, at)
-                || (turn.isEnlisted() && turn.hooks().hasCalled())) { // it has claimed a unique value
+        if (!isAt(block, at) || (turn.isEnlisted() && turn.hooks().hasCalled())) { // it has claimed a unique value
             return;
         }
         UndoableCall call = turn.runner().call();
         begin(block, at, call.isOpen() && turn.runner().outbox().hasWritten() ? call.hold() : null);
+    }
+
+    /** Whether the birth at an offset is that of a first use. */
+    boolean isAt(Block block, int at) {
+        return !Boolean.FALSE.equals(applies) && BirthPair.isAt(block, at) && isImplicit(block, at);
     }
 
     private boolean isImplicit(Block block, int at) {

@@ -396,7 +396,7 @@ final class MessageLoop {
     /** The same for messages of the batch, and for the births that came with them in vain. */
     private void reachedInBatch(Block block, int first, int last) {
         int declined = batch.declineBirths(block, first, last);
-        counters.handled += declined;
+        counters.birthsInVain(declined);
         reached(block, batch.offset(last), batch.end(last), last - first + 1 + declined);
     }
 
@@ -611,7 +611,7 @@ final class MessageLoop {
             return false;
         }
         failures.abortBirth(id);
-        counters.handled++;
+        counters.birthsInVain(1);
         reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
         return true;
     }
@@ -768,7 +768,7 @@ final class MessageLoop {
             return;
         }
         if (failures.message(thrown, instance, block, offset, from.essential)) {
-            counters.handled++;
+            counters.birthsInVain(1); // the failure has counted, and stands for the follower too
             reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
         }
         firstUse.failed(failures.lastEnding());

@@ -19,6 +19,7 @@ import io.kay.lifecycle.TimeSource;
 import io.kay.panic.PanicCase;
 import io.kay.panic.Panics;
 import io.kay.reply.Results;
+import io.kay.state.RowView;
 import io.kay.turn.Completions;
 import io.kay.turn.failure.PanicLog;
 
@@ -109,6 +110,8 @@ public final class PanicResolver {
             Completions completions = partition.turn().completions();
             PanicLog log = partition.panics().log();
             partition.turn().watermark().raiseAll();
+            long id = open.panic().id().bits();
+            RowView before = partition.turn().watches().before(id);
             long ticket;
             try {
                 ticket = log.resolving(open, action);
@@ -122,6 +125,7 @@ public final class PanicResolver {
                 completions.afterTurn(() -> results.release(done, null, failure));
                 return;
             }
+            partition.turn().watches().changed(id, "the resolution of panic " + panic, before, false);
             partition.requests().handles().resolved(open, action);
             resolved(open);
             LOG.info("Panic {} of {} {} is resolved by {}", panic, open.panic().type(), open.panic().id(),

@@ -1,15 +1,12 @@
 package io.kay.inspect.diagnosis;
 
-import java.util.Objects;
-
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Panic;
 import io.kay.PanicScope;
-import io.kay.guard.Text;
+import io.kay.guard.Thrown;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
-import io.kay.panic.RestoredCause;
 import io.kay.route.EncodedMessage;
 
 /**
@@ -24,15 +21,8 @@ public record Pause(Panic panic, boolean held, String subject, String exception,
     static Pause of(PanicCase open) {
         Panic panic = open.panic();
         boolean held = panic.scope() == PanicScope.INSTANCE && open.mailbox().type().keepsOrder() && open.isUndone();
-        String subject = subject(panic, open.evidence());
-        String text = Text.message(panic.cause());
-        if (panic.cause() instanceof RestoredCause) {
-            String[] parts = Objects.requireNonNullElse(text, "").split(": ", 2);
-            if (parts[0].matches("[\\p{L}\\p{N}_.$]+")) {
-                return new Pause(panic, held, subject, parts[0], parts.length > 1 ? parts[1] : null);
-            }
-        }
-        return new Pause(panic, held, subject, panic.cause().getClass().getName(), text);
+        Thrown thrown = Thrown.of(panic.cause());
+        return new Pause(panic, held, subject(panic, open.evidence()), thrown.className(), thrown.message());
     }
 
     /** Names the class of the message. {@link Panic#subject()} gives only a description of a restored one. */

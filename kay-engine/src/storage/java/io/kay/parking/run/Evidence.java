@@ -1,6 +1,10 @@
 package io.kay.parking.run;
 
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.Text;
+import io.kay.guard.Thrown;
 import io.kay.message.TraceContext;
 import io.kay.redact.HiddenFields;
 import io.kay.state.RowView;
@@ -24,9 +29,11 @@ import io.kay.turn.Bytes;
  * @param trace the {@linkplain io.kay.message.TraceContext#text context} of the message; empty if it had none
  * @param before an excerpt of the state before the call
  * @param changed those of these fields that the call has changed
+ * @param deeperMessages the texts of the causes in its stack trace. They fill the rest of its bytes, which an earlier
+ *     release neither writes nor reads
  */
 record Evidence(long micros, String causeClass, String causeMessage, String trace, SequencedMap<String, Object> before,
-        SequencedMap<String, Object> changed) {
+        SequencedMap<String, Object> changed, List<String> deeperMessages) {
 
     /** These keep 100,000 parked messages of a type with large instances at a few hundred megabytes. */
     private static final int TEXT_LENGTH = 200;
@@ -45,9 +52,13 @@ record Evidence(long micros, String causeClass, String causeMessage, String trac
         SequencedMap<String, Object> shownBefore = hidden.maskState(was);
         SequencedMap<String, Object> shownChanged = hidden.maskState(changed);
         shorten(shownBefore, shownChanged);
-        return new Evidence(micros, cause.getClass().getName(),
-                Text.line(Objects.requireNonNullElse(Text.message(cause), ""), TEXT_LENGTH),
-                trace == null || trace.text().length() > TRACE_LENGTH ? "" : trace.text(), shownBefore, shownChanged);
+        return new Evidence(micros, Thrown.classOf(cause), text(cause),
+                trace == null || trace.text().length() > TRACE_LENGTH ? "" : trace.text(), shownBefore, shownChanged,
+                StackTraces.causesOf(cause).stream().map(Evidence::text).toList());
+    }
+
+    private static String text(Throwable thrown) {
+        return Text.line(Objects.requireNonNullElse(Thrown.of(thrown).message(), ""), TEXT_LENGTH);
     }
 
     /** Changed fields get the room first. */
@@ -80,6 +91,9 @@ record Evidence(long micros, String causeClass, String causeMessage, String trac
             out.writeUTF(trace);
             ShownValues.write(out, before);
             ShownValues.write(out, changed);
+            for (String text : deeperMessages) {
+                out.writeUTF(text);
+            }
         });
     }
 
@@ -87,7 +101,15 @@ record Evidence(long micros, String causeClass, String causeMessage, String trac
     static Evidence read(byte[] bytes) {
         return Bytes.parse(bytes, in -> new Evidence(in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(),
                 (SequencedMap<String, Object>) ShownValues.read(in),
-                (SequencedMap<String, Object>) ShownValues.read(in)));
+                (SequencedMap<String, Object>) ShownValues.read(in), remainingTexts(in)));
+    }
+
+    private static List<String> remainingTexts(DataInputStream in) throws IOException {
+        List<String> texts = new ArrayList<>();
+        while (in.available() > 0) {
+            texts.add(in.readUTF());
+        }
+        return texts;
     }
 
     /** The id of the trace in the text of a context. */

@@ -3,6 +3,7 @@ package io.kay.parking.run;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -133,6 +134,11 @@ final class ListedMessage implements ParkedMessage {
     @Override
     public String causeMessage() {
         return evidence().causeMessage();
+    }
+
+    @Override
+    public List<String> deeperMessages() {
+        return evidence().deeperMessages();
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 import io.kay.guard.Text;
-import io.kay.guard.UserCode;
+import io.kay.guard.Thrown;
 import io.kay.state.KeyFormat;
 
 /**
@@ -21,7 +21,7 @@ final class StackTraces {
 
     static final byte[] NONE = {};
 
-    private static final int CAUSES = 4;
+    private static final int CAUSES = 3;
     private static final int FRAMES = 24;
     private static final int RECENT = 256;
 
@@ -51,13 +51,19 @@ final class StackTraces {
 
     private static List<Object> lines(Throwable thrown) {
         List<Object> lines = new ArrayList<>();
-        Throwable next = thrown;
-        for (int depth = 0; next != null && depth < CAUSES; depth++) {
-            lines.add((depth == 0 ? "" : "Caused by: ") + next.getClass().getName());
-            Arrays.stream(Text.stackTrace(next)).limit(FRAMES).forEach(lines::add);
-            next = UserCode.call(next::getCause).value();
-        }
+        addLines("", thrown, lines);
+        causesOf(thrown).forEach(cause -> addLines("Caused by: ", cause, lines));
         return lines;
+    }
+
+    private static void addLines(String prefix, Throwable thrown, List<Object> lines) {
+        lines.add(prefix + Thrown.classOf(thrown));
+        Arrays.stream(Text.stackTrace(thrown)).limit(FRAMES).forEach(lines::add);
+    }
+
+    /** The causes that a trace has. */
+    static List<Throwable> causesOf(Throwable thrown) {
+        return Thrown.causesOf(thrown).stream().limit(CAUSES).toList();
     }
 
     /** The trace with a digest, unless a row has it. */

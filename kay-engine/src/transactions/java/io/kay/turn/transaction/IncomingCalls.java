@@ -11,6 +11,7 @@ import io.kay.guard.UserCode;
 import io.kay.message.MessageType;
 import io.kay.message.Origin;
 import io.kay.plain.Creation;
+import io.kay.route.EncodedMessage;
 import io.kay.route.KeyHomes;
 import io.kay.route.RegisteredType;
 import io.kay.route.RunningSteps;
@@ -57,6 +58,10 @@ public final class IncomingCalls {
             return;
         }
         Incoming call = new Incoming(note, branch);
+        EncodedMessage message = note.invocation().message();
+        if (message != null && site.turn.probe().isOn()) {
+            site.turn.probe().called(call.context, message);
+        }
         branch.open.add(call);
         site.ready.add(call::begin);
     }
@@ -85,6 +90,7 @@ public final class IncomingCalls {
         private boolean queued;
         private boolean needsExclusive;
         private boolean inboxRead;
+        private boolean hasRun;
         private boolean ended;
 
         Incoming(Note.Call note, Branch branch) {
@@ -289,7 +295,8 @@ public final class IncomingCalls {
             if (obstacle != null) {
                 return new Callees.Result(obstacle, null);
             }
-            site.turn.probe().resume(context);
+            site.turn.probe().resumeCallee(context, hasRun);
+            hasRun = true;
             store.tails().pinLayout(lock().hasKeptRun());
             Callees.Result result = callees.run(invocation, found, frame, attempt.readOnly(), !note.source().lambda());
             store.tails().pinLayout(false);
@@ -365,9 +372,7 @@ public final class IncomingCalls {
             hasEffects = !writes.isEmpty();
             frame.progress = frame.progress.withWrite();
             if (report != null) {
-                for (byte[] letter : writes.letters) {
-                    report.sent().addLetter(letter, type.number(), site.routing.registry());
-                }
+                report.sent().addLetters(writes.letters, type.number(), site.routing.registry());
             }
         }
 

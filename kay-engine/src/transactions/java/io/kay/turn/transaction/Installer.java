@@ -115,11 +115,10 @@ public final class Installer {
         }
         if (!change.born()) {
             boolean reported = reports != null && reports.explains(change.id());
-            RowView before = !reported && site.turn.watches().contains(change.id()) ? site.turn.view(row) : null;
+            // A call that came before the watch has no report.
+            RowView before = reported ? null : site.turn.watches().before(change.id());
             update(row, change.state());
-            if (before != null) {
-                site.turn.watches().changed(row, "a call in a transaction", change.dies(), before);
-            }
+            site.turn.watches().changed(change.id(), "a call in a transaction", before, change.dies());
         }
         if (change.dies()) {
             store.remove(row);

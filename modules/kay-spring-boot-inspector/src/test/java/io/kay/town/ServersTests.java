@@ -117,7 +117,7 @@ class ServersTests extends InBrowser {
         browser.seesPictureOf("1 instance");
         browser.sees(card("Instance"), "speed 29");
         town.system().send(car, new Car.Drive(-1));
-        browser.sees(card("Messages"), "Drive", "panicked");
+        browser.sees(card("Messages"), "Drive", "threw");
         skipThePanic();
         assertThat(town.system().panics()).isEmpty();
     }

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.Id;
 import io.kay.failure.HandlerFailedException;
 import io.kay.guard.Durations;
-import io.kay.guard.Text;
+import io.kay.guard.Thrown;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.LogLimit;
 import io.kay.lifecycle.Pauses;
@@ -311,8 +311,8 @@ public final class MigrationPass {
 
         private void fail(Throwable thrown) {
             Throwable cause = thrown instanceof HandlerFailedException failed ? failed.panic().cause() : thrown;
-            Failure failure = new Failure(call.to(), cause.getClass().getName(),
-                    shortened(Objects.toString(Text.message(cause), "")));
+            Thrown shown = Thrown.of(cause);
+            Failure failure = new Failure(call.to(), shown.className(), shortened(Objects.toString(shown.message(), "")));
             if (round.failed++ < MigrationProgress.MAX_FAILURES) {
                 round.failures.add(failure);
             }

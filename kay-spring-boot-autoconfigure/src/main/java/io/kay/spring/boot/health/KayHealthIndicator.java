@@ -18,6 +18,7 @@ import io.kay.PanicScope;
 import io.kay.SlowCall;
 import io.kay.Snapshot;
 import io.kay.guard.Durations;
+import io.kay.guard.Thrown;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.MemoryView;
 import io.kay.inspect.PersistenceView;
@@ -166,6 +167,6 @@ public final class KayHealthIndicator extends AbstractHealthIndicator {
                 .withDetail("type", panic.type())
                 .withDetail("id", panic.id().toString())
                 .withDetail("message", panic.subject())
-                .withDetail("exception", panic.cause().getClass().getName());
+                .withDetail("exception", Thrown.classOf(panic.cause()));
     }
 }

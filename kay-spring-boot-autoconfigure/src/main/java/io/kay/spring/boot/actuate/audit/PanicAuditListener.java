@@ -19,6 +19,7 @@ import io.kay.PanicListener;
 import io.kay.ResumeAction;
 import io.kay.api.Internal;
 import io.kay.guard.StoredName;
+import io.kay.guard.Thrown;
 
 /**
  * Publishes an audit event for each panic and for each resume. Events name the instance and what happened to it. They
@@ -61,7 +62,7 @@ public final class PanicAuditListener implements PanicListener {
         Map<String, @Nullable Object> data = about(panic);
         data.put("scope", panic.scope().name());
         data.put("message", StoredName.of(panic.message().getClass()));
-        data.put("exception", panic.cause().getClass().getName());
+        data.put("exception", Thrown.classOf(panic.cause()));
         publish(panic.time(), "", PANIC, data);
     }
 

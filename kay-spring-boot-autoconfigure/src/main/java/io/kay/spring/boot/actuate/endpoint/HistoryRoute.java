@@ -44,8 +44,7 @@ record HistoryRoute(KayEndpoint own, @Nullable Timelines timelines) {
         try {
             return new Changes(timelines.read(instances.handles(type).findFirst().orElseThrow().type(), instance,
                     before == null ? Long.MAX_VALUE : Long.parseLong(before), limit,
-                    (field, value) -> value == null ? null
-                            : instances.sanitizer().sanitize(type + "." + field, value, showValues)));
+                    (field, value) -> instances.sanitizer().field(type, field, value, showValues)));
         } catch (NestedRuntimeException e) {
             throw KayEndpointException.unavailable(
                     "The table kay_history cannot be read (" + e.getClass().getSimpleName() + "); check the database");

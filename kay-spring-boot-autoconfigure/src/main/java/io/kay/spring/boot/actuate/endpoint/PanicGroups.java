@@ -4,16 +4,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.kay.ActorSystem;
 import io.kay.Panic;
 import io.kay.ResumeAction;
 import io.kay.guard.Fingerprint;
-import io.kay.guard.Text;
+import io.kay.guard.Thrown;
 import io.kay.inspect.PersistenceView;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Group;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Member;
@@ -25,24 +23,13 @@ record PanicGroups(GroupOperations domain) {
 
     private static final String RETRY = PanicOperations.name(ResumeAction.RETRY_MESSAGE);
 
-    /** Stands for an exception of an earlier process, and has a text that begins with the name of its class. */
-    private static final String RESTORED = "io.kay.panic.RestoredCause";
-
-    /** What precedes that name if the text had to be cut, or was made one line. */
-    private static final Pattern STAND_INS =
-            Pattern.compile("^(io\\.kay\\.(guard\\.PrintableException|panic\\.RestoredCause): )+");
-
     private ActorSystem system() {
         return domain.instances().system();
     }
 
     private static Fingerprint cause(Panic panic) {
-        String exception = panic.cause().getClass().getName();
-        if (exception.equals(RESTORED)) {
-            String text = Objects.requireNonNullElse(Text.message(panic.cause()), exception);
-            exception = STAND_INS.matcher(text).replaceFirst("").split(":", 2)[0];
-        }
-        return new Fingerprint("panic", panic.type(), panic.subject(), exception, Fingerprint.place(panic.cause()));
+        return new Fingerprint("panic", panic.type(), panic.subject(), Thrown.classOf(panic.cause()),
+                Fingerprint.place(panic.cause()));
     }
 
     /** A journal cannot record a rollback. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.ActorSystem;
 import io.kay.Panic;
 import io.kay.ResumeAction;
+import io.kay.guard.Thrown;
 
 /** Shows and resolves panics for {@link KayEndpoint}. */
 record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting waiting) {
@@ -105,7 +106,7 @@ record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting wai
 
     private static Predicate<Panic> filter(@Nullable String type, @Nullable String exception) {
         return panic -> (type == null || panic.type().equals(type))
-                && (exception == null || panic.cause().getClass().getName().equals(exception));
+                && (exception == null || Thrown.classOf(panic.cause()).equals(exception));
     }
 
     Panic require(long number) {

@@ -2,10 +2,12 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -42,7 +44,7 @@ final class ParkedOperations {
 
     record Evidence(Entry parked, @WithNulls Map<String, @Nullable Object> before,
             @WithNulls Map<String, @Nullable Object> after,
-            List<String> stackTrace) implements OperationResponseBody {}
+            List<String> stackTrace, List<CauseDescriptor> causes) implements OperationResponseBody {}
 
     record Changed(long messages, String action) implements OperationResponseBody {}
 
@@ -82,8 +84,25 @@ final class ParkedOperations {
     Evidence one(String id, boolean showValues) {
         ParkedMessage found =
                 waiting.await(require(id).find(id)).orElseThrow(ParkedOperations::notParked);
+        List<List<String>> traces = Stream.of(found.stackTrace().split("\nCaused by: ", -1))
+                .map(trace -> trace.lines().map(String::strip).toList())
+                .toList();
         return new Evidence(entry(found, showValues), state(found, found.before(), showValues),
-                state(found, found.after(), showValues), found.stackTrace().lines().map(String::strip).toList());
+                state(found, found.after(), showValues), traces.getFirst(),
+                causes(found, traces.subList(1, traces.size()), showValues));
+    }
+
+    /** The trace of each cause begins with its class. */
+    private List<CauseDescriptor> causes(ParkedMessage one, List<List<String>> traces, boolean showValues) {
+        List<String> texts = one.deeperMessages();
+        List<CauseDescriptor> causes = new ArrayList<>();
+        for (List<String> lines : traces) {
+            String text = causes.size() < texts.size() ? texts.get(causes.size()) : "";
+            causes.add(new CauseDescriptor(lines.getFirst(),
+                    sanitizer.exceptionMessage(one.type(), text.isEmpty() ? null : text, showValues),
+                    lines.subList(1, lines.size())));
+        }
+        return causes;
     }
 
     Changed change(String id, String action) {
@@ -155,8 +174,7 @@ final class ParkedOperations {
 
     private Map<String, @Nullable Object> state(ParkedMessage one, Map<String, Object> fields, boolean showValues) {
         Map<String, @Nullable Object> shown = new LinkedHashMap<>();
-        fields.forEach(
-                (name, value) -> shown.put(name, sanitizer.sanitize(one.type() + "." + name, value, showValues)));
+        fields.forEach((name, value) -> shown.put(name, sanitizer.field(one.type(), name, value, showValues)));
         return shown;
     }
 }

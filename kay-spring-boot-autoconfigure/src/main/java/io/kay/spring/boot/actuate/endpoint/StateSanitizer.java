@@ -3,7 +3,6 @@ package io.kay.spring.boot.actuate.endpoint;
 import java.lang.reflect.Array;
 import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +30,9 @@ import io.kay.form.Form;
 import io.kay.form.ValueTexts;
 import io.kay.guard.StoredName;
 import io.kay.guard.Text;
+import io.kay.guard.Thrown;
 import io.kay.guard.UserCode;
+import io.kay.inspect.FieldChange;
 import io.kay.inspect.FieldStatistics;
 import io.kay.inspect.PartitionQueues;
 import io.kay.inspect.QueueView;
@@ -111,18 +112,40 @@ final class StateSanitizer {
     }
 
     PanicDescriptor describe(Panic panic, boolean showValues) {
-        String key = panic.type() + ".panic.";
+        Thrown thrown = Thrown.of(panic.cause());
         return new PanicDescriptor(panic.number(), panic.time(), panic.scope().name(), panic.type(),
-                panic.id().toString(), sanitize(key + "message", Text.of(panic.message()), showValues),
-                panic.cause().getClass().getName(),
-                sanitize(key + "exceptionMessage", Text.message(panic.cause()), showValues), panic.partition(),
+                panic.id().toString(), sanitize(panic.type() + ".panic.message", Text.of(panic.message()), showValues),
+                thrown.className(), exceptionMessage(panic.type(), thrown.message(), showValues), panic.partition(),
                 panic.turn(), panic.worker());
     }
 
     PanicEvidenceDescriptor evidence(Panic panic, List<String> actions, boolean showValues) {
         return new PanicEvidenceDescriptor(describe(panic, showValues),
                 sanitize(panic.type(), panic.before(), showValues), sanitize(panic.type(), panic.after(), showValues),
-                Arrays.stream(Text.stackTrace(panic.cause())).map(StackTraceElement::toString).toList(), actions);
+                lines(Thrown.of(panic.cause())),
+                Thrown.causesOf(panic.cause())
+                        .stream()
+                        .map(Thrown::of)
+                        .map(cause -> new CauseDescriptor(cause.className(),
+                                exceptionMessage(panic.type(), cause.message(), showValues), lines(cause)))
+                        .toList(),
+                actions);
+    }
+
+    private static List<String> lines(Thrown thrown) {
+        return thrown.frames().stream().map(StackTraceElement::toString).toList();
+    }
+
+    /** The text of an exception of a handler, or of one of its causes. */
+    @Nullable
+    Object exceptionMessage(String type, @Nullable String text, boolean showValues) {
+        return sanitize(type + ".panic.exceptionMessage", text, showValues);
+    }
+
+    /** One field of an instance. A masked one does not tell whether it is null. */
+    @Nullable
+    Object field(String type, String name, @Nullable Object value, boolean showValues) {
+        return part(type + "." + name, value, showValues, 1);
     }
 
     StatisticsDescriptor describe(FieldStatistics found, @Nullable Summary<Object, Object> exact, boolean showValues) {
@@ -199,18 +222,21 @@ final class StateSanitizer {
     }
 
     WatchDescriptor.Message describe(String type, WatchedMessage seen, boolean showValues) {
-        String alarm = seen.message() instanceof String text && text.startsWith("alarm ") ? text : null;
+        String words = seen.message() instanceof String text ? text : null; // kay's own, without values
         return new WatchDescriptor.Message(seen.number(), seen.at().toNanos() / 1e6,
-                alarm == null ? StoredName.of(seen.message().getClass()) : alarm,
-                alarm == null ? message(type, seen.message(), showValues) : null, outcome(seen),
+                words == null ? StoredName.of(seen.message().getClass()) : words,
+                words == null ? message(type, seen.message(), showValues) : null, outcome(seen),
                 seen.thrown() == null || seen.rolledBack() ? null : seen.thrown().getClass().getName(),
-                seen.changes()
-                        .stream()
-                        .map(change -> new WatchDescriptor.Message.Change(change.field(),
-                                part(type + "." + change.field(), change.before(), showValues, 0),
-                                part(type + "." + change.field(), change.after(), showValues, 0)))
-                        .toList(),
-                seen.sender(), sent(type, seen, showValues), seen.sentCount());
+                describe(type, seen.changes(), showValues), seen.sender(), sent(type, seen, showValues),
+                seen.sentCount(), describe(type, seen.undone(), showValues));
+    }
+
+    private List<WatchDescriptor.Message.Change> describe(String type, List<FieldChange> changes, boolean showValues) {
+        return changes.stream()
+                .map(change -> new WatchDescriptor.Message.Change(change.field(),
+                        field(type, change.field(), change.before(), showValues),
+                        field(type, change.field(), change.after(), showValues)))
+                .toList();
     }
 
     private static String outcome(WatchedMessage seen) {
@@ -272,9 +298,13 @@ final class StateSanitizer {
 
     /**
      * A field, a component or an element. Spring passes null by all functions, which would tell that a masked value is
-     * absent, so they are asked about an empty text in its place.
+     * absent, so they are asked about an empty text in its place. If no values are shown, a record or a list is masked
+     * as a whole, as its shape would tell the same.
      */
     private @Nullable Object part(String key, @Nullable Object value, boolean showValues, int level) {
+        if (!showValues) {
+            return SanitizableData.SANITIZED_VALUE;
+        }
         if (value == null) {
             UserCode.Outcome<Object> asked =
                     UserCode.call(() -> sanitizer.sanitize(new SanitizableData(null, key, ""), showValues));

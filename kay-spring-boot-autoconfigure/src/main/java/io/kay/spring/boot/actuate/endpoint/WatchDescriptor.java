@@ -26,20 +26,27 @@ public record WatchDescriptor(String type, String id, String end,
      *
      * @param number 1 for the first message since the watch began
      * @param millis when it was handled, in milliseconds since the watch began
-     * @param type class name of the message, or {@code alarm} and the name of one
+     * @param type class name of the message, or words such as {@code alarm remind} or {@code the resolution of panic 3}
      * @param message its components, sanitized
      * @param outcome LIVES, DIED, REFUSED, PANICKED if the handler threw anything else, or ROLLED_BACK if it returned
      *     but its transaction was undone
      * @param exception class name of the exception that the handler threw, absent if none
-     * @param changes fields that the handler changed
+     * @param changes fields that the call has changed for good
      * @param sender who sent the message
      * @param sent up to 32 messages that the handler sent, and its refusal: an entry of the kind {@code REFUSAL},
      *     whose {@code message} is the text
      * @param sentCount how many it sent
+     * @param undone fields that the handler had changed before its call was rolled back
      */
     public record Message(long number, double millis, String type, @WithNulls @Nullable Object message,
             String outcome, @Nullable String exception, List<Change> changes, Party sender, List<Sent> sent,
-            long sentCount) {
+            long sentCount, List<Change> undone) {
+
+        /** A message of which nothing was undone. */
+        public Message(long number, double millis, String type, @Nullable Object message, String outcome,
+                @Nullable String exception, List<Change> changes, Party sender, List<Sent> sent, long sentCount) {
+            this(number, millis, type, message, outcome, exception, changes, sender, sent, sentCount, List.of());
+        }
 
         /** A message of an unknown sender, whose handler sent nothing. */
         public Message(long number, double millis, String type, @Nullable Object message, String outcome,

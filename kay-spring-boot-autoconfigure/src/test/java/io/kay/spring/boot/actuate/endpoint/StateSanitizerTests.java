@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,17 @@ class StateSanitizerTests {
 
     @Test
     void eachElementOfAListIsSanitized() {
-        assertThat(shown(List.of(1, 2), false)).isEqualTo(List.of("******", "******"));
+        assertThat(shown(List.of(1, 2), true, SanitizingFunction.sanitizeValue()))
+                .isEqualTo(List.of("******", "******"));
+    }
+
+    @Test
+    void withoutValuesNoShapeTellsThatAFieldIsNullOrEmpty() {
+        StateSanitizer sanitizer = new StateSanitizer(List.of());
+
+        assertThat(Stream.of(null, List.of(), List.of(1), new Owner("Ada", "secret"), Map.of(), "x".repeat(100_000)))
+                .allSatisfy(value -> assertThat(sanitizer.field("Car", "field", value, false)).isEqualTo("******"));
+        assertThat(sanitizer.field("Car", "field", null, true)).isNull();
     }
 
     @Test

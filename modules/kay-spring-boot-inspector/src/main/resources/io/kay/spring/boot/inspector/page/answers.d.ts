@@ -38,7 +38,8 @@ export interface Column {
 export interface Party { kind: string; type?: string; domain?: number }
 export interface Handled {
     number: number; millis: number; type: string; message?: unknown; outcome: string; exception?: string;
-    changes: { field: string; before: unknown; after: unknown }[]; sender?: Party; sentCount?: number;
+    changes: { field: string; before: unknown; after: unknown }[]; undone: Handled["changes"];
+    sender?: Party; sentCount?: number;
     sent?: { kind: string; type: string; to: Party; recipient?: string; message?: unknown }[];
 }
 export type Measure = "handled" | "dead" | "share" | "instances" | "inboxMessages" | "oldestMillis";
@@ -75,7 +76,10 @@ export interface Panic {
     number: number; time: string; scope: string; type: string; id: string; message: unknown; exception: string;
     exceptionMessage?: unknown; partition: number; turn: number; worker: string;
 }
-export interface Evidence { panic: Panic; before: State; after: State; stackTrace: string[] }
+export interface Evidence {
+    panic: Panic; before: State; after: State; stackTrace: string[];
+    causes: { exception: string; exceptionMessage?: unknown; stackTrace: string[] }[];
+}
 export interface Snapshots {
     underWay: boolean; failure?: string;
     progress?: { phase: string; doneBytes: number; totalBytes: number; hurried: boolean };

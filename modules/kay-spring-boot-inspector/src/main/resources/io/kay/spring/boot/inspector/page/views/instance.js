@@ -67,7 +67,7 @@ function entry(handled, fields) {
     if (typeof handled === "string") {
         return html`<li class="note">${handled}</li>`;
     }
-    const { type, millis, sender, message, changes, outcome, exception } = handled;
+    const { type, millis, sender, message, changes, undone, outcome, exception } = handled;
     const refusal = handled.sent?.find(each => each.kind === "REFUSAL");
     const sent = handled.sent?.filter(each => each !== refusal) ?? [];
     const tone = refusal || outcome === "ROLLED_BACK" ? "warn" : "bad";
@@ -77,11 +77,13 @@ function entry(handled, fields) {
     return html`<li>
         <p><time>+${(millis / 1000).toFixed(2)} s</time><b title=${type}>${format.simpleName(type)}</b>
             <span class="hint">${sender && `from ${format.party(sender)}`} ${components(message)}</span>
-            ${outcome === "LIVES" ? nothing : badge(outcome, tone)} ${refusal ? nothing : exception}</p>
+            ${outcome === "LIVES" ? nothing : badge(outcome === "PANICKED" ? "threw" : outcome, tone)} ${refusal ? nothing : exception}</p>
         ${refusal ? html`<p class="effect" title=${refusal.type}>${typeof refusal.message === "string"
         ? refusal.message : value(refusal.message)}</p>` : nothing}
         ${changes.map(({ field, before, after }) => html`
             <p class="effect">${field} ${valueOf(field, before)} → <ins>${valueOf(field, after)}</ins></p>`)}
+        ${undone.map(({ field, before, after }) => html`
+            <p class="effect">undone: ${field} ${valueOf(field, before)} → <del>${valueOf(field, after)}</del></p>`)}
         ${sent.map(each => html`<p class="effect">sent <b>${format.simpleName(each.type)}</b>
             to ${format.party(each.to)}
             ${each.recipient && value(each.recipient)} ${components(each.message)}</p>`)}

@@ -74,13 +74,18 @@ function evidence(panic) {
 }
 
 /** @param {Omit<Evidence, "panic">} evidence of a panic or a parked message */
-export const stateAndStack = ({ before, after, stackTrace }) => html`<div class="pair evidence">
+export const stateAndStack = ({ before, after, stackTrace, causes }) => html`<div class="pair evidence">
     ${card("State", "around the handler", table("State", Object.keys({ ...before, ...after }), [
         ["field", name => name], ["before", name => valueView(before[name]), "number"],
         ["after", name => format.text(before[name]) === format.text(after[name]) ? valueView(after[name])
             : html`<ins>→ ${valueView(after[name])}</ins>`, "number"],
     ], "No state was kept."))}
-    ${card("Stack trace", "", html`<pre class="scroll" tabindex="0">${stackTrace.join("\n")}</pre>`)}</div>`;
+    ${card("Stack trace", "",
+        html`<pre class="scroll" tabindex="0">${stackTrace.join("\n")}${causes.map(causedBy)}</pre>`)}</div>`;
+
+/** @param {Evidence["causes"][number]} cause */
+const causedBy = ({ exception, exceptionMessage, stackTrace }) => ["\n\n", html`<b>Caused by: ${exception}</b>`,
+    exceptionMessage ? [": ", value(exceptionMessage)] : nothing, ...stackTrace.map(line => `\n${line}`)];
 
 /** @param {Panic & Origin} panic @param {Choice} choice */
 function button(panic, { action, title, style, effect }) {

@@ -22,7 +22,8 @@ import { choicesFor, failures, KINDS, outcomeText } from "./repair-words.js";
 /** @typedef {{groups: Group[], notGrouped: number, unanswered: Unanswered[]}} Groups */
 /** @typedef {{groups: Group[], notGrouped: number, unanswered: {kind: string, detail: string}[], write: boolean}} EventGroups */
 /** @typedef {{message?: unknown, exceptionMessage?: unknown, attempts?: number}} Sample */
-/** @typedef {{panic?: Sample, parked?: Sample, before: State, after: State, stackTrace: string[]}} Evidence */
+/** @typedef {{panic?: Sample, parked?: Sample, before: State, after: State, stackTrace: string[],
+ *     causes: import("../answers.js").Evidence["causes"]}} Evidence */
 
 const PARKED = "KayParked";
 const MOST_MEMBERS = 100;

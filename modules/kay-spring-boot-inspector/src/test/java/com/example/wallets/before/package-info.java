@@ -1,0 +1,5 @@
+/** The wallet before its migration. */
+@NullMarked
+package com.example.wallets.before;
+
+import org.jspecify.annotations.NullMarked;

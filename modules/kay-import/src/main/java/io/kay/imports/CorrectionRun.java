@@ -63,6 +63,8 @@ final class CorrectionRun implements Importer.Job {
     private final boolean dryRun;
     private final boolean skipsBadRows;
     private final int atMost;
+    /** What the dry run has answered, if the request passes that on. */
+    private final @Nullable String seen;
     /** By recipient. */
     private final Map<Object, PlannedCall> calls = new LinkedHashMap<>();
     private final Map<Object, Id<?>> ids = new HashMap<>();
@@ -83,8 +85,9 @@ final class CorrectionRun implements Importer.Job {
      * @param known the recipients that have had a correction of this name, and so will not change
      * @param sample the first calls to the others
      * @param sums the sum of each number in the calls to the others
+     * @param seen stands for all the recipients. The real run passes it on, and calls nobody if it finds others
      */
-    record Preview(int known, List<CallSummary.Sample> sample, Map<String, String> sums) {}
+    record Preview(int known, List<CallSummary.Sample> sample, Map<String, String> sums, String seen) {}
 
     /**
      * How it has ended.
@@ -121,6 +124,7 @@ final class CorrectionRun implements Importer.Job {
             throw RequestOptions.wrong("atMost", limit, "0 to " + MAX_RECIPIENTS);
         }
         this.atMost = Integer.parseInt(limit);
+        this.seen = options.text("seen");
     }
 
     @Override
@@ -151,7 +155,17 @@ final class CorrectionRun implements Importer.Job {
         if (problemCount > 0 && !skipsBadRows) {
             return end(Outcome.REJECTED);
         }
+        if (seen != null && !seen.equals(recipients())) {
+            String detail = "Nothing is changed, as the recipients may differ from those of the check. Check again."
+                    + (request.search().isPresent() ? " If the matches keep changing, export them, and use that file."
+                            : "");
+            return new Importer.Ending(409, detail, detail, null);
+        }
         return end(dryRun ? Outcome.CHECKED : correct(progress));
+    }
+
+    private String recipients() {
+        return Recipients.digest(calls.keySet(), request.incarnation());
     }
 
     private void plan(byte[] file) throws IOException {
@@ -164,6 +178,10 @@ final class CorrectionRun implements Importer.Job {
         }
         Object message = reader.message();
         handler.check(message);
+        if (request.search().isPresent() && !dryRun && seen == null) {
+            throw new IllegalArgumentException("A search may find other instances each time, so nothing is changed."
+                    + " Check it with dryRun=true, and add the seen of that preview, as in seen=…");
+        }
         List<?> recipients = request.search()
                 .<List<?>>map(query -> Retries.get(() -> query.limit(atMost + 1L).ids().join()))
                 .orElseGet(() -> request.instance().stream().toList());
@@ -207,16 +225,16 @@ final class CorrectionRun implements Importer.Job {
 
     /** Drops the calls whose recipients do not live. A dry run also sums up the others. */
     private void check(Consumer<Object> progress) {
-        int seen = 0;
+        int checked = 0;
         int all = calls.size();
         for (List<PlannedCall> batch : batches()) {
-            progress.accept(new Progress("CHECKING", (double) seen / all, seen));
+            progress.accept(new Progress("CHECKING", (double) checked / all, checked));
             List<PlannedCall> living = dropMissing(batch);
             if (dryRun) {
                 Map<Object, Boolean> known = remembered(living);
                 living.stream().filter(call -> !known.getOrDefault(call.recipient(), false)).forEach(fresh::add);
             }
-            seen += batch.size();
+            checked += batch.size();
         }
     }
 
@@ -318,7 +336,7 @@ final class CorrectionRun implements Importer.Job {
                 .formatted(outcome, calls.size(), made.done, made.applied.count(), made.repeated, made.failed,
                         made.refused, unknown);
         Preview preview = outcome != Outcome.CHECKED ? null
-                : new Preview(calls.size() - fresh.count(), fresh.sample(), fresh.sums());
+                : new Preview(calls.size() - fresh.count(), fresh.sample(), fresh.sums(), recipients());
         problems.sort(Comparator.comparingLong(ImportProblem::line));
         return new Importer.Ending(unknown > 0 ? 503 : problemCount > 0 ? 422 : 200, summary, summary,
                 new Result(outcome, calls.size(), made.done, made.failed, unknown, made.applied.count(), made.repeated,

@@ -25,7 +25,7 @@ record Corrector(Supplier<ActorSystem> system, List<CorrectingHandler> handlers,
         implements Importer {
 
     private static final List<String> NAMES =
-            Stream.concat(Stream.of("handler", "reason", "key", "id", "where", "value", "atMost"),
+            Stream.concat(Stream.of("handler", "reason", "key", "id", "where", "value", "seen", "atMost"),
                     RequestOptions.NAMES.stream().filter(name -> !name.equals("birth"))).toList();
     private static final int NAME_CHARS = 100;
     private static final int REASON_CHARS = 500;

@@ -158,6 +158,11 @@ class CorrectionTests {
                         + response.bodyTo(String.class).replace("\"", ""));
     }
 
+    /** Returns the route of the real run after a dry run. */
+    private String checked(String route, String file) {
+        return route + "&seen=" + post(route + "&dryRun=true", file).replaceFirst(".*seen:([^}]+)}.*", "$1");
+    }
+
     private List<Long> deposit(long cents, String... customers) {
         return Stream.of(customers).map(customer -> wallets.of(customer).deposit(cents)).toList();
     }
@@ -184,11 +189,39 @@ class CorrectionTests {
         deposit(9000, "dee", "eve");
 
         assertThat(post(ADJUST + "a&value=cents=1&key=dee", "")).startsWith("200");
-        assertThat(post(ADJUST + "b&value=cents=10&where=balance%3E8000&atMost=1", "")).contains("400",
-                "more than 1 instances");
-        assertThat(post(ADJUST + "b&value=cents=10&where=balance%3E8000", "")).contains("done:2");
+        String search = checked(ADJUST + "b&value=cents=10&where=balance%3E8000", "");
+        assertThat(post(search + "&atMost=1", "")).contains("400", "more than 1 instances");
+        assertThat(post(search, "")).contains("done:2");
         assertThat(post(ADJUST + "c&value=cents=100&rename=who=customer", "who\neve\n")).contains("done:1");
         assertThat(deposit(0, "dee", "eve")).containsExactly(9011L, 9110L);
+    }
+
+    @Test
+    void aSearchChangesOnlyTheInstancesOfItsCheck() {
+        deposit(4711, "ned", "ola");
+        deposit(1, "pia");
+        String search = ADJUST + "moving&value=cents=5&where=balance%3D4711";
+        String stale = checked(search, "");
+        deposit(-4710, "ned");
+        deposit(4710, "pia");
+
+        assertThat(post(stale, "")).startsWith("409").contains("Nothing is changed", "Check again");
+        assertThat(post(search + "&atMost=2", "")).startsWith("400").contains("dryRun=true", "seen=");
+        assertThat(deposit(0, "ned", "ola", "pia")).containsExactly(1L, 4711L, 4711L);
+        assertThat(post(checked(search, ""), "")).contains("applied:2");
+        assertThat(deposit(0, "ned", "ola", "pia")).containsExactly(1L, 4716L, 4716L);
+    }
+
+    @Test
+    void aRowThatTheCheckHasLeftOutIsNotCalledOnceItsInstanceLives() {
+        deposit(1, "quin", "rex");
+        String file = "customer\nquin\nrex\nsue\n";
+        String stale = checked(ADJUST + "late&value=cents=5&skipBadRows=true", file);
+        wallets.of("rex").close();
+        deposit(1, "sue");
+
+        assertThat(post(stale, file)).startsWith("409");
+        assertThat(deposit(0, "quin", "sue")).containsOnly(1L);
     }
 
     @Test

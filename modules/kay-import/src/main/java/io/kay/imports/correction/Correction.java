@@ -17,6 +17,9 @@ import java.lang.annotation.Target;
  * <ul>
  * <li>The {@code preview} leaves out the {@code known} instances, which have already had a correction of this name. It
  *     masks only hidden values, and sums no lists.
+ * <li>Its {@code seen} stands for the recipients. A run that passes it on calls nobody, and gets status 409, if it
+ *     finds others. Ids, as of a search, also count as others after the application has restarted or a domain has
+ *     crashed, because they may then name other instances.
  * <li>{@code done} is {@code applied} plus {@code repeated}, plus the calls on pods that cannot tell these two apart,
  *     because they run Elm or lack the endpoint. Two simultaneous runs of one name may both count a call as applied.
  * <li>{@code failed} is {@code refused} plus those that have thrown or died.

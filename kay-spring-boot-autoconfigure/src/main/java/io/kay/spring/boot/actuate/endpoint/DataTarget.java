@@ -89,7 +89,8 @@ record DataTarget(@Nullable Integer domain, String type, Route route, @Nullable 
         return ofType(null, path.indexOf("cluster") == 0 ? path.subList(1, path.size()) : path);
     }
 
-    private static @Nullable DataTarget ofType(@Nullable Integer domain, List<String> path) {
+    private static @Nullable DataTarget ofType(@Nullable Integer domain, List<String> given) {
+        List<String> path = EncodedKey.decode(given);
         DataTarget ranking = Rankings.parse(domain, path);
         if (ranking != null) {
             return ranking;

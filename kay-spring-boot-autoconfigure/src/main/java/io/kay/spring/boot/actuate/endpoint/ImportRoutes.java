@@ -38,7 +38,8 @@ import io.kay.spring.boot.actuate.upload.Importer.Ending;
  * <p>{@code GET kay/corrections/past}: Lists the latest 100 runs of corrections.
  *
  * <p>{@code POST kay/types/{type}/correct}: Calls a handler on an instance, on the matches, or on those in the body.
- * Each {@code value=cents=500} fills a parameter. It calls nobody if there are more recipients than {@code atMost}.
+ * Each {@code value=cents=500} fills a parameter. It calls nobody if there are more recipients than {@code atMost},
+ * or others than in the dry run that gave {@code seen}. A search needs {@code seen}.
  */
 final class ImportRoutes {
 

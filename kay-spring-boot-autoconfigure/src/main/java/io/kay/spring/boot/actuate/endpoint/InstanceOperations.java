@@ -143,7 +143,7 @@ record InstanceOperations(ActorSystem system, Inspector inspector, KeyAddressCon
 
     /** The address in the parameter {@code key}, or the id in {@code id}. The instance need not exist. */
     Optional<Object> namedBy(String type, Parameters parameters) {
-        String key = parameters.text("key");
+        String key = parameters.verbatim("key");
         String id = parameters.text("id");
         if (key != null && id != null) {
             throw new IllegalArgumentException("Both key and id are given; leave one of them out");

@@ -244,7 +244,21 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
                 .forEach(masked -> FieldMasks.requireShown(QueryOperations.compared(query), masked)));
         BinaryOperator<String> mask = mask(user);
         return new Importer.Request(type, parameters.all(), Audit.user(user), instances.namedBy(type, parameters),
-                search, text -> mask.apply(type + ".failure.exceptionMessage", text), new RememberedRequests(own));
+                search, text -> mask.apply(type + ".failure.exceptionMessage", text), new RememberedRequests(own),
+                this::incarnation);
+    }
+
+    /** A system that resumes from an older state, or from none, gives the ids that it has lost to others. */
+    private String incarnation() {
+        return own.isClustered()
+                ? own.requireCluster()
+                        .domains()
+                        .stream()
+                        .map(domain -> domain.number() + "." + domain.incarnation())
+                        .sorted()
+                        .toList()
+                        .toString()
+                : own.instanceOperations().inspector().system().started().toString();
     }
 
     /** Returns a function from a key and a text to what the user may see of that text. */

@@ -12,11 +12,18 @@ record Parameters(Map<String, List<String>> all) {
     /** Null if it is absent or blank. */
     @Nullable
     String text(String name) {
+        String text = verbatim(name);
+        return StringUtils.hasText(text) ? text : null;
+    }
+
+    /** Null if it is absent or empty. A key may consist of blanks. */
+    @Nullable
+    String verbatim(String name) {
         List<String> values = all.getOrDefault(name, List.of());
         if (values.size() > 1) {
             throw new IllegalArgumentException(name + " is given " + values.size() + " times; give it once");
         }
-        return values.stream().filter(StringUtils::hasText).findFirst().orElse(null);
+        return values.stream().filter(StringUtils::hasLength).findFirst().orElse(null);
     }
 
     int number(String name, int min, int max, int absent) {

@@ -30,7 +30,11 @@ sealed interface Target {
     /** {@code GET kay/types/{type}/instances/{id}}: Shows the state of one instance. */
     record Instance(String type, String id) implements OfType {}
 
-    /** {@code GET kay/types/{type}/keys/{key}}: Shows the instance with this key. */
+    /**
+     * {@code GET kay/types/{type}/keys/{key}}: Shows the instance with this key. If a server refuses a key in a path,
+     * as one with a slash, write {@code encoded-keys} for {@code keys}, and the key in Base64url. That also holds for
+     * its diagnosis and its events.
+     */
     record Keyed(String type, String key) implements OfType {}
 
     /**
@@ -252,7 +256,7 @@ sealed interface Target {
 
     static Target parse(String[] path) {
         return switch (path.length == 0 ? "" : path[0]) {
-            case "types" -> path.length == 1 ? new Types() : ofType(path);
+            case "types" -> path.length == 1 ? new Types() : ofType(EncodedKey.decode(List.of(path)));
             case "panics" -> switch (path.length) {
                 case 1 -> new Panics();
                 case 2 -> Panic.of(path[1]);
@@ -307,12 +311,12 @@ sealed interface Target {
                 : new OfDomain(domain, parse(Arrays.copyOfRange(path, 3, path.length)));
     }
 
-    private static Target ofType(String[] path) {
-        String type = path[1];
-        String what = path.length > 2 ? path[2] : "";
-        String which = path.length > 3 ? path[3] : "";
-        String aspect = path.length > 4 ? path[4] : "";
-        return switch (what + "/" + path.length + "/" + aspect) {
+    private static Target ofType(List<String> path) {
+        String type = path.get(1);
+        String what = path.size() > 2 ? path.get(2) : "";
+        String which = path.size() > 3 ? path.get(3) : "";
+        String aspect = path.size() > 4 ? path.get(4) : "";
+        return switch (what + "/" + path.size() + "/" + aspect) {
             case "/2/" -> new Type(type);
             case "instances/3/" -> new Instances(type);
             case "instances/4/" -> new Instance(type, which);

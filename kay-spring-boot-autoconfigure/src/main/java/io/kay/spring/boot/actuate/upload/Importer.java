@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
@@ -50,9 +51,12 @@ public interface Importer {
      * @param search the instances that meet its condition
      * @param mask gives what the user may see of the text of an exception
      * @param remembered tells which instances have had a request
+     * @param incarnation gives a text that is the same on all pods, and changes when ids may have passed to other
+     *     instances
      */
     record Request(String type, Map<String, List<String>> parameters, String user, Optional<Object> instance,
-            Optional<Query<?>> search, UnaryOperator<String> mask, Remembered remembered) {}
+            Optional<Query<?>> search, UnaryOperator<String> mask, Remembered remembered,
+            Supplier<String> incarnation) {}
 
     /** Looks into the request ids that instances remember. */
     interface Remembered {

@@ -79,6 +79,27 @@ final class Browser implements AutoCloseable {
         script("location.hash = '#/' + arguments[0]; dispatchEvent(new Event('hashchange'))", view);
     }
 
+    void back() {
+        driver.navigate().back();
+    }
+
+    void forward() {
+        driver.navigate().forward();
+    }
+
+    /** Uses the tab that a link has opened, closes it, and returns to the present one. */
+    void inNewTab(Runnable steps) {
+        String first = driver.getWindowHandle();
+        eventually(() -> assertThat(driver.getWindowHandles()).hasSize(2));
+        driver.getWindowHandles().stream().filter(tab -> !tab.equals(first)).forEach(driver.switchTo()::window);
+        try {
+            steps.run();
+        } finally {
+            driver.close();
+            driver.switchTo().window(first);
+        }
+    }
+
     /** For the pages that are loaded from here on. */
     void setZone(String zone) {
         driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
@@ -123,6 +144,11 @@ final class Browser implements AutoCloseable {
         eventually(() -> element(selector).sendKeys(Keys.chord(Keys.CONTROL, "a"), text, Keys.ENTER));
     }
 
+    /** Chooses an option of the list with a name. */
+    void pick(String name, String value) {
+        eventually(() -> element("select[name=" + name + "] [value=" + value + "]").click());
+    }
+
     void press(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
     }
@@ -151,18 +177,23 @@ final class Browser implements AutoCloseable {
         return new Colour((Long) mean.get(0), (Long) mean.get(1), (Long) mean.get(2));
     }
 
-    /** Runs axe in both themes, and leaves a screenshot of each in {@code target/screenshots}. */
+    /** Leaves it in {@code target/screenshots}. */
+    void screenshot(String name) throws IOException {
+        Path folder = Files.createDirectories(Path.of("target", "screenshots"));
+        Files.write(folder.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
+    }
+
+    /** Runs axe in both themes, and leaves a screenshot of each. */
     void assertAccessible(String name) throws IOException {
         if (Boolean.FALSE.equals(script("return 'axe' in window"))) {
             script(new ClassPathResource("axe.min.js").getContentAsString(StandardCharsets.UTF_8));
         }
         eventually(() -> assertThat(text("[aria-busy]")).isEmpty());
         clickInHeader("Pause page"); // axe reads the page in several steps
-        Path folder = Files.createDirectories(Path.of("target", "screenshots"));
         for (int i = 0; i < 2; i++) {
             clickInHeader("◐");
             String shown = name + "-" + script("return document.documentElement.dataset.theme");
-            Files.write(folder.resolve(shown + ".png"), driver.getScreenshotAs(OutputType.BYTES));
+            screenshot(shown);
             assertThat((List<?>) script("""
                     return axe.run({resultTypes: ['violations'], preload: false}).then(({violations}) => violations
                         .map(({id, nodes: [first]}) => `${id}: ${first.html} ${first.failureSummary}`));

@@ -82,9 +82,8 @@ class DiagnosisTests extends DiagnosisCases {
             browser.sees("[data-part=waiting]", "Waiting messages 5", "Visit", "shop 4");
             browser.sees(card("Instance"), "Review", "reminder", "every 2 h", "No parked messages or recent dead");
             browser.sees(card("Messages"), "None while it is stuck.");
-            assertThat(browser.element(".verdict a[href*=panics]").getDomAttribute("href"))
-                    .isEqualTo("#/panics?panic=0." + system.panics().getFirst().number());
-            assertThat(browser.element(".verdict a:last-child").getDomAttribute("href")).isEqualTo("#/repair");
+            assertThat(browser.element(".verdict .links a").getDomAttribute("href"))
+                    .startsWith("#/repair?panic=0." + system.panics().getFirst().number() + "&");
             browser.assertAccessible("stuck");
             resolve();
             browser.sees(".verdict", "There is no such Customer.");

@@ -27,6 +27,13 @@ abstract class InBrowser {
         browser.close();
     }
 
+    /** Fills in the form of a correction whose recipients are chosen. */
+    static void checkCorrection(String name, int cents) {
+        Browser.eventually(() -> browser.element("#value-cents").sendKeys(String.valueOf(cents)));
+        browser.element("#name").sendKeys(name);
+        browser.enter("#reason", "wrong fees");
+    }
+
     static void skipThePanic() {
         browser.activate("See the evidence");
         browser.activate("Skip the message…");

@@ -167,7 +167,7 @@ class ViewsTests extends InBrowser {
             browser.assertAccessible("confirm");
             assertThat(town.system().panics()).map(Panic::number).containsExactly(3L);
             browser.enter("dialog input", "3");
-            browser.sees("main", "No panic.");
+            browser.sees("main", "This panic is resolved.");
             assertThat(town.garages().find("North").join()).isEmpty();
         }
     }

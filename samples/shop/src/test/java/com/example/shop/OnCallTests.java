@@ -203,6 +203,7 @@ class OnCallTests {
                         .filter(line -> line.contains(" io.kay.Panic ") && line.contains("ERROR"))
                         .count(), attempts -> attempts >= 4 * CUSTOMERS);
         page.choose("Repair it");
+        page.choose("All causes");
         page.shows("main", CUSTOMERS + " panics", "No tax rate for customer-", "with ******");
         page.assertAccessible("repair");
         Files.delete(outage());

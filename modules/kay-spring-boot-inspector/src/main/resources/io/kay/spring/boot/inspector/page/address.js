@@ -26,6 +26,11 @@ export function choose(changes) {
     location.hash = linkWith(changes);
 }
 
+/** Like choose, but Back does not return to the present choices. @param {Params} changes */
+export function replace(changes) {
+    history.replaceState(null, "", linkWith(changes));
+}
+
 /** The view of a type with one instance open, or none.
  * @param {string} type @param {{id?: string, key?: string, follow?: string}} which */
 export function linkToInstance(type, which) {

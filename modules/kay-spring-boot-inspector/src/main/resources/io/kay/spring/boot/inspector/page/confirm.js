@@ -4,20 +4,22 @@ import { html, nothing, render } from "./lit-html.js";
 import { setPaused } from "./live.js";
 import { onSubmit, warning } from "./parts.js";
 
+// A question belongs to the view that has asked it, and the browser's Back works behind a dialog.
+addEventListener("hashchange", () => document.querySelectorAll("dialog").forEach(dialog => dialog.close()));
+
 /**
  * @param {string} title also the text of the button
  * @param {unknown} explanation
- * @param {() => Promise<unknown>} action
+ * @param {() => Promise<unknown>} action must know its target already, and not read it from the address or a form
  * @param {string} [typed] what the viewer must type, if the action destroys something
  */
 export function confirm(title, explanation, action, typed) {
     const dialog = document.createElement("dialog");
-    document.body.prepend(dialog);
     dialog.ariaLabel = title;
     dialog.addEventListener("close", () => dialog.remove());
 
     const submit = onSubmit(async text => {
-        if (typed && text !== typed) {
+        if (typed && text.trim() !== typed) {
             show(false, `Type ${typed} first.`);
             return;
         }
@@ -28,6 +30,7 @@ export function confirm(title, explanation, action, typed) {
             setPaused(false);
         } catch (failure) {
             show(false, Problem.of(failure).message);
+            open(); // it may have been closed meanwhile
         }
     });
     /** @param {boolean} busy @param {string} [problem] */
@@ -44,6 +47,13 @@ export function confirm(title, explanation, action, typed) {
             </div>
         </form>`, dialog);
 
+    const open = () => {
+        if (!dialog.open) {
+            document.body.prepend(dialog);
+            dialog.showModal();
+        }
+    };
+
     show(false);
-    dialog.showModal();
+    open();
 }

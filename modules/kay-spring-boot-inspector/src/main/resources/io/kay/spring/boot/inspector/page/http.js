@@ -4,9 +4,13 @@ import { parse } from "./json.js";
 /** @typedef {Record<string, string | number | undefined>} Params */
 
 const FILES = new URL(".", import.meta.url).href;
+const PAGE = FILES.slice(0, -1);
+export const SIGNED_OUT = "You are signed out. Sign in again in another tab, and go on here.";
 
 /** @type {{application?: string, data: string, user?: string}} */
 export const settings = { data: "" };
+/** Another user may have signed in since a refusal. */
+let hasSettings = false;
 
 /** A refusal by the server. The status is 0 if there was no answer. */
 export class Problem extends Error {
@@ -31,14 +35,21 @@ export function path(segments, parameters = {}) {
     return segments.map(encodeURIComponent).join("/") + (query.length ? `?${query.join("&")}` : "");
 }
 
+/** The segments that name an instance by its key. Servers and Spring Security refuse some signs in a path.
+ * @param {string} key */
+export const byKey = key => !/[/\\;%\p{Cc}\p{Zl}\p{Zp}]|^\.+$/u.test(key) ? ["keys", key]
+    : ["encoded-keys", btoa(String.fromCharCode(...new TextEncoder().encode(key)))
+        .replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")];
+
 /** @param {string} route */
 export const url = route => new URL(settings.data + (route && `/${route}`), FILES).href;
 
 /** @param {string} route @param {RequestInit} options */
 async function request(route, options) {
-    if (!settings.data) {
-        const response = await exchange(FILES.slice(0, -1), { headers: { Accept: "application/json" } });
+    if (!hasSettings) {
+        const response = await exchange(PAGE, { headers: { Accept: "application/json" } });
         Object.assign(settings, await response.json());
+        hasSettings = true;
     }
     return exchange(url(route), options);
 }
@@ -47,7 +58,8 @@ async function request(route, options) {
 async function exchange(address, options) {
     const response = await fetch(address, { cache: "no-store", redirect: "manual", ...options });
     if (response.type === "opaqueredirect" || response.status === 401) {
-        throw new Problem(401, "You are signed out. Reload the page to sign in.");
+        hasSettings = false;
+        throw new Problem(401, SIGNED_OUT);
     }
     if (!response.ok) {
         const body = await response.json().catch(() => ({}));
@@ -92,24 +104,27 @@ export async function* getEvents(route, signal) {
     }
 }
 
-/** @param {string} route @param {object} content */
-export async function post(route, content) {
+/** Sends a change with Spring Security's CSRF token. That is read anew each time, as each session has its own.
+ * @template T @param {(headers: Record<string, string>) => Promise<T>} send
+ * @param {(problem: Problem) => boolean} isRefusal whether the token may have been wrong */
+export async function withCsrfToken(send, isRefusal = ({ status }) => status === 403) {
+    const page = await (await exchange(PAGE, { headers: { Accept: "text/html" } })).text();
     const [header, token] = ["header", "token"]
-        .map(name => document.querySelector(`meta[name=csrf-${name}]`)?.getAttribute("content") ?? "");
-    /** @param {string} csrf */
-    const send = csrf => request(route, {
-        method: "POST",
-        headers: { "Content-Type": "application/json", ...(header ? { [header]: csrf } : {}) },
-        body: JSON.stringify(content),
-    });
+        .map(name => new RegExp(`name="csrf-${name}" content="([^"]*)"`).exec(page)?.[1] ?? "");
+    /** @param {string} value */
+    const sendWith = value => send(header ? { [header]: value } : {});
     try {
-        return await send(token);
+        return await sendWith(token);
     } catch (failure) {
         // Spring Security's csrf.spa() wants the cookie's value instead of the token that it gives to pages.
         const cookie = /(?:^|; )XSRF-TOKEN=([^;]+)/.exec(document.cookie);
-        if (Problem.of(failure).status !== 403 || !cookie) {
+        if (!cookie || !isRefusal(Problem.of(failure))) {
             throw failure;
         }
-        return send(decodeURIComponent(cookie[1]));
+        return sendWith(decodeURIComponent(cookie[1]));
     }
 }
+
+/** @param {string} route @param {object} content */
+export const post = (route, content) => withCsrfToken(headers => request(route,
+    { method: "POST", headers: { "Content-Type": "application/json", ...headers }, body: JSON.stringify(content) }));

@@ -116,6 +116,20 @@ async function repeat(repeated, signal) {
     } while (!signal.aborted && !paused);
 }
 
+/** The latest answer of a route for something that ends, such as a panic.
+ * @template T @param {string} route @returns {Live<T | "gone">} */
+export function pollUntilGone(route) {
+    return source(`until gone ${route}`, async (live, signal) => {
+        live.data = await getJson(route, signal).catch(failure => {
+            if (Problem.of(failure).status !== 404) {
+                throw failure;
+            }
+            return "gone";
+        });
+        return 2;
+    });
+}
+
 /** The latest answer of a route. @template T @param {string} route @returns {Live<T>} */
 export function poll(route, seconds = 2, verbatim = false) {
     return source(route, async (live, signal) => {

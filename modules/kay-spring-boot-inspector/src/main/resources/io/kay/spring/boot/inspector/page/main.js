@@ -1,10 +1,10 @@
 // The frame of the page: header, navigation and the view that the address names.
-import { linkTo, parameter, segments } from "./address.js";
+import { linkTo, linkWith, parameter, segments } from "./address.js";
 import * as format from "./format.js";
 import { settings } from "./http.js";
 import { html, nothing } from "./lit-html.js";
 import { draw, paused, setPaused, start } from "./live.js";
-import { badge, empty, heading, loaded, select, warning, zoneChoice } from "./parts.js";
+import { badge, empty, heading, loaded, select, zoneChoice } from "./parts.js";
 import { access, allSystems, counter, fullestMemory, isCluster, isOfKay, panics, series, sum, systems, typeNames }
     from "./system.js";
 import { correctView } from "./views/correct.js";
@@ -52,7 +52,7 @@ function stateBadge() {
     const { data = [], problem, unanswered = [] } = allSystems();
     const unusual = data.find(system => system.state !== "RUNNING")?.state;
     if (problem || unusual) {
-        return badge(problem ? "no answer" : String(unusual), "bad");
+        return badge(problem?.status === 401 ? "signed out" : problem ? "no answer" : String(unusual), "bad");
     }
     return unanswered.length ? badge("incomplete", "warn") : badge("running", "good");
 }
@@ -106,6 +106,18 @@ const navigation = () => html`<nav aria-label="Views">
     ${types("kay's own", typeNames().filter(type => isOfKay(type) && counter("instances", type) > 0))}
 </nav>`;
 
+/** @param {import("./http.js").Problem} problem */
+const outOfDate = ({ status, message }) => html`<p class="warning" role="status">${message} What you see is out of date.
+    ${status === 401 ? html`<a href=${location.href} target="_blank">Sign in</a>` : nothing}</p>`;
+
+/** A link may outlive its domain, which then looks empty. */
+function unknownDomain() {
+    const { data, unanswered } = systems();
+    return isCluster() && parameter("domain") && !data?.length && !unanswered?.length
+        ? html`<p class="warning" role="status">The cluster has no domain ${parameter("domain")}.
+            <a href=${linkWith({ domain: "" })}>Show all machines</a></p>` : nothing;
+}
+
 function page() {
     document.documentElement.dataset.theme = theme();
     const first = access().data ? systems() : access();
@@ -127,7 +139,7 @@ function page() {
         .filter(Boolean).join(" · ");
     return html`${header()}${navigation()}
         <main tabindex="-1">
-            ${warning(first.problem && `${first.problem.message} What you see is out of date.`)}
+            ${first.problem ? outOfDate(first.problem) : unknownDomain()}
             ${name === "repair" ? nothing : panicAlert()}
             ${shown ? shown.view() : [heading("No such view", ""), empty("Choose one from the list.")]}
         </main>`;

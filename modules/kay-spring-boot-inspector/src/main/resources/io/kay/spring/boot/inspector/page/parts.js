@@ -55,10 +55,12 @@ export const figures = list => html`
 export const badge = (text, tone = "") => html`<span class="badge ${tone}">${format.words(text)}</span>`;
 
 /** A choice that is kept in the address.
- * @param {string} label @param {string} name @param {string} chosen @param {(string | string[])[]} options */
-export function select(label, name, chosen, options) {
+ * @param {string} label @param {string} name @param {string} chosen @param {(string | string[])[]} options
+ * @param {string[]} dependent the choices that end with it */
+export function select(label, name, chosen, options, dependent = []) {
     /** @param {{target: HTMLSelectElement}} event */
-    const change = ({ target }) => choose({ [name]: target.value });
+    const change = ({ target }) =>
+        choose({ ...Object.fromEntries(dependent.map(other => [other, ""])), [name]: target.value });
     return html`<label>${label} <select name=${name} @change=${change}>${options.map(option => {
         const [key, text = key] = [option].flat();
         return html`<option value=${key} .selected=${key === chosen}>${text}</option>`;
@@ -68,7 +70,7 @@ export function select(label, name, chosen, options) {
 /** Handles a form with one input. @param {(text: string) => void} action @returns {(event: Event) => void} */
 export const onSubmit = action => event => {
     event.preventDefault();
-    action(/** @type {HTMLFormElement} */ (event.target).querySelector("input")?.value.trim() ?? "");
+    action(/** @type {HTMLFormElement} */ (event.target).querySelector("input")?.value ?? "");
 };
 
 /** @param {string} [type] */

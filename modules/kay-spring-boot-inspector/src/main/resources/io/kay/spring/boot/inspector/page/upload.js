@@ -1,13 +1,10 @@
 // Posts a file and follows its import. Only XMLHttpRequest tells how much of a body has been sent.
-import { Problem, url } from "./http.js";
+import { Problem, SIGNED_OUT, url, withCsrfToken } from "./http.js";
 
 /** @typedef {{phase: string, fraction: number, rows?: number, failed?: number}} Progress */
 /** @typedef {{line: number, column?: string, value?: string, cause: string, remedy: string}} RowProblem */
 /** @typedef {{outcome: "CHECKED" | "REJECTED" | "IMPORTED", rows: number, born: number, existed: number, failed: number,
  *     unconfirmed: number, problems: RowProblem[], problemCount: number, unusedColumns: string[]}} Result */
-
-/** @param {string} name */
-const csrf = name => document.querySelector(`meta[name=csrf-${name}]`)?.getAttribute("content") ?? "";
 
 /** The event that ends a text of server-sent events, if it is whole. @param {string} text */
 function lastEvent(text) {
@@ -18,7 +15,7 @@ function lastEvent(text) {
 /** Why a request that has ended has no result. @param {XMLHttpRequest} request */
 function problemOf({ status, response, responseURL }, address = "") {
     if (status === 401 || status !== 0 && responseURL !== address) {
-        return new Problem(401, "You are signed out. Reload the page to sign in.");
+        return new Problem(401, SIGNED_OUT);
     }
     if (status === 0 || status === 200) {
         return new Problem(0, "The connection broke before the outcome was known.");
@@ -30,16 +27,15 @@ function problemOf({ status, response, responseURL }, address = "") {
     }
 }
 
-/** @param {string} route @param {File} file @param {string} token @param {(progress: Progress) => void} report
- * @param {AbortSignal} signal @returns {Promise<any>} */
-const send = (route, file, token, report, signal) => new Promise((resolve, reject) => {
+/** @param {string} route @param {File} file @param {Record<string, string>} headers
+ * @param {(progress: Progress) => void} report @param {AbortSignal} signal @returns {Promise<any>} */
+const send = (route, file, headers, report, signal) => new Promise((resolve, reject) => {
+    signal.throwIfAborted();
     const request = new XMLHttpRequest();
     request.open("POST", url(route));
     request.setRequestHeader("Content-Type", "application/octet-stream");
     request.setRequestHeader("Accept", "text/event-stream, application/json");
-    if (csrf("header")) {
-        request.setRequestHeader(csrf("header"), token);
-    }
+    Object.entries(headers).forEach(([name, value]) => request.setRequestHeader(name, value));
     request.upload.addEventListener("progress", ({ loaded }) => report({ phase: "SENDING", fraction: loaded / file.size }));
     request.addEventListener("progress", () => {
         const { name, data } = lastEvent(request.response);
@@ -64,19 +60,11 @@ export async function upload(route, file, report, signal) {
     await file.slice(0, 1).arrayBuffer().catch(() => {
         throw new Problem(400, "The file has changed or gone since you chose it. Choose it again.");
     });
-    signal.throwIfAborted();
     let accepted = false;
-    try {
-        return await send(route, file, csrf("token"), progress => {
-            accepted ||= progress.phase !== "SENDING";
-            report(progress);
-        }, signal);
-    } catch (failure) {
-        // Spring Security's csrf.spa() wants the cookie's value. A server that refuses a large body breaks the connection.
-        const cookie = /(?:^|; )XSRF-TOKEN=([^;]+)/.exec(document.cookie);
-        if (!cookie || accepted || signal.aborted || ![0, 403].includes(Problem.of(failure).status)) {
-            throw failure;
-        }
-        return send(route, file, decodeURIComponent(cookie[1]), report, signal);
-    }
+    return withCsrfToken(headers => send(route, file, headers, progress => {
+        accepted ||= progress.phase !== "SENDING";
+        report(progress);
+    }, signal),
+    // A server that refuses a large body breaks the connection.
+    ({ status }) => !accepted && !signal.aborted && [0, 403].includes(status));
 }

@@ -37,6 +37,9 @@ function keyText(key) {
     return format.isRecord(key) ? Object.values(key).map(keyText).join(" · ") : String(key ?? "");
 }
 
+/** Quotes show the blanks around a key, which make it another one. @param {string} key */
+export const quoted = key => key === key.trim() ? key : `“${key.replace(/ /g, "\u00a0")}”`;
+
 /** A link that opens an instance. It reads as the key if there is one that may be seen, and else as the id.
  * @param {string} [type] by default that of the id @param {string} [id] @param {unknown} [key] by default asked for */
 export function instanceLink(type, id, key) {
@@ -44,7 +47,7 @@ export function instanceLink(type, id, key) {
         const text = keyText(key);
         // Only the application can write a key that is a record as text.
         return type && text.trim() && text !== format.MASKED && !format.isRecord(key)
-            ? html`<a class="value" title=${type} href=${linkToInstance(type, { key: text })}><bdi>${text}</bdi></a>`
+            ? html`<a class="value" title=${type} href=${linkToInstance(type, { key: text })}><bdi>${quoted(text)}</bdi></a>`
             : value(key);
     }
     const name = typeOf(id);
@@ -54,7 +57,7 @@ export function instanceLink(type, id, key) {
     }
     const text = keyText(key ?? keyOf(id));
     return html`<a class="value" title="${name} ${id}" href=${linkToInstance(name, { id })}><bdi>${
-        text.trim() && !text.includes(format.MASKED) ? text : id}</bdi></a>`;
+        text.trim() && !text.includes(format.MASKED) ? quoted(text) : id}</bdi></a>`;
 }
 
 /** The beginning of a value that is too large. @param {unknown} shown

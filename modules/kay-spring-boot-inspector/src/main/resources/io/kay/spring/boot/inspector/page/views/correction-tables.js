@@ -3,10 +3,10 @@ import * as format from "../format.js";
 import { html, nothing } from "../lit-html.js";
 import { poll } from "../live.js";
 import { badge, card, instanceLink, loaded, table } from "../parts.js";
-import { typeOf } from "../system.js";
+import { quoted } from "../values.js";
 /** @import {Live} from "../live.js" */
 
-/** @typedef {{known: number, sums: Record<string, string>,
+/** @typedef {{known: number, seen: string, sums: Record<string, string>,
  *     sample: {line: number, recipient: string, values: Record<string, string>}[]}} Preview */
 /** @typedef {{outcome: string, done: number, applied: number, repeated: number, failed: number, refused: number,
  *     unknown: number}} Counts */
@@ -23,8 +23,9 @@ export function countsOf({ done, applied, repeated, failed, refused, unknown }) 
     return [...Object.entries({ applied, repeated, refused }), ...Object.entries(rare).filter(([, count]) => count)];
 }
 
-/** @param {{type: string, recipient: string}} form @param {number} recipients @param {Preview} preview */
-export function previewTable({ type, recipient }, recipients, { known, sample, sums }) {
+/** @param {{type: string, recipient: string}} form @param {number} recipients @param {Preview} preview
+ * @param {boolean} byId whether the recipients are ids, which read as their keys */
+export function previewTable({ type, recipient }, recipients, { known, sample, sums }, byId) {
     const calls = recipients - known;
     const names = [...new Set([...sample.flatMap(row => Object.keys(row.values)), ...Object.keys(sums)])];
     /** @param {string} name */
@@ -36,8 +37,8 @@ export function previewTable({ type, recipient }, recipients, { known, sample, s
         <table>
             <thead><tr><th scope="col">${recipient}</th>
                 ${names.map(name => html`<th scope="col" class=${style(name)}>${name}</th>`)}</tr></thead>
-            <tbody>${sample.map(row => html`<tr><td>${!row.line && typeOf(row.recipient) === type
-                    ? instanceLink(type, row.recipient) : html`<bdi>${row.recipient}</bdi>`}</td>
+            <tbody>${sample.map(row => html`<tr><td>${byId
+                    ? instanceLink(type, row.recipient) : html`<bdi>${quoted(row.recipient)}</bdi>`}</td>
                     ${cells(row.values)}</tr>`)}
                 ${calls > sample.length ? html`<tr><td class="hint" colspan=${names.length + 1}>
                     and ${format.count(calls - sample.length)} more</td></tr>` : nothing}</tbody>

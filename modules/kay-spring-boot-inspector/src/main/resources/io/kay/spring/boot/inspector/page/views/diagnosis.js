@@ -1,11 +1,11 @@
 // Why an instance is stuck: one sentence, its causes, and all that waits for it.
-import { linkTo, parameter } from "../address.js";
+import { parameter } from "../address.js";
 import * as format from "../format.js";
-import { getJson, path } from "../http.js";
+import { byKey, getJson, path } from "../http.js";
 import { html, nothing } from "../lit-html.js";
 import { source } from "../live.js";
 import { badge, instanceLink, messageName, value, warning } from "../parts.js";
-import { fitsPath } from "../watch.js";
+import { linkToPanic, linkToParked, linkToTask } from "./repair-links.js";
 /** @import {Live} from "../live.js" */
 
 /** @typedef {{kind: string, text: string, since?: string, exception?: string, exceptionMessage?: unknown,
@@ -20,7 +20,7 @@ const TONES = { STUCK: "bad", DELAYED: "warn", OK: "good", ABSENT: "warn", UNKNO
  * @param {string} type @param {string} [watchedId] @returns {Live<Diagnosis>} */
 export function diagnosed(type, watchedId) {
     const key = parameter("key");
-    const which = key && fitsPath(key) ? ["keys", key] : ["instances", parameter("id") || watchedId || ""];
+    const which = key ? byKey(key) : ["instances", parameter("id") || watchedId || ""];
     const route = path(["types", type, ...which, "diagnosis"]);
     return which[1] === "" ? {} : source(route, async (live, signal) => {
         const begun = performance.now();
@@ -29,6 +29,10 @@ export function diagnosed(type, watchedId) {
         return performance.now() - begun < 1500 ? 2 : 8;
     });
 }
+
+/** Whether an instance is known to have a key. @param {string} type @param {string} key */
+export const hasKey = (type, key) => getJson(path(["types", type, ...byKey(key), "diagnosis"]))
+    .then((/** @type {Diagnosis} */ { id }) => Boolean(id), () => false);
 
 /** @param {unknown} message */
 export const components = message => format.text(message ?? {}) === "{}" ? nothing : value(message);
@@ -59,14 +63,15 @@ const NOTICES = {
 };
 
 /** The title of each part, and how an entry reads.
- * @type {Record<string, [title: string, entry: (entry: any, now: string) => unknown]>} */
+ * @type {Record<string, [title: string, entry: (entry: any, now: string, id?: string) => unknown]>} */
 const PARTS = {
     waiting: ["waiting messages", ({ messageClass, kind, ageMillis, sinceStart, message }) => line(
         sinceStart ? `${format.age(ageMillis)} since the start` : `≤ ${format.age(ageMillis)}`,
         messageName(messageClass, kind), content(message))],
     parked: ["parked messages", (one, now) => line(format.age(one.ageMillis), messageName(one.messageClass),
         content(one.message), thrown(one.exception, one.exceptionMessage),
-        html`attempt ${one.attempts}; ${one.nextRetry ? html`next ${due(one.nextRetry, now)}` : "no retry is due"}`)],
+        html`attempt ${one.attempts}; ${one.nextRetry ? html`next ${due(one.nextRetry, now)}` : "no retry is due"}`,
+        html`<a href=${linkToParked(one.id)}>Retry or drop it</a>`)],
     answers: ["owed answers", ({ question, requests, handles }) => line("",
         question ? messageName(question) : "an unknown question",
         requests && `${format.count(requests)} taken with a request id, and not answered`,
@@ -75,10 +80,11 @@ const PARTS = {
         html`${Date.parse(overdue) < Date.parse(now) ? "" : "overdue "}${due(overdue, now)}`,
         html`${value(amount)} of item ${value(item)}`, owner && html`for ${value(owner)}`,
         html`booking ${instanceLink(undefined, booking, request)}`)],
-    tasks: ["open tasks", ({ name, reference, published, phase, attempts, failure }, now) => line(
+    tasks: ["open tasks", ({ id, name, reference, published, phase, attempts, failure }, now, publisher) => line(
         format.age(Date.parse(now) - Date.parse(published)), html`${name} ${reference ? value(reference) : nothing}`,
         `attempt ${attempts}; ${phase === "CALLING" ? "it is being called"
-            : phase === "WAITING" ? "it waits for its turn" : "it waits for the next"}`, failure && value(failure))],
+            : phase === "WAITING" ? "it waits for its turn" : "it waits for the next"}`, failure && value(failure),
+        failure && html`<a href=${linkToTask(publisher, id)}>Retry or drop it</a>`)],
     alarms: ["alarms", (alarm, now) => line(due(alarm.due, now), alarm.name)],
     timers: ["timers", (timer, now) => line(NOTICES[timer.messageClass] ?? due(timer.due, now),
         messageName(timer.messageClass), timer.periodMillis && `every ${format.age(timer.periodMillis)}`)],
@@ -91,23 +97,36 @@ const PARTS = {
 /** @param {string} name */
 const titleOf = name => PARTS[name]?.[0] ?? name;
 
-/** The sentence has the text of the first. @param {Cause} one @param {boolean} inSentence */
-function cause({ kind, text, since, exception, exceptionMessage, panic, domain }, inSentence) {
-    const repair = panic || kind === "PARKED" || (kind === "MODULE" && text.startsWith("its task"));
+/** The link to the failure that a cause tells of, which is the first of its part.
+ * @param {Cause} one @param {Diagnosis} whole */
+function failureOf({ kind, text, since, panic, domain }, { id, parts }) {
+    if (panic) {
+        return linkToPanic({ domain, number: panic, time: since, id });
+    }
+    if (kind === "PARKED") {
+        return linkToParked(parts.parked.entries[0].id);
+    }
+    return kind === "MODULE" && text.startsWith("its task")
+        ? linkToTask(id, parts.tasks.entries.find(task => task.failure)?.id) : undefined;
+}
+
+/** The sentence has the text of the first. @param {Cause} one @param {Diagnosis} whole @param {boolean} inSentence */
+function cause(one, whole, inSentence) {
+    const { text, since, exception, exceptionMessage } = one;
+    const repair = failureOf(one, whole);
     return html`${inSentence ? nothing : html`<p>Also, ${text}.</p>`}
         ${exception ? html`<p class="cause">${thrown(exception, exceptionMessage)}</p>` : nothing}
         ${since || repair ? html`<p class="links">${since && html`<span>since ${format.time(since)}</span>`}
-            ${panic ? html`<a href=${linkTo(["panics"], { panic: `${domain}.${panic}` })}>Panic ${panic}</a>` : nothing}
-            ${repair ? html`<a href=${linkTo(["repair"])}>Repair it</a>` : nothing}</p>` : nothing}`;
+            ${repair ? html`<a href=${repair}>Repair it</a>` : nothing}</p>` : nothing}`;
 }
 
-/** @param {string} name @param {Part} part @param {string} now */
-function listing(name, { total = 0, entries, unknown }, now) {
+/** @param {string} name @param {Part} part @param {Diagnosis} whole */
+function listing(name, { total = 0, entries, unknown }, { time, id }) {
     const entry = PARTS[name]?.[1] ?? (other => line("", value(other)));
     const more = total - entries.length;
     return html`<div class="part" data-part=${name}>
         <h3>${titleOf(name)} ${badge(`${unknown ? "≥ " : ""}${format.count(total)}`)}</h3>
-        <ol class="log scroll" tabindex="0" aria-label=${titleOf(name)}>${entries.map(one => entry(one, now))}</ol>
+        <ol class="log scroll" tabindex="0" aria-label=${titleOf(name)}>${entries.map(one => entry(one, time, id))}</ol>
         ${more > 0 ? html`<p class="hint">and ${format.count(more)} more</p>` : nothing}</div>`;
 }
 
@@ -122,10 +141,10 @@ export function diagnosisView({ data, problem }) {
     const causes = data.causes.filter(one => data.verdict !== "ABSENT" || one.kind === "PARKED");
     return html`
         <div class="verdict ${TONES[data.verdict]}"><p><b>${data.summary}</b></p>
-            ${causes.map((one, at) => cause(one, at === 0))}</div>
+            ${causes.map((one, at) => cause(one, data, at === 0))}</div>
         ${reasons.map(reason => html`<p class="warning">Unknown: ${parts.filter(([, part]) => part.unknown === reason)
             .map(([name]) => titleOf(name)).join(", ")}. ${reason}.</p>`)}
-        ${parts.filter(([, part]) => part.total).map(([name, part]) => listing(name, part, data.time))}
+        ${parts.filter(([, part]) => part.total).map(([name, part]) => listing(name, part, data))}
         ${none.length ? html`<p class="hint">No ${new Intl.ListFormat("en-GB", { type: "disjunction" }).format(none)}.</p>`
         : nothing}`;
 }

@@ -1,5 +1,5 @@
 // The condition, and the table of instances that match it.
-import { choose, linkWith, parameter } from "../address.js";
+import { choose, linkWith, parameter, replace } from "../address.js";
 import { completion } from "../completion.js";
 import * as format from "../format.js";
 import { path, url } from "../http.js";
@@ -13,6 +13,8 @@ import { extent, fitsInLine } from "../values.js";
 /** @import {TableColumn} from "../parts.js" */
 
 const ROWS = 20;
+/** The endpoint skips no more rows. */
+const MOST_OFFSET = 100_000;
 const MOST_PLACES = 12;
 /** Excel expects the decimal sign of the user's locale. */
 const EXCEL = { excel: "true", decimal: (0.5).toLocaleString().includes(",") ? "comma" : "" };
@@ -23,12 +25,20 @@ const opened = new Set();
 /** Whether the viewer has asked for rows: by a condition, or by Find without one. */
 export const isSearch = () => Boolean(parameter("where") || parameter("rows"));
 
-const offset = () => Math.max(0, Number(parameter("offset")) || 0);
+const offset = () => Math.min(MOST_OFFSET, Math.max(0, Math.trunc(Number(parameter("offset"))) || 0));
 const query = () => ({ where: parameter("where"), order: parameter("order") });
 
-/** @param {Type} type @returns {Live<Found>} */
-const found = ({ name }) => poll(path([...within(), "types", name, "find"],
-    { ...query(), limit: ROWS, offset: offset(), shared: "true", explain: "true" }), querySeconds(name));
+/** A page beyond the end gives way to the last one. @param {Type} type @returns {Live<Found>} */
+function found(type) {
+    /** @type {Live<Found>} */
+    const live = poll(path([...within(), "types", type.name, "find"],
+        { ...query(), limit: ROWS, offset: offset(), shared: "true", explain: "true" }), querySeconds(type.name));
+    if (!live.data || offset() === 0 || offset() < live.data.count) {
+        return live;
+    }
+    replace({ offset: ROWS * Math.max(0, Math.ceil(live.data.count / ROWS) - 1) || "" });
+    return found(type);
+}
 
 /** @param {Found} result */
 const effort = ({ explanation }) => (explanation
@@ -54,8 +64,8 @@ export function findForm(type) {
         return html`<p class="hint">Values are masked, so nothing can be coloured or found by them.
             <code>management.endpoint.kay.show-values</code> decides who sees them.</p>`;
     }
-    const find = onSubmit(text => text === where && isSearch() ? refresh()
-        : choose({ where: text, rows: text ? "" : "all", offset: "" }));
+    const find = onSubmit(text => text.trim() === where && isSearch() ? refresh()
+        : choose({ where: text.trim(), rows: text.trim() ? "" : "all", offset: "" }));
     return html`<form class="find" role="search" @submit=${find}>
         <label for="where">where</label>
         <input id="where" .value=${where} placeholder="such as ${example(type.fields.filter(field => !field.masked))}"
@@ -171,7 +181,8 @@ export function matchesCard(type) {
         [opened.has("columns") ? columnChoice(type) : nothing, rows],
         html`${all.length ? opener("columns", label) : nothing}${access().data?.values ? exportLinks(type) : nothing}
             <button ?disabled=${offset() === 0} @click=${() => choose({ offset: offset() - ROWS })}>Previous</button>
-            <button ?disabled=${data && end >= data.count} @click=${() => choose({ offset: end })}>Next</button>`);
+            <button ?disabled=${data && end >= data.count || end > MOST_OFFSET}
+                @click=${() => choose({ offset: end })}>Next</button>`);
 }
 
 // A bar of the histogram also begins a search, far below the place of its rows.

@@ -1,5 +1,5 @@
 // Imports a file as births. The button that spawns appears only after a dry run of the same file with the same options.
-import { choose, linkTo, parameter } from "../address.js";
+import { linkTo, parameter, replace } from "../address.js";
 import { confirm } from "../confirm.js";
 import * as format from "../format.js";
 import { getJson, path, Problem } from "../http.js";
@@ -14,9 +14,10 @@ import { fileChoice, FileOptions, problemsCard } from "./file.js";
 /** @typedef {{type: string, birth: string, keyed: boolean, problem?: string,
  *     columns: {name: string, kind: string, required: boolean}[]}} Birth */
 /** @typedef {{maxBytes: number, births: Birth[]}} Offer */
-/** `route` has the birth and the options.
- * @typedef {{route: string, file: File, birth: Birth, dryRun: boolean, stop: AbortController, progress?: Progress,
- *     result?: Result, problem?: string}} Attempt */
+/** What a dry run checks, and the import then repeats. `route` has the birth and the options.
+ * @typedef {{route: string, file: File, birth: Birth}} Request */
+/** @typedef {Request & {dryRun: boolean, stop: AbortController, progress?: Progress, result?: Result,
+ *     problem?: string}} Attempt */
 
 /** @type {Record<string, string>} */
 const PHASES = { SENDING: "Sending the file", CHECKING: "Checking the rows", SPAWNING: "Spawning" };
@@ -53,12 +54,13 @@ function steps({ births, maxBytes }) {
     const types = [...new Set(births.map(each => each.type))].sort();
     const type = parameter("type") || types[0];
     const ofType = births.filter(each => each.type === type);
-    const birth = ofType.find(each => each.birth === parameter("birth")) ?? ofType[0];
+    const birth = parameter("birth") ? ofType.find(each => each.birth === parameter("birth")) : ofType[0];
     const shown = attempt && (isRunning() || birth && attempt.route === routeOf(birth) && attempt.file === file)
         ? attempt : undefined;
     const choice = html`<div class="choices">
-        ${select("type", "type", type, birth ? types : [type, ...types])}
-        ${birth ? select("birth", "birth", birth.birth, ofType.map(each => each.birth)) : nothing}</div>`;
+        ${select("type", "type", type, ofType.length ? types : [type, ...types], ["birth"])}
+        ${ofType.length ? select("birth", "birth", birth?.birth ?? "",
+        [...birth ? [] : [""], ...ofType.map(each => each.birth)]) : nothing}</div>`;
     return html`<div class="pair import">
             ${card("Columns", "that the file needs, in any order", html`${choice}${columns(type, birth)}`)}
             ${birth && !birth.problem ? fileCard(birth, maxBytes, shown) : nothing}
@@ -68,7 +70,7 @@ function steps({ births, maxBytes }) {
 }
 
 /** @param {string} type @param {Birth} [birth] */
-const columns = (type, birth) => !birth || birth.problem ? warning(birth?.problem ?? `${type} has no birth to import.`)
+const columns = (type, birth) => !birth || birth.problem ? warning(birth?.problem ?? `${type} has no birth ${parameter("birth") || "to import"}.`)
     : table("Expected columns", birth.columns, [
         ["column", column => html`<code>${column.name}</code>`],
         ["holds", column => column.kind, "wrap"],
@@ -85,7 +87,9 @@ function fileCard(birth, maxBytes, shown) {
     /** @param {Event} event */
     const check = event => {
         event.preventDefault();
-        run(birth, true);
+        if (file) {
+            run({ route: routeOf(birth), file, birth }, true);
+        }
     };
     const tooLarge = file && file.size > maxBytes;
     return card("File", `up to ${format.bytes(maxBytes)}`, html`<form class="stack" @submit=${check}>
@@ -101,17 +105,17 @@ function fileCard(birth, maxBytes, shown) {
         </fieldset></form>`);
 }
 
-/** @param {Birth} birth @param {boolean} dryRun */
-async function run(birth, dryRun) {
-    if (!file || isRunning()) {
+/** @param {Request} request @param {boolean} dryRun */
+async function run({ route, file: sent, birth }, dryRun) {
+    if (isRunning()) {
         return;
     }
     /** @type {Attempt} */
-    const started = attempt = { route: routeOf(birth), file, birth, dryRun, stop: new AbortController() };
-    choose({ type: birth.type, birth: birth.birth });
+    const started = attempt = { route, file: sent, birth, dryRun, stop: new AbortController() };
+    replace({ type: birth.type, birth: birth.birth });
     draw();
     try {
-        started.result = await upload(`${started.route}&dryRun=${dryRun}`, file, progress => {
+        started.result = await upload(`${route}&dryRun=${dryRun}`, sent, progress => {
             started.progress = progress;
             drawSoon();
         }, started.stop.signal);
@@ -124,7 +128,8 @@ async function run(birth, dryRun) {
 }
 
 /** @param {Attempt} shown */
-function outcomeCard({ birth, dryRun, stop, progress, result, problem }) {
+function outcomeCard(shown) {
+    const { dryRun, stop, progress, result, problem } = shown;
     const hint = dryRun ? "of the dry run" : "of the import";
     if (problem) {
         return card("Outcome", hint, html`<p class="alert">${problem}</p>`);
@@ -137,7 +142,7 @@ function outcomeCard({ birth, dryRun, stop, progress, result, problem }) {
             ${dryRun ? html`<button @click=${() => stop.abort()}>Cancel</button>` : nothing}</div>`);
     }
     const { unusedColumns, unconfirmed } = result;
-    return card("Outcome", hint, html`${verdict(birth, result)}
+    return card("Outcome", hint, html`${verdict(shown, result)}
         ${warning(unusedColumns.length ? `The birth lacks these columns, so they are left out: ${unusedColumns.join(", ")}` : "")}
         ${warning(unconfirmed ? `${rowCount(unconfirmed)} of those that existed were under way at a crash or a panic.
             Their handler may have refused them.` : "")}`);
@@ -146,8 +151,9 @@ function outcomeCard({ birth, dryRun, stop, progress, result, problem }) {
 /** @param {number} rows */
 const rowCount = rows => `${format.count(rows)} ${rows === 1 ? "row" : "rows"}`;
 
-/** @param {Birth} birth @param {Result} result */
-function verdict(birth, { outcome, rows, born, existed, failed }) {
+/** @param {Request} request @param {Result} result */
+function verdict(request, { outcome, rows, born, existed, failed }) {
+    const { birth } = request;
     if (outcome === "REJECTED") {
         return html`<p class="alert">Nothing is imported. Mend the file or set an option, and check it again.</p>`;
     }
@@ -159,7 +165,7 @@ function verdict(birth, { outcome, rows, born, existed, failed }) {
     }
     const title = `Import ${rowCount(rows - failed)}`;
     const ask = () => confirm(title, html`<p>Each becomes a ${birth.type}${birth.keyed ? ", unless its key is taken" : ""}.
-        This cannot be undone. Repeating it spawns nobody twice.</p>`, async () => void run(birth, false));
+        This cannot be undone. Repeating it spawns nobody twice.</p>`, async () => void run(request, false));
     return html`<div class="choices">
         <p class="conclusion ${failed ? "warn" : "good"}">${rowCount(rows - failed)} can be imported${failed
             ? `, and ${format.count(failed)} will be left out` : ""}. Nobody is born yet.</p>

@@ -4,7 +4,8 @@ import * as format from "../format.js";
 import { path } from "../http.js";
 import { html, nothing } from "../lit-html.js";
 import { poll } from "../live.js";
-import { card, heading, instanceLink, loaded, messageName, originColumn, sparkline, table, valueView } from "../parts.js";
+import { card, heading, instanceLink, loaded, messageName, originColumn, sparkline, table, valueView, warning }
+    from "../parts.js";
 import { counter, each, rowsOf, series, typeNames, within } from "../system.js";
 /** @import {Origin, Queue, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
@@ -34,15 +35,16 @@ function partitions(type) {
     const live = each(path(["types", type]));
     return loaded(live, domains => {
         const rows = rowsOf(domains, domain => domain.partitions);
-        const chosen = rows.find(row => nameOf(row) === parameter("partition"))
-            ?? rows.toSorted((a, b) => b.counters.inboxMessages - a.counters.inboxMessages).at(0);
+        const named = parameter("partition");
+        const chosen = named ? rows.find(row => nameOf(row) === named)
+            : rows.toSorted((a, b) => b.counters.inboxMessages - a.counters.inboxMessages).at(0);
         return html`<div class="pair">${card("Partitions", type, table("Partitions", rows, [
             ["partition", row => html`<a href=${linkWith({ partition: nameOf(row) })}>${type} ${row.number}</a>`],
             ...originColumn(),
             ["instances", row => format.count(row.counters.instances), "number"],
             ["queued", row => format.count(row.counters.inboxMessages), "number"],
             ["oldest", row => format.millis(row.counters.oldestMessageAgeMillis), "number"],
-        ]))}${chosen && contents(type, chosen)}</div>`;
+        ]))}${chosen ? contents(type, chosen) : warning(named && `The partition ${named} is not among these.`)}</div>`;
     });
 }
 

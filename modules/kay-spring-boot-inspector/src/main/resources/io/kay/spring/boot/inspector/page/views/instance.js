@@ -4,7 +4,7 @@ import * as format from "../format.js";
 import { html, nothing } from "../lit-html.js";
 import { badge, card, empty, loaded, sparkline, table, value, valueView } from "../parts.js";
 import { machineOf } from "../system.js";
-import { fitsInLine } from "../values.js";
+import { fitsInLine, quoted } from "../values.js";
 import { components, diagnosed, diagnosisView } from "./diagnosis.js";
 /** @import {Field, Handled, Type} from "../answers.js" */
 /** @import {Live} from "../live.js" */
@@ -15,7 +15,7 @@ export function instancePanel(type, live) {
     const watch = live.data;
     const diagnosis = diagnosed(type.name, watch?.id);
     const { verdict, key, id = watch?.id } = diagnosis.data ?? {};
-    const name = html`${key === undefined || key === "******" ? nothing : html`<b class="key">${value(key)}</b>`}
+    const name = html`${key === undefined || key === "******" ? nothing : html`<b class="key">${keyView(key)}</b>`}
         ${id && whereabouts(id)} ${watch?.died ? badge("died", "bad") : nothing}`;
     const stuck = verdict === "STUCK" && !diagnosis.problem;
     // The diagnosis has said better why there is no such instance.
@@ -29,6 +29,9 @@ export function instancePanel(type, live) {
         : html`<ol class="log scroll" tabindex="0" aria-label="Messages">${watch.log.map(one => entry(one, type.fields))}</ol>`)}
     </div>`;
 }
+
+/** A key that looks like an id or a time is still a text. @param {unknown} key */
+const keyView = key => typeof key === "string" ? value(quoted(key), { kind: "STRING" }) : value(key);
 
 /** @param {string} id */
 const whereabouts = id => machineOf(id) ? `${id} on ${machineOf(id)}` : id;

@@ -1,14 +1,15 @@
 // One panic out of its group: the evidence, and the four ways to go on.
-import { linkTo, linkWith, parameter } from "../address.js";
+import { linkTo, parameter } from "../address.js";
 import { confirm } from "../confirm.js";
 import * as format from "../format.js";
 import { getJson, path, post, Problem } from "../http.js";
 import { keyOf } from "../keys.js";
 import { html, nothing } from "../lit-html.js";
-import { poll } from "../live.js";
-import { card, empty, heading, loaded, missing, originColumn, table, value, valueView } from "../parts.js";
+import { pollUntilGone } from "../live.js";
+import { card, heading, loaded, missing, originColumn, table, value, valueView } from "../parts.js";
 import { access, allSystems, counter, isCluster, panics, within } from "../system.js";
-import { choicesFor } from "./repair-words.js";
+import { linkToPanic } from "./repair-links.js";
+import { choicesFor, readOnlyHint } from "./repair-words.js";
 /** @import {Evidence, Origin, Panic} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {Choice} from "./repair-words.js" */
@@ -20,7 +21,7 @@ const ACTIONS = choicesFor(
 /** @param {Panic & Origin} panic */
 const nameOf = ({ domain, number }) => `${domain}.${number}`;
 
-/** @param {Panic & Origin} panic */
+/** @param {{domain: number, number: number}} panic */
 const routeOf = ({ domain, number }) => path([...within(domain), "panics", number]);
 
 /** @param {Panic & Origin} panic */
@@ -35,42 +36,51 @@ export function panicAlert() {
         <a class="button" href=${linkTo(["repair"])}>See the evidence</a></p>` : nothing;
 }
 
-export function panicsView() {
-    const all = panics();
-    const chosen = all.find(panic => nameOf(panic) === parameter("panic")) ?? all.at(0);
+/** The panic that the address names. No other one takes its place. */
+export function panicView() {
+    const [domain, number] = parameter("panic").split(".").map(Number);
+    /** @type {Live<Evidence | "gone">} */
+    const live = pollUntilGone(routeOf({ domain, number }));
+    const others = panics().filter(panic => nameOf(panic) !== parameter("panic") || !isNamed(panic));
+    const origin = { domain, machine: allSystems().data?.find(one => one.domain === domain)?.machine };
     return [
-        heading("Panics", "one by one", html`<a href=${linkWith({ panic: "" })}>All causes</a>`),
+        heading("Panics", "one by one", html`<a href=${linkTo(["repair"])}>All causes</a>`),
         missing(allSystems().unanswered),
-        chosen ? evidence(chosen)
-            : card("Unresolved", "", empty("No panic. If a handler throws, its evidence is here.")),
-        all.length < 2 ? nothing : card("Unresolved", format.count(all.length),
-            table("Panics", all.slice(0, MOST_ROWS), [
-            ["panic", panic => html`<a href=${linkWith({ panic: nameOf(panic) })}>Panic ${panic.number}</a>`],
-            ["time", panic => format.time(panic.time)], ...originColumn(),
+        loaded(live, found => found !== "gone" && isNamed(found.panic)
+            ? [evidence({ ...found.panic, ...origin }), stateAndStack(found)] : resolved(number, others)),
+        others.length === 0 ? nothing : card("Other panics", format.count(others.length),
+            table("Panics", others.slice(0, MOST_ROWS), [
+            ["panic", link], ["time", panic => format.time(panic.time)], ...originColumn(),
             ["instance", panic => [panic.type, " ", value(panic.id)]],
             ["exception", panic => format.simpleName(panic.exception)],
         ])),
     ];
 }
 
+/** @param {Panic} panic that has the number in the address */
+const isNamed = ({ time }) => !parameter("since") || parameter("since") === time;
+
+/** @param {Panic & Origin} panic */
+const link = panic => html`<a href=${linkToPanic(panic)}>Panic ${panic.number}</a>`;
+
+/** A retry that fails, also one by kay itself, is a new panic. @param {number} number @param {(Panic & Origin)[]} open */
+function resolved(number, open) {
+    const next = open.find(panic => panic.id === parameter("id"));
+    return card(`Panic ${number}`, "", html`<p>This panic is resolved.
+        ${next ? html`But ${next.type} ${value(next.id)} has thrown again: ${link(next)}` : nothing}</p>`);
+}
+
 /** @param {Panic & Origin} panic */
 function evidence(panic) {
-    /** @type {Live<Evidence>} */
-    const live = poll(routeOf(panic));
     const when = `${format.time(panic.time)} · ${format.origin(panic)} · ${panic.worker} · turn ${panic.turn}`;
-    return [
-        card(`Panic ${panic.number}`, when, html`
-            <p>${panic.type} ${value(panic.id)} threw on ${value(panic.message)}</p>
-            <p class="alert" role="alert"><span><b>${panic.exception}</b>
-                ${value(panic.exceptionMessage ?? "")}</span></p>
-            <p>${consequence(panic)} <a href=${linkTo(["inboxes"], { type: panic.type })}>Queued for ${panic.type}:
-                ${format.count(counter("inboxMessages", panic.type))}</a></p>
-            ${access().data?.write ? html`<div class="actions">${ACTIONS.map(action => button(panic, action))}</div>`
-            : html`<p class="hint">To resolve it from here, set
-                <code>management.endpoint.kay.access=unrestricted</code>.
-                If <code>write-roles</code> is set, you also need one of those.</p>`}`),
-        loaded(live, stateAndStack),
-    ];
+    return card(`Panic ${panic.number}`, when, html`
+        <p>${panic.type} ${value(panic.id)} threw on ${value(panic.message)}</p>
+        <p class="alert" role="alert"><span><b>${panic.exception}</b>
+            ${value(panic.exceptionMessage ?? "")}</span></p>
+        <p>${consequence(panic)} <a href=${linkTo(["inboxes"], { type: panic.type })}>Queued for ${panic.type}:
+            ${format.count(counter("inboxMessages", panic.type))}</a></p>
+        ${access().data?.write ? html`<div class="actions">${ACTIONS.map(action => button(panic, action))}</div>`
+        : readOnlyHint("kay")}`);
 }
 
 /** @param {Omit<Evidence, "panic">} evidence of a panic or a parked message */
@@ -92,7 +102,7 @@ function button(panic, { action, title, style, effect }) {
     const route = routeOf(panic);
     const resolve = async () => {
         // Numbers begin anew when a domain restarts, and the question may have been open for long.
-        if ((await getJson(route)).panic.id !== panic.id) {
+        if ((await getJson(route)).panic.time !== panic.time) {
             throw new Problem(409, "This number now belongs to another panic. Cancel, and look at that first.");
         }
         await post(route, { action });

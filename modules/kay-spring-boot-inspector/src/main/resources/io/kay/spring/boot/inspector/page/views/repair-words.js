@@ -1,5 +1,6 @@
 // What each repair loses or repeats, and what it has done, in plain words.
 import * as format from "../format.js";
+import { html } from "../lit-html.js";
 
 /** @typedef {{action: string, title: string, effect: string, done: string, style: string}} Choice */
 /** @typedef {{done: number, failedAgain: number, pending: boolean, refused: number, gone: number,
@@ -69,6 +70,11 @@ export function choicesFor({ kind, count, actions }) {
     ];
     return all.filter(choice => actions.includes(choice.action));
 }
+
+/** What stands in the place of the buttons. @param {"kay" | "kayevents"} endpoint */
+export const readOnlyHint = endpoint => html`<p class="hint">To repair it from here, set
+    <code>management.endpoint.${endpoint}.access=unrestricted</code>.
+    If <code>write-roles</code> is set, you also need one of those.</p>`;
 
 /** @param {Choice} choice @param {Outcome} outcome */
 export function outcomeText({ action, done: verb }, { done, failedAgain, pending, refused, gone, remaining }) {

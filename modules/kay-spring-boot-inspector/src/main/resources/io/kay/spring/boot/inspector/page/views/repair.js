@@ -1,14 +1,17 @@
 // Panics, parked messages, stuck listeners and failed tasks by cause. One action repairs a whole group.
 import { linkTo, linkWith, parameter } from "../address.js";
 import { confirm } from "../confirm.js";
+import { EVENTS, fromEvents, hasEvents } from "../events.js";
 import * as format from "../format.js";
-import { getJson, path, post, Problem } from "../http.js";
+import { path, post, Problem } from "../http.js";
 import { html, nothing } from "../lit-html.js";
-import { draw, poll, source } from "../live.js";
+import { draw, poll } from "../live.js";
 import { card, empty, heading, instanceLink, loaded, missing, table, value, warning } from "../parts.js";
 import { access, allSystems, counter, isCluster, panics, sum, within } from "../system.js";
-import { panicsView, stateAndStack } from "./panics.js";
-import { choicesFor, failures, KINDS, outcomeText } from "./repair-words.js";
+import { parkedView, taskView } from "./failure.js";
+import { panicView, stateAndStack } from "./panics.js";
+import { linkToPanic, linkToParked, linkToTask } from "./repair-links.js";
+import { choicesFor, failures, KINDS, outcomeText, readOnlyHint } from "./repair-words.js";
 /** @import {State, Unanswered} from "../answers.js" */
 /** @import {Live} from "../live.js" */
 /** @import {Choice, Outcome} from "./repair-words.js" */
@@ -29,32 +32,12 @@ const PARKED = "KayParked";
 const MOST_MEMBERS = 100;
 const MANY = 5000;
 
-/** The address of the endpoint kayevents from that of kay; "unexposed"; or empty without kay-events. */
-const EVENTS = document.querySelector("meta[name=kay-events]")?.getAttribute("content") ?? "";
-const hasEvents = EVENTS.startsWith("../");
-
 /** The last action, which stays on the page after its group has gone.
  * @type {{group: Group, text: string, good: boolean} | undefined} */
 let last;
 
 /** The group on screen keeps its place when another one outgrows it. */
 let shownId = "";
-
-/** The viewer may lack the right to kayevents, and is then not to ask for it every other second.
- * @template T @param {string} route @param {(data: T) => number} seconds @returns {Live<T | {refused: string}>} */
-const fromEvents = (route, seconds) => source(EVENTS + route, async (live, signal) => {
-    try {
-        const data = await getJson(EVENTS + route, signal);
-        live.data = data;
-        return seconds(data);
-    } catch (failure) {
-        if (![401, 403, 404].includes(Problem.of(failure).status)) {
-            throw failure;
-        }
-        live.data = { refused: Problem.of(failure).message };
-        return 64;
-    }
-});
 
 /** It needs no grouping, as each view shows it. */
 export function repairCount() {
@@ -65,9 +48,11 @@ export function repairCount() {
 }
 
 export function repairView() {
-    if (parameter("panic")) {
-        return panicsView();
-    }
+    return parameter("panic") ? panicView() : parameter("parked") ? parkedView()
+        : parameter("task") ? taskView() : groupsView();
+}
+
+function groupsView() {
     /** @type {Live<Groups>} */
     const own = poll(path([...within(), "repair"], { limit: MOST_MEMBERS, seconds: 30 }),
         counter("instances", PARKED) < MANY ? 2 : 16);
@@ -86,7 +71,7 @@ export function repairView() {
         last ? outcome(last) : nothing, unknown.map(warning), missing(own.data?.unanswered), ungrouped(own.data),
         warning(notGrouped ? `${format.count(notGrouped)} more failures do not fit into this list.` : ""),
         loaded({ data: groups.length ? groups : awaited ? undefined : own.data, problem: own.problem },
-            () => groups.length ? causes(groups, Boolean(events?.write))
+            () => groups.length ? causes(groups, Boolean(events?.write), whole && !awaited && Boolean(own.data) && !notGrouped)
                 : card("Causes", "", empty(whole ? "Nothing to repair." : "No failure among what could be read."))),
     ];
 }
@@ -108,8 +93,7 @@ function eventWarnings({ data, problem }) {
  * @param {Groups} [answer] */
 function ungrouped(answer) {
     const panic = panics().find(({ domain }) => !answer || answer.unanswered.some(one => one.domain === domain));
-    return panic ? html`<p><a href=${linkWith({ panic: `${panic.domain}.${panic.number}` })}>See the panics one by
-        one</a></p>` : nothing;
+    return panic ? html`<p><a href=${linkToPanic(panic)}>See the panics one by one</a></p>` : nothing;
 }
 
 /** @param {NonNullable<typeof last>} action */
@@ -131,13 +115,14 @@ const age = time => format.age(Date.now() - Date.parse(time));
 /** @param {Group} group */
 const shortPlace = ({ place, exception }) => exception ? /[^.]+\.[^.]+\(.*\)$/.exec(place)?.[0] ?? place : place;
 
-/** @param {Group[]} groups @param {boolean} eventsWritable */
-function causes(groups, eventsWritable) {
-    const chosen = groups.find(group => group.id === parameter("group"))
-        ?? groups.find(group => group.id === shownId) ?? groups[0];
-    shownId = chosen.id;
+/** No other group stands in for one that the address names.
+ * @param {Group[]} groups @param {boolean} eventsWritable @param {boolean} whole whether no group is missing */
+function causes(groups, eventsWritable, whole) {
+    const named = parameter("group");
+    const chosen = groups.find(group => group.id === (named || shownId)) ?? (named ? undefined : groups[0]);
+    shownId = chosen?.id ?? "";
     return [
-        groups.length < 2 ? nothing : card("Causes", format.count(groups.length), html`<div class="causes">${
+        chosen && groups.length < 2 ? nothing : card("Causes", format.count(groups.length), html`<div class="causes">${
             table("Causes", groups, [
                 ["count", group => html`<b>${format.count(group.count)}</b>`, "number"],
                 ["kind", group => KINDS[group.kind].title],
@@ -147,7 +132,9 @@ function causes(groups, eventsWritable) {
                 ["place", group => value(shortPlace(group) || undefined)],
                 ["oldest", group => age(group.oldest), "number"], ["newest", group => age(group.newest), "number"],
             ])}</div>`),
-        details(chosen, chosen.type ? Boolean(access().data?.write) : eventsWritable),
+        chosen ? details(chosen, chosen.type ? Boolean(access().data?.write) : eventsWritable)
+            : card("Chosen cause", "", empty(whole ? "No failure with this cause is left. Choose another one above."
+                : "This cause is not among what could be read.")),
     ];
 }
 
@@ -175,9 +162,7 @@ function details(group, writable) {
             ${first.failure?.diverged ? html`<p class="hint">Compare the data of kay and the database. Then accept the
                 position at the endpoint <code>kayevents</code>.</p>` : nothing}
             ${writable ? html`<div class="actions">${choicesFor(group).map(choice => button(group, choice))}</div>`
-            : html`<p class="hint">To repair it from here, set
-                <code>management.endpoint.${group.type ? "kay" : "kayevents"}.access=unrestricted</code>.
-                If <code>write-roles</code> is set, you also need one of those.</p>`}`),
+            : readOnlyHint(group.type ? "kay" : "kayevents")}`),
         first.evidence ? sample(group, first)
             : card("Sample", "the oldest", html`<p>${value(first.failure?.reason)}</p>
                 <p class="hint">The log has the stack trace.</p>`),
@@ -213,9 +198,11 @@ const instances = group => table("Members", group.members, [
     ["since", member => format.time(String(member.time))],
     ["where", ({ domain }) => format.origin(allSystems().data?.find(one => one.domain === domain)
         ?? { domain: Number(domain) }), "hint"],
-    ["evidence", ({ domain, evidence = "" }) => group.kind === "panic"
-        ? html`<a href=${linkWith({ panic: `${domain}.${evidence.split("/")[1]}` })}>Panic ${evidence.split("/")[1]}</a>`
-        : value(evidence)],
+    ["evidence", ({ domain, evidence = "", time, id }) => {
+        const [, name] = evidence.split("/");
+        return group.kind === "panic" ? html`<a href=${linkToPanic({ domain, number: name, time, id })}>Panic ${name}</a>`
+            : html`<a href=${linkToParked(name)}>${name}</a>`;
+    }],
 ]);
 
 /** @param {Group} group */
@@ -224,7 +211,8 @@ const attempts = group => table("Members", group.members, [
     ["since", member => format.time(String(member.failure?.since))],
     ["attempts", member => format.count(member.failure?.attempts), "number"],
     ["reason", member => value(member.failure?.reason)],
-    ["id", member => value(member.failure?.id)],
+    ["id", ({ id, failure }) => group.kind === "task" && id ? html`<a href=${linkToTask(id, failure?.id)}>${failure?.id}</a>`
+        : value(failure?.id)],
 ]);
 
 /** The question keeps the group as it was drawn, so the action leaves out what fails while it is open.

@@ -12,6 +12,7 @@ import { css, GRADIENT, MATCH_COLOUR } from "../population/scale.js";
 import { counter, typeOf, within } from "../system.js";
 import { watched } from "../watch.js";
 import { correctLink } from "./correct.js";
+import { hasKey } from "./diagnosis.js";
 import { distributionCard, groupsCard } from "./distribution.js";
 import { findForm, isSearch, matchesCard, placesOf } from "./find.js";
 import { historyCard } from "./history.js";
@@ -67,15 +68,19 @@ function slowBroadcastsCard({ slowBroadcasts = [] }) {
 
 /** @param {Type} type */
 function openForm({ name, key }) {
-    const open = onSubmit(text => {
-        location.hash = key && typeOf(text) !== name ? linkToInstance(name, { key: text })
-            : linkToInstance(typeOf(text) ?? name, { id: text });
+    const open = onSubmit(async text => {
+        const id = text.trim();
+        const isKey = key && (typeOf(id) !== name || await hasKey(name, text));
+        location.hash = isKey ? linkToInstance(name, { key: text }) : linkToInstance(typeOf(id) ?? name, { id });
     });
+    const [typed, trimmed] = [parameter("key"), parameter("key").trim()];
     return html`<form class="open" @submit=${open}>
         <label for="instance">${key ?? "id"}</label>
-        <input id="instance" name="instance" .value=${parameter("key")}
+        <input id="instance" name="instance" .value=${typed}
             placeholder=${key ? "its key, or an id" : "such as 0.1.17.1"} autocomplete="off" spellcheck="false">
-        <button class=${key ? "primary" : ""}>Open</button></form>`;
+        <button class=${key ? "primary" : ""}>Open</button>
+        ${trimmed && trimmed !== typed ? html`<a class="hint" href=${linkToInstance(name, { key: trimmed })}>Open it
+            without the blanks</a>` : nothing}</form>`;
 }
 
 /** @param {Type} type @param {Population} all @param {string} [selected] */

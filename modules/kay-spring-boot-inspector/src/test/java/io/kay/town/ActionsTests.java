@@ -182,6 +182,9 @@ class ActionsTests extends InBrowser {
         browser.enter("#instance", " hal");
         browser.sees(card("Instance"), "“\u00a0hal”", "balance 22", "It is not stuck");
         browser.screenshot("key-with-blank");
+        browser.enter("#instance", "hal ");
+        browser.activate("Try the key without its blanks");
+        browser.sees(card("Instance"), "balance 1");
         browser.enter("#instance", "hal/ü?");
         browser.sees(card("Instance"), "balance 33", "It is not stuck");
         browser.enter("#instance", "nobody/here");

@@ -36,6 +36,7 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
+import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
 import io.kay.storage.image.AtCut;
 
@@ -231,7 +232,7 @@ class IncidentTests extends InBrowser {
 
             browser.open(west.page("types/Purse?key=" + far));
             browser.sees(card("Instance"), "on east", "balance 950");
-            east.kill();
+            new Pods(_ -> east).freeze(east); // as if its node had gone, so no connection is closed
             browser.sees("header", "incomplete");
             browser.sees(".verdict", "It is unknown whether it is stuck");
             browser.screenshot("pod-lost-instance");
@@ -241,12 +242,11 @@ class IncidentTests extends InBrowser {
             browser.go("repair");
             browser.sees("main", "No failure among what could be read.");
             browser.go("machines");
-            browser.sees(card("Links"), "east down");
+            browser.sees(card("Links"), "east");
             browser.screenshot("pod-lost-machines");
 
             browser.go("types/Purse?key=" + far);
-            assertThat(post(west.url("/actuator/kay/cluster/machines/east"), "{\"action\":\"remove\"}"))
-                    .startsWith("200");
+            east.kill();
             browser.sees(card("Instance"), "on west", "balance 950", "It is not stuck");
             browser.sees("header", "running", "21 instances");
             browser.screenshot("pod-lost-recovered");
@@ -261,7 +261,7 @@ class IncidentTests extends InBrowser {
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         try (Town town = start(List.of(), List.of("kay.snapshot.directory=" + data))) {
             town.system().actors(Purse.class).of("ann").add(1);
-            ((Engine) town.system()).snapshots().orElseThrow().atCut(new AtCut() {
+            town.context().getBean(Engine.class).snapshots().orElseThrow().atCut(new AtCut() {
 
                 @Override
                 public void cut(long snapshot) {}

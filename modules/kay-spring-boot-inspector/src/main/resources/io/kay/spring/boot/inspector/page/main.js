@@ -75,7 +75,7 @@ function header() {
         <button class="skip" @click=${() => document.querySelector("main")?.focus()}>Skip to the view</button>
         <a class="brand" href="#/"><img src=${ICON} alt="" width="17" height="17"><b>kay</b> ${settings.application}</a>
         ${stateBadge()}
-        <span><b>${format.count(counter("instances"))}</b> instances</span>
+        <span><b>${format.count(counter("instances"))}</b> ${counter("instances") === 1 ? "instance" : "instances"}</span>
         <span><b>${format.short(series("handled").at(-1))}</b> messages/s</span>
         <span><b>${format.bytes(memory)}</b> off heap ${memoryShare()}</span>
         <div class="tools">

@@ -30,10 +30,10 @@ export const warning = text => text ? html`<p class="warning" role="status">${te
 /** @param {Unanswered[]} [domains] */
 export const missing = domains => domains?.map(each => warning(`${format.origin(each)}: ${each.reason}`));
 
-/** An answer, with what is wrong or missing in it.
+/** An answer, with what is wrong or missing in it. That the viewer has been signed out is said once, above the view.
  * @template T @param {Live<T> & {unanswered?: Unanswered[]}} live @param {(data: T) => unknown} view */
 export const loaded = ({ data, problem, unanswered }, view) => html`
-    ${warning(problem?.message)}${missing(unanswered)}
+    ${data && problem?.status === 401 ? nothing : warning(problem?.message)}${missing(unanswered)}
     ${data ? view(data) : problem ? nothing : html`<p class="empty" aria-busy="true">Loading…</p>`}`;
 
 /** @template R @param {string} label @param {R[]} rows @param {TableColumn<R>[]} columns */

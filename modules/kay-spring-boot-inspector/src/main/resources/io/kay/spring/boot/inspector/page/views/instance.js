@@ -22,12 +22,20 @@ export function instancePanel(type, live) {
     const explained = !watch && live.problem?.status === 404 && diagnosis.data;
     return html`<div class="stack panel">
         ${card("Instance", name,
-        html`${diagnosisView(diagnosis)}${explained ? nothing : loaded(live, shown => state(type, shown))}`,
+        html`${diagnosisView(diagnosis)}${verdict === "ABSENT" ? withoutBlanks(type) : nothing}
+            ${explained ? nothing : loaded(live, shown => state(type, shown))}`,
         html`<a class="button" href=${linkToInstance(type.name, {})}>Close</a>`)}
         ${watch && card("Messages", "handled, newest first", watch.log.length === 0
         ? empty(stuck ? "None while it is stuck." : "None since this panel was opened.")
         : html`<ol class="log scroll" tabindex="0" aria-label="Messages">${watch.log.map(one => entry(one, type.fields))}</ol>`)}
     </div>`;
+}
+
+/** Blanks are part of a key, but more often they come from pasting it. @param {Type} type */
+function withoutBlanks({ name }) {
+    const key = parameter("key").trim();
+    return key && key !== parameter("key")
+        ? html`<p><a href=${linkToInstance(name, { key })}>Try the key without its blanks</a></p>` : nothing;
 }
 
 /** A key that looks like an id or a time is still a text. @param {unknown} key */

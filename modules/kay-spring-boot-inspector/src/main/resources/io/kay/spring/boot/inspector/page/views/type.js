@@ -73,14 +73,11 @@ function openForm({ name, key }) {
         const isKey = key && (typeOf(id) !== name || await hasKey(name, text));
         location.hash = isKey ? linkToInstance(name, { key: text }) : linkToInstance(typeOf(id) ?? name, { id });
     });
-    const [typed, trimmed] = [parameter("key"), parameter("key").trim()];
     return html`<form class="open" @submit=${open}>
         <label for="instance">${key ?? "id"}</label>
-        <input id="instance" name="instance" .value=${typed}
+        <input id="instance" name="instance" .value=${parameter("key")}
             placeholder=${key ? "its key, or an id" : "such as 0.1.17.1"} autocomplete="off" spellcheck="false">
-        <button class=${key ? "primary" : ""}>Open</button>
-        ${trimmed && trimmed !== typed ? html`<a class="hint" href=${linkToInstance(name, { key: trimmed })}>Open it
-            without the blanks</a>` : nothing}</form>`;
+        <button class=${key ? "primary" : ""}>Open</button></form>`;
 }
 
 /** @param {Type} type @param {Population} all @param {string} [selected] */

@@ -7,10 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Scanner;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -88,6 +93,24 @@ abstract class DiagnosisCases {
             panics.forEach(panic -> system().resume(panic.number(), ResumeAction.KILL_INSTANCE).join());
             return panics.isEmpty();
         });
+    }
+
+    @Test
+    void aKeyThatFitsNoPathIsGivenInBase64() throws IOException {
+        for (String key : List.of("a/b", "..", "100%;ü?", "back\\slash")) {
+            Id<Customer> id = system().findOrSpawn(new Customer.Join(key)).join();
+            String path = "Customer/encoded-keys/"
+                    + Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(StandardCharsets.UTF_8));
+
+            assertThat(StuckShop.diagnosis(asked, path).get("id").asString()).isEqualTo(id.toString());
+            try (Scanner events = new Scanner(
+                    URI.create(asked.url("/actuator/kay/types/" + path + "/events")).toURL().openStream(),
+                    StandardCharsets.UTF_8)) {
+                assertThat(events.findWithinHorizon("data:.*", 0)).contains(id.toString());
+            }
+        }
+        assertThatThrownBy(() -> StuckShop.diagnosis(asked, "Customer/encoded-keys/no.base64"))
+                .isInstanceOf(FileNotFoundException.class);
     }
 
     @Test

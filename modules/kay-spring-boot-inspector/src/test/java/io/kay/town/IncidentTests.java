@@ -156,7 +156,7 @@ class IncidentTests extends InBrowser {
                 server.expireSessions();
                 browser.sees("header", "signed out");
             } finally {
-                Purse.GO_ON.release(2); // a call may be run once more
+                Purse.GO_ON.release();
             }
             browser.sees(card("Outcome"), "Corrected 1 instance");
             browser.screenshot("security-expired-during");
@@ -167,11 +167,11 @@ class IncidentTests extends InBrowser {
         }
     }
 
-    private static String post(String url, String json) throws IOException, InterruptedException {
+    private static String post(String url) throws IOException, InterruptedException {
         try (HttpClient client = HttpClient.newHttpClient()) {
             HttpResponse<String> response = client.send(HttpRequest.newBuilder(URI.create(url))
                     .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(json))
+                    .POST(HttpRequest.BodyPublishers.noBody())
                     .build(), HttpResponse.BodyHandlers.ofString());
             return response.statusCode() + " " + response.body().replace("\"", "");
         }
@@ -179,7 +179,7 @@ class IncidentTests extends InBrowser {
 
     /** Returns the path of the real run after a dry run. */
     private static String checkedRefund(Town town) throws IOException, InterruptedException {
-        return REFUND + "&seen=" + post(town.url(REFUND + "&dryRun=true"), "").replaceFirst(".*seen:([^}]+)}.*", "$1");
+        return REFUND + "&seen=" + post(town.url(REFUND + "&dryRun=true")).replaceFirst(".*seen:([^}]+)}.*", "$1");
     }
 
     @Test
@@ -197,7 +197,7 @@ class IncidentTests extends InBrowser {
             purses.of("bob").add(-50);
             assertThat(purses.find("bob").join()).contains(id);
 
-            assertThat(post(town.url(checked), "")).startsWith("409");
+            assertThat(post(town.url(checked))).startsWith("409");
             assertThat(purses.of("bob").add(0)).isEqualTo(-50);
         }
     }
@@ -205,7 +205,8 @@ class IncidentTests extends InBrowser {
     private List<String> machine(String name, int port, int seed) {
         return List.of("kay.cluster.enabled=true", "kay.cluster.machine=" + name, "kay.cluster.voters=west",
                 "kay.cluster.host=127.0.0.1", "kay.cluster.port=" + port, "kay.cluster.join-timeout=3m",
-                "kay.cluster.discovery.seeds=127.0.0.1:" + (seed + 1), "kay.cluster.directory=" + data.resolve("." + name),
+                "kay.cluster.discovery.seeds=127.0.0.1:" + (seed + 1),
+                "kay.cluster.directory=" + data.resolve("cluster-" + name),
                 "kay.cluster.failover=true", "kay.cluster.detection=10m", "kay.commits.enabled=true",
                 "kay.commits.timeout=2m", "kay.snapshot.directory=" + data.resolve("snapshots"),
                 "management.endpoint.kay.timeout=10s");
@@ -228,28 +229,28 @@ class IncidentTests extends InBrowser {
                     .filter(owner -> Id.domain(purses.find(owner).join().orElseThrow().bits()) == 1)
                     .findFirst()
                     .orElseThrow();
-            assertThat(post("http://127.0.0.1:" + eastPort + checkedRefund(west), "")).contains("applied:20");
+            assertThat(post("http://127.0.0.1:" + eastPort + checkedRefund(west))).contains("applied:20");
+            purses.of(far).add(-1000);
+            String beforeTheLoss = checkedRefund(west);
 
             browser.open(west.page("types/Purse?key=" + far));
-            browser.sees(card("Instance"), "on east", "balance 950");
+            browser.sees(card("Instance"), "on east", "balance -50");
             new Pods(_ -> east).freeze(east); // as if its node had gone, so no connection is closed
-            browser.sees("header", "incomplete");
-            browser.sees(".verdict", "It is unknown whether it is stuck");
+            browser.sees("header", "incomplete", "at least");
+            browser.sees(card("Instance"), "It is unknown whether it is stuck", "Unknown: its present state");
             browser.screenshot("pod-lost-instance");
-            browser.go("overview");
-            browser.sees("main .warning", "east");
-            browser.screenshot("pod-lost-overview");
             browser.go("repair");
             browser.sees("main", "No failure among what could be read.");
             browser.go("machines");
-            browser.sees(card("Links"), "east");
+            browser.sees(card("east"), "unreachable", "domain 1 no answer");
             browser.screenshot("pod-lost-machines");
 
             browser.go("types/Purse?key=" + far);
             east.kill();
-            browser.sees(card("Instance"), "on west", "balance 950", "It is not stuck");
+            browser.sees(card("Instance"), "on west", "balance -50", "It is not stuck");
             browser.sees("header", "running", "21 instances");
             browser.screenshot("pod-lost-recovered");
+            assertThat(post(west.url(beforeTheLoss))).startsWith("409");
 
             browser.go("overview?domain=7");
             browser.sees("main", "The cluster has no domain 7.");
@@ -260,7 +261,8 @@ class IncidentTests extends InBrowser {
     void aLongSnapshotShowsItsProgress() throws IOException {
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         try (Town town = start(List.of(), List.of("kay.snapshot.directory=" + data))) {
-            town.system().actors(Purse.class).of("ann").add(1);
+            Actors<Purse> purses = town.system().actors(Purse.class);
+            IntStream.range(0, 60_000).forEach(number -> purses.send("owner" + number, purse -> purse.pay(0)));
             town.context().getBean(Engine.class).snapshots().orElseThrow().atCut(new AtCut() {
 
                 @Override
@@ -273,9 +275,10 @@ class IncidentTests extends InBrowser {
             });
             try {
                 browser.open(town.page("storage"));
+                browser.sees("header", "60,000 instances");
                 browser.activate("Take a snapshot…");
                 browser.activate("Take a snapshot");
-                browser.sees(card("Current snapshot"), "writing", " of ");
+                browser.sees(card("Current snapshot"), "writing", "MiB of");
                 browser.screenshot("snapshot-dialog");
                 browser.activate("Close");
                 browser.sees(card("Snapshots"), "under way");

@@ -169,6 +169,12 @@
  * finds its instances. <i>Groups</i> has the 100 groups with the most instances. In a cluster, <i>show</i> in the
  * header narrows the page to one domain.
  *
+ * <p><b>Keys</b> are taken as they are typed, and one with blanks around it is shown in quotes. A text that looks like
+ * an id opens the instance with that key if there is one, and else the one with that id.
+ *
+ * <p><b>A confirmation</b> closes when the address changes, as by the browser's Back. A link to a failure that is gone
+ * says so, and shows no other in its place.
+ *
  * <p><b>An open instance</b> stays open when its domain moves to another machine. If it dies and is born anew
  * elsewhere, <i>follow</i> finds it again, by its key or by a field whose value only it has. Its log says where
  * messages may be missing. Over HTTP/1.1, each visible page with an open instance holds one of a browser's six

@@ -5,8 +5,8 @@ import { settings } from "./http.js";
 import { html, nothing } from "./lit-html.js";
 import { draw, paused, setPaused, start } from "./live.js";
 import { badge, empty, heading, loaded, select, zoneChoice } from "./parts.js";
-import { access, allSystems, counter, fullestMemory, isCluster, isOfKay, panics, series, sum, systems, typeNames }
-    from "./system.js";
+import { access, allSystems, atLeast, counter, fullestMemory, isCluster, isOfKay, panics, series, sum, systems,
+    typeNames } from "./system.js";
 import { correctView } from "./views/correct.js";
 import { deadLettersView } from "./views/dead-letters.js";
 import { flowView } from "./views/flow.js";
@@ -71,11 +71,12 @@ function memoryShare() {
 function header() {
     const domains = (allSystems().data ?? []).map(each => [String(each.domain), format.origin(each)]);
     const memory = sum(systems().data ?? [], system => system.allocatedBytes);
+    const instances = counter("instances");
     return html`<header>
         <button class="skip" @click=${() => document.querySelector("main")?.focus()}>Skip to the view</button>
         <a class="brand" href="#/"><img src=${ICON} alt="" width="17" height="17"><b>kay</b> ${settings.application}</a>
         ${stateBadge()}
-        <span><b>${format.count(counter("instances"))}</b> ${counter("instances") === 1 ? "instance" : "instances"}</span>
+        <span>${atLeast()}<b>${format.count(instances)}</b> ${instances === 1 ? "instance" : "instances"}</span>
         <span><b>${format.short(series("handled").at(-1))}</b> messages/s</span>
         <span><b>${format.bytes(memory)}</b> off heap ${memoryShare()}</span>
         <div class="tools">

@@ -65,6 +65,9 @@ export function counter(name, type) {
     return name === "oldestMessageAgeMillis" ? Math.max(0, ...values) : sum(values, value => value);
 }
 
+/** What precedes a count of instances, as that lacks the domains that have not answered. */
+export const atLeast = () => systems().unanswered?.length ? "at least " : "";
+
 /** Between two queries, each of which reads all instances of a type or of all. @param {string} [type] */
 export const querySeconds = type => counter("instances", type) < 20_000 ? 2 : 16;
 

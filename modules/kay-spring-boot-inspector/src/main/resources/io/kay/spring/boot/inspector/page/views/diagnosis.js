@@ -95,7 +95,7 @@ const PARTS = {
 };
 
 /** @param {string} name */
-const titleOf = name => PARTS[name]?.[0] ?? name;
+const titleOf = name => name === "all" ? "its present state, and all that it waits for" : PARTS[name]?.[0] ?? name;
 
 /** The link to the failure that a cause tells of, which is the first of its part.
  * @param {Cause} one @param {Diagnosis} whole */

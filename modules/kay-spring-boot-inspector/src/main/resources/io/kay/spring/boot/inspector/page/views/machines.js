@@ -42,16 +42,21 @@ function cluster(all) {
     ];
 }
 
+/** @param {Cluster["domains"][number]} domain */
+const domainBadge = ({ state, instances }) => state !== "RUNNING" ? badge(state, "warn")
+    : format.isNumber(instances) ? badge(state, "good") : badge("no answer", "bad");
+
 /** @param {Cluster} all @param {string} name */
 function machine(all, name) {
     const member = all.machines.find(one => one.name === name);
     const domains = all.domains.filter(domain => domain.owner === name);
-    const state = member?.drain ?? member?.state;
+    // The cluster goes on calling a silent machine "up" until it removes it.
+    const isCutOff = all.links.some(link => link.machine === name && !link.connected);
+    const state = member?.drain ?? (member?.state === "UP" && isCutOff ? "unreachable" : member?.state);
     return card(name, member && `${member.host}:${member.port}`, [
         table(`Domains of ${name}`, domains, [
             ["runs", ({ number }) => html`<a href=${linkTo(["overview"], { domain: number })}>domain ${number}</a>`],
-            ["state", domain => [badge(domain.state, domain.state === "RUNNING" ? "good" : "warn"),
-                domain.target && ` to ${domain.target}`]],
+            ["state", domain => [domainBadge(domain), domain.target && ` to ${domain.target}`]],
             ["instances", domain => format.count(domain.instances), "number"],
             ["panics", domain => format.count(domain.panics), "number"],
             ["messages/s", domain => format.short(recentLoad(domain).perSecond), "number"],

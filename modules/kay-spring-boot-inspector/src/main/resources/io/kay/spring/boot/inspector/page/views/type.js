@@ -9,7 +9,7 @@ import { population } from "../population/columns.js";
 import { instancesOf, LEAST_CELLS } from "../population/layout.js";
 import "../population/picture.js";
 import { css, GRADIENT, MATCH_COLOUR } from "../population/scale.js";
-import { counter, typeOf, within } from "../system.js";
+import { atLeast, counter, typeOf, within } from "../system.js";
 import { watched } from "../watch.js";
 import { correctLink } from "./correct.js";
 import { hasKey } from "./diagnosis.js";
@@ -29,7 +29,7 @@ export function typeView(name) {
     /** @type {Live<Type>} */
     const live = poll(path(["types", name]), 32);
     const size = `${format.instances(counter("instances", name))} · ${format.bytes(counter("storeBytes", name))}`;
-    return html`${heading(name, size, html`${importLink(name)} ${correctLink(name)}`)}${loaded(live, type => {
+    return html`${heading(name, atLeast() + size, html`${importLink(name)} ${correctLink(name)}`)}${loaded(live, type => {
         const all = population(type);
         const watch = watched(type);
         for (const scale of [all.colour, all.x, all.y]) {

@@ -220,8 +220,9 @@ class IncidentTests extends InBrowser {
                 Pod east = new Pod(data, "east", Machine.class,
                         Stream.concat(machine("east", FreePorts.two(), seed).stream(),
                                 Stream.of("server.port=" + eastPort)).toList())) {
-            browser.open("http://127.0.0.1:" + eastPort + "/actuator/kayui#/machines");
-            browser.sees(card("east"), "domain 1 running");
+            String eastUrl = "http://127.0.0.1:" + eastPort;
+            Pod.EVENTUALLY.ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> post(eastUrl + REFUND + "&dryRun=true").startsWith("200"));
             Actors<Purse> purses = west.system().actors(Purse.class);
             List<String> owners = IntStream.range(0, 20).mapToObj(number -> "owner" + number).toList();
             owners.forEach(owner -> purses.of(owner).add(-50));
@@ -229,7 +230,7 @@ class IncidentTests extends InBrowser {
                     .filter(owner -> Id.domain(purses.find(owner).join().orElseThrow().bits()) == 1)
                     .findFirst()
                     .orElseThrow();
-            assertThat(post("http://127.0.0.1:" + eastPort + checkedRefund(west))).contains("applied:20");
+            assertThat(post(eastUrl + checkedRefund(west))).contains("applied:20");
             purses.of(far).add(-1000);
             String beforeTheLoss = checkedRefund(west);
 

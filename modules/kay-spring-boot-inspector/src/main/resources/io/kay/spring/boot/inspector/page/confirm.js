@@ -8,36 +8,39 @@ import { onSubmit, warning } from "./parts.js";
 addEventListener("hashchange", () => document.querySelectorAll("dialog").forEach(dialog => dialog.close()));
 
 /**
+ * The explanation and the action must know their target already, and not read it from the address or a form.
  * @param {string} title also the text of the button
- * @param {unknown} explanation
- * @param {() => Promise<unknown>} action must know its target already, and not read it from the address or a form
+ * @param {() => unknown} explanation is drawn with the page, as the keys of its ids may arrive later
+ * @param {() => Promise<unknown>} action
  * @param {string} [typed] what the viewer must type, if the action destroys something
  */
 export function confirm(title, explanation, action, typed) {
     const dialog = document.createElement("dialog");
     dialog.ariaLabel = title;
-    dialog.addEventListener("close", () => dialog.remove());
+    let busy = false;
+    let problem = "";
 
     const submit = onSubmit(async text => {
-        if (typed && text.trim() !== typed) {
-            show(false, `Type ${typed} first.`);
+        busy = !typed || text.trim() === typed;
+        problem = busy ? "" : `Type ${typed} first.`;
+        show();
+        if (!busy) {
             return;
         }
-        show(true);
         try {
             await action();
             dialog.close();
             setPaused(false);
         } catch (failure) {
-            show(false, Problem.of(failure).message);
+            busy = false;
+            problem = Problem.of(failure).message;
             open(); // it may have been closed meanwhile
         }
     });
-    /** @param {boolean} busy @param {string} [problem] */
-    const show = (busy, problem) => render(html`
+    const show = () => render(html`
         <form @submit=${submit}>
             <h2>${title}?</h2>
-            ${explanation}
+            ${explanation()}
             ${typed ? html`<label>Type ${typed} to confirm <input autocomplete="off"></label>` : nothing}
             ${warning(busy ? "This is under way, and goes on if you close the question." : problem)}
             <div class="tools">
@@ -46,14 +49,18 @@ export function confirm(title, explanation, action, typed) {
                 <button class=${typed ? "danger" : "primary"} ?disabled=${busy}>${title}</button>
             </div>
         </form>`, dialog);
-
     const open = () => {
+        show();
         if (!dialog.open) {
+            addEventListener("drawn", show);
             document.body.prepend(dialog);
             dialog.showModal();
         }
     };
 
-    show(false);
+    dialog.addEventListener("close", () => {
+        removeEventListener("drawn", show);
+        dialog.remove();
+    });
     open();
 }

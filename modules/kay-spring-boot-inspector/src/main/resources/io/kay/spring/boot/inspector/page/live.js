@@ -33,6 +33,7 @@ export function draw() {
     drawnAt = performance.now();
     sources.forEach(each => each.used = false);
     render(page(), document.body);
+    dispatchEvent(new Event("drawn")); // for a dialog, which lies outside the view
     for (const [key, each] of sources) {
         if (!each.used) {
             each.running?.abort();

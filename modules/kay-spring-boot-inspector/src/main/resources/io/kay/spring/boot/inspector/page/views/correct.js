@@ -185,18 +185,18 @@ function outcome(form, { request, progress, result, problem }) {
 /** @param {Form} form @param {Request} request @param {Result} result @param {Preview} preview */
 function checked(form, request, { recipients, problemCount, unusedColumns }, preview) {
     const { known, seen } = preview;
-    const findings = html`${previewTable(form, recipients, preview, request.byId)}
+    const findings = () => html`${previewTable(form, recipients, preview, request.byId)}
         ${warning(known ? `${format.instances(known)} had a correction of this name before, and will not change.` : "")}
         ${warning(problemCount ? "Rows with problems are left out." : "")}
         ${warning(unusedColumns.length ? `These columns are not used: ${unusedColumns.join(", ")}` : "")}`;
     const title = `Correct ${format.instances(recipients)}`;
-    const ask = () => confirm(title, html`<p>It calls ${form.type}.${form.handler} as <b><bdi>${request.name}</bdi></b>.
-        This cannot be undone.</p>${findings}`, async () => void run(request, seen));
+    const ask = () => confirm(title, () => html`<p>It calls ${form.type}.${form.handler} as <b><bdi>${request.name}</bdi></b>.
+        This cannot be undone.</p>${findings()}`, async () => void run(request, seen));
     return html`<div class="choices">
             <p class="conclusion ${problemCount ? "warn" : "good"}">It would reach ${format.instances(recipients)}.
                 This check has changed nothing.</p>
             ${recipients ? html`<button class="primary" @click=${ask}>${title}…</button>` : nothing}</div>
-        ${findings}`;
+        ${findings()}`;
 }
 
 /** @param {Form} form @param {Result} result */

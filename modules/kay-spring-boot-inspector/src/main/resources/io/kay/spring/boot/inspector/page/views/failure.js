@@ -26,9 +26,9 @@ const OF_TASK = choicesFor({ kind: "task", count: 1, actions: ["retry", "skip"] 
 /** @param {string} title */
 const head = title => heading(title, "one by one", html`<a href=${linkTo(["repair"])}>All causes</a>`);
 
-/** @param {Choice[]} choices @param {unknown} subject @param {(action: string) => Promise<unknown>} apply */
+/** @param {Choice[]} choices @param {() => unknown} subject @param {(action: string) => Promise<unknown>} apply */
 const buttons = (choices, subject, apply) => html`<div class="actions">${choices.map(({ action, title, style, effect }) => {
-    const ask = () => confirm(title, html`${subject}<p>${effect}</p>`, () => apply(action),
+    const ask = () => confirm(title, () => html`${subject()}<p>${effect}</p>`, () => apply(action),
         style === "danger" ? "1" : undefined);
     return html`<div><button class=${style} @click=${ask}>${title}…</button><p class="hint">${effect}</p></div>`;
 })}</div>`;
@@ -44,9 +44,9 @@ export function parkedView() {
 
 /** @param {Parked} parked @param {string} route */
 function parkedCard({ type, recipient, key, messageClass, message, attempts, firstFailure, exception, exceptionMessage }, route) {
-    const subject = html`<p>${type} ${instanceLink(type, recipient, key)} threw on ${messageName(messageClass)}
+    const subject = () => html`<p>${type} ${instanceLink(type, recipient, key)} threw on ${messageName(messageClass)}
         ${components(message)}</p>`;
-    return card("Parked message", `since ${format.time(firstFailure)} · attempt ${attempts}`, html`${subject}
+    return card("Parked message", `since ${format.time(firstFailure)} · attempt ${attempts}`, html`${subject()}
         <p class="alert"><span><b>${exception}</b> ${value(exceptionMessage ?? "")}</span></p>
         ${access().data?.write ? buttons(OF_PARKED, subject, action => post(route, { action })) : readOnlyHint("kay")}`);
 }
@@ -70,11 +70,11 @@ function taskCard({ id, name, reference, attempts, failure }, publisher) {
     /** @type {Live<{write: boolean} | {refused: string}>} */
     const { data } = hasEvents ? fromEvents("/groups", () => 32)
         : { data: { refused: "Add kayevents to management.endpoints.web.exposure.include." } };
-    const subject = html`<p>${name} ${reference ? value(reference) : nothing} of ${typeOf(publisher)}
+    const subject = () => html`<p>${name} ${reference ? value(reference) : nothing} of ${typeOf(publisher)}
         ${instanceLink(undefined, publisher)}</p>`;
     /** @param {string} action */
     const apply = action => post(`${EVENTS}/${path(["task", name])}`, { action, id });
-    return card("Failed task", `attempt ${attempts}`, html`${subject}
+    return card("Failed task", `attempt ${attempts}`, html`${subject()}
         <p class="alert"><span>${value(failure)}</span></p><p>${KINDS.task.meanwhile}</p>
         ${!data ? nothing : "refused" in data ? warning(data.refused)
         : data.write ? buttons(OF_TASK, subject, apply) : readOnlyHint("kayevents")}`);

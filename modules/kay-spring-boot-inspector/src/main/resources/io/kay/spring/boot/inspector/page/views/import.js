@@ -164,7 +164,7 @@ function verdict(request, { outcome, rows, born, existed, failed }) {
                 ["existed already", format.count(existed)], ["failed", format.count(failed)]])}`;
     }
     const title = `Import ${rowCount(rows - failed)}`;
-    const ask = () => confirm(title, html`<p>Each becomes a ${birth.type}${birth.keyed ? ", unless its key is taken" : ""}.
+    const ask = () => confirm(title, () => html`<p>Each becomes a ${birth.type}${birth.keyed ? ", unless its key is taken" : ""}.
         This cannot be undone. Repeating it spawns nobody twice.</p>`, async () => void run(request, false));
     return html`<div class="choices">
         <p class="conclusion ${failed ? "warn" : "good"}">${rowCount(rows - failed)} can be imported${failed

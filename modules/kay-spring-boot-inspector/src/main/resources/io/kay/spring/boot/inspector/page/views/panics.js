@@ -108,7 +108,7 @@ function button(panic, { action, title, style, effect }) {
         await post(route, { action });
     };
     const ask = () => confirm(title,
-        html`<p>Panic ${panic.number}: ${panic.type} ${panic.id}
+        () => html`<p>Panic ${panic.number}: ${panic.type} ${panic.id}
             ${keyOf(panic.id) === undefined ? nothing : html`(${value(keyOf(panic.id))})`}
             on ${value(panic.message)}</p><p>${effect}</p>`,
         resolve, style === "danger" ? String(panic.number) : undefined);

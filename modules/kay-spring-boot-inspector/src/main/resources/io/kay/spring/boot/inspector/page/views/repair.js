@@ -234,7 +234,7 @@ function button(group, choice) {
             last = { group, good: false, text: `${message} A part may be done, so look before you repeat it.` };
         }
     };
-    const ask = () => confirm(choice.title, html`<p>${failures(group)}: ${title(group)}</p><p>${thrown(group)}</p>
+    const ask = () => confirm(choice.title, () => html`<p>${failures(group)}: ${title(group)}</p><p>${thrown(group)}</p>
         <p>${choice.effect}</p><p class="hint">Failures after ${format.time(group.newest)} are left as they are.</p>`,
     repair, choice.style === "danger" ? String(group.count) : undefined);
     return html`<div><button class=${choice.style} @click=${ask}>${choice.title}…</button>

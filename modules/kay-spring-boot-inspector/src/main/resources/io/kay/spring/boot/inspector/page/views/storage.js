@@ -72,7 +72,7 @@ function progress(domains) {
 /** @param {Domain[]} domains */
 function snapshots(domains) {
     const take = () => confirm("Take a snapshot",
-        html`<p>Handlers stand still for a moment.
+        () => html`<p>Handlers stand still for a moment.
             ${domains.length > 1 ? "Each domain takes its own; this is no snapshot of the cluster." : ""}</p>`,
         () => Promise.all(domains.map(({ domain }) => post(path([...within(domain), "snapshots"]), {}))));
     return card("Snapshots", domains.some(domain => domain.underWay) ? badge("under way", "warn") : "",

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Year;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.security.config.Customizer;
@@ -47,6 +50,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.hidden.Hidden;
 import io.kay.imports.correction.Correction;
+import io.kay.spring.boot.actuate.repair.CorrectionBegins;
 
 @FromTier(Tier.CI)
 @ExtendWith(OutputCaptureExtension.class)
@@ -65,9 +69,18 @@ class CorrectionTests {
     @LocalServerPort private int port;
     @Autowired private Actors<Wallet> wallets;
     @Autowired private Actors<Coupon> coupons;
+    @Autowired private Application application;
 
     @SpringBootApplication(exclude = DataSourceAutoConfiguration.class)
     static class Application {
+
+        /** Runs once, when a correction has found its recipients and has not called them yet. */
+        final Queue<Runnable> beforeTheCalls = new ConcurrentLinkedQueue<>();
+
+        @EventListener(CorrectionBegins.class)
+        void onCorrection() {
+            Optional.ofNullable(beforeTheCalls.poll()).ifPresent(Runnable::run);
+        }
 
         @Bean
         SecurityFilterChain security(HttpSecurity http) {
@@ -210,6 +223,31 @@ class CorrectionTests {
         assertThat(deposit(0, "ned", "ola", "pia")).containsExactly(1L, 4711L, 4711L);
         assertThat(post(checked(search, ""), "")).contains("applied:2");
         assertThat(deposit(0, "ned", "ola", "pia")).containsExactly(1L, 4716L, 4716L);
+    }
+
+    @Test
+    void aRunReachesNoInstanceThatAppearsAfterItsPlan() {
+        deposit(4242, "tom", "val");
+        application.beforeTheCalls.add(() -> {
+            wallets.of("val").close();
+            deposit(4242, "val", "wim");
+        });
+        assertThat(post(checked(ADJUST + "plan&value=cents=5&where=balance%3D4242", ""), "")).contains("applied:1",
+                "failed:1");
+        assertThat(deposit(0, "tom", "val", "wim")).containsExactly(4247L, 4242L, 4242L);
+
+        application.beforeTheCalls.add(() -> wallets.of("wim").close());
+        assertThat(post(checked(ADJUST + "plan&value=cents=5&key=wim", ""), "")).contains("applied:0", "failed:1");
+        assertThat(wallets.find("wim").join()).isEmpty();
+    }
+
+    @Test
+    void aKeyKeepsItsBlanks() {
+        deposit(1, "xia", " xia", " ");
+
+        assertThat(List.of(post(ADJUST + "blank&value=cents=5&key=%20xia", ""),
+                post(ADJUST + "blank&value=cents=7&key=%20", ""))).allMatch(answer -> answer.contains("applied:1"));
+        assertThat(deposit(0, "xia", " xia", " ")).containsExactly(1L, 6L, 8L);
     }
 
     @Test

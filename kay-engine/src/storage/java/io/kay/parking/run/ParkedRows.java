@@ -53,6 +53,8 @@ final class ParkedRows {
     private final Occupancy occupancy;
     private final StackTraces traces;
     private final Map<Long, Sharers> byDigest = new HashMap<>();
+    /** So that an operator who goes through the messages one by one does not search all of them each time. */
+    private final Map<Long, Long> idsByNumber = new HashMap<>();
     private long newest;
 
     /** The instances with one stack trace. */
@@ -80,6 +82,11 @@ final class ParkedRows {
 
     int find(long id) {
         return store.find(id);
+    }
+
+    /** The ids of those messages that exist, oldest first. */
+    List<Long> idsOf(long[] numbers) {
+        return Arrays.stream(numbers).sorted().distinct().mapToObj(idsByNumber::get).filter(Objects::nonNull).toList();
     }
 
     /** The highest number that a message has had. */
@@ -173,6 +180,7 @@ final class ParkedRows {
 
     private void include(int row) {
         newest = Math.max(newest, number(row));
+        idsByNumber.put(number(row), id(row));
         Sharers sharers = byDigest.computeIfAbsent(digest(row), _ -> new Sharers());
         sharers.count++;
         if (bytes(row, STACK_TRACE).length > 0) {
@@ -246,6 +254,7 @@ final class ParkedRows {
     }
 
     private void leaveSharers(int row) {
+        idsByNumber.remove(number(row), id(row));
         if (--Objects.requireNonNull(byDigest.get(digest(row))).count == 0) {
             byDigest.remove(digest(row));
             traces.removed(digest(row));

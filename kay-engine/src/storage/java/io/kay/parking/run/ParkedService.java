@@ -9,7 +9,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -76,8 +75,8 @@ final class ParkedService implements DomainCalls.Service {
         switch (request.verb()) {
             case COUNT -> out.writeLong(filled().count());
             case LIST -> list(request.numbers()[0], request.numbers()[1], out);
-            case RETRY -> out.writeLong(logged("retried", retries.retry(among(request.numbers()))));
-            case DROP -> out.writeLong(logged("dropped", retries.drop(among(request.numbers()))));
+            case RETRY -> out.writeLong(logged("retried", retries.retry(rows.idsOf(request.numbers()))));
+            case DROP -> out.writeLong(logged("dropped", retries.drop(rows.idsOf(request.numbers()))));
         }
     }
 
@@ -90,11 +89,6 @@ final class ParkedService implements DomainCalls.Service {
 
     private IntStream filled() {
         return IntStream.range(0, rows.count()).filter(rows::isFilled);
-    }
-
-    private IntPredicate among(long[] numbers) {
-        long[] sorted = LongStream.of(numbers).sorted().toArray();
-        return row -> Arrays.binarySearch(sorted, rows.number(row)) >= 0;
     }
 
     /** The rows with the next numbers. Each page sorts all of them, so only those of the page are boxed. */

@@ -157,25 +157,25 @@ final class Retries {
 
     /** Retries the messages whose backoff an earlier process has used up. */
     void started() {
-        var _ = end(row -> {
+        var _ = end(inOrder(row -> {
             RegisteredType<?> type = rows.letter(row).recipientType(registry);
             return rows.isAutomatic(row) && rows.nextRetry(row) == RowAlarm.UNSET && type.undoes()
                     && !type.isPaused();
-        }, this::sendAutomatically);
+        }), this::sendAutomatically);
     }
 
-    /** Sends the messages of some rows again on request, and returns their number. Between two handlers. */
-    int retry(IntPredicate which) {
-        return end(which, (row, letter) -> {
+    /** Sends the messages with some ids again on request, and returns their number. Between two handlers. */
+    int retry(List<Long> ids) {
+        return end(ids, (row, letter) -> {
             letter.parts().forEach(part -> setAside.retried(part.message().type().codec().type()));
             send(row, letter, false);
         });
     }
 
-    /** Gives the messages of some rows up, and returns their number. Between two handlers. */
-    int drop(IntPredicate which) {
+    /** Gives the messages with some ids up, and returns their number. Between two handlers. */
+    int drop(List<Long> ids) {
         Map<Long, Long> dropped = new LinkedHashMap<>();
-        int count = end(which, (row, letter) -> {
+        int count = end(ids, (row, letter) -> {
             rows.handOnStackTrace(row);
             dropped.put(rows.id(row), letter.last().to());
             letter.parts().forEach(part -> partition.requests().handles().dropped(part.to(), part.message(), null));
@@ -195,8 +195,7 @@ final class Retries {
                 .toList();
     }
 
-    private int end(IntPredicate which, BiConsumer<Integer, Letter> ending) {
-        List<Long> ids = inOrder(which);
+    private int end(List<Long> ids, BiConsumer<Integer, Letter> ending) {
         for (long id : ids) {
             int row = rows.find(id);
             ending.accept(row, rows.letter(row));

@@ -46,8 +46,10 @@ final class Deeds {
 
     final List<Effect> effects = new ArrayList<>();
     final Set<Invoked> invoked = new LinkedHashSet<>();
-    /** The invocations of static methods that have only a class file. */
+    /** The invocations of methods and constructors that have only a class file. */
     final List<Effect> libraryCalls = new ArrayList<>();
+    /** Those of them that are {@linkplain SharedEffects#isCommand commands}, and so effects unless their code is found. */
+    final Set<Effect> commands = new HashSet<>();
     /** Where it reads a field that is one of the {@link ThreadValues}. */
     final List<Effect> threadReads = new ArrayList<>();
     /** Those fields that it sets. */
@@ -111,8 +113,14 @@ final class Deeds {
                         invoke(path, method, deeds);
                         if (shared.reachesOutside(path)) {
                             deeds.effects.add(new Effect(path, method));
-                        } else if (LibraryCode.isOfLibrary(mirrors, method)) {
-                            deeds.libraryCalls.add(new Effect(path, method));
+                        } else if (LibraryCode.isOfLibrary(mirrors, method)
+                                && (method.getModifiers().contains(Modifier.STATIC)
+                                        || !isActor(Members.declaring(method)))) {
+                            Effect call = new Effect(path, method);
+                            deeds.libraryCalls.add(call);
+                            if (shared.isCommand(path, method)) {
+                                deeds.commands.add(call);
+                            }
                         }
                     }
                 } else if ((tree instanceof IdentifierTree || tree instanceof MemberSelectTree)

@@ -2,6 +2,7 @@ package io.kay.processor;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -58,6 +59,8 @@ final class RepeatedEffectCheck {
     private final LibraryCode libraries;
     private final Findings findings;
     private final Map<Element, Deeds> methods = new HashMap<>();
+    /** The implementations of each abstract method, outside actor types. A call may reach any of them. */
+    private final Map<Element, Set<Deeds>> implementations = new HashMap<>();
     private final Map<Element, Set<Root>> waiting = new HashMap<>();
     /** The thread-local fields that some method sets. The others only give each thread an object of its own. */
     private final Set<Element> threadWrites = new HashSet<>();
@@ -84,7 +87,12 @@ final class RepeatedEffectCheck {
                 Deeds deeds = reader.read(path);
                 methods.put(method, deeds);
                 threadWrites.addAll(deeds.threadWrites);
-                Stream.concat(Stream.of(method), deeds.threadWrites.stream())
+                List<ExecutableElement> implemented =
+                        reader.isActor(Members.declaring(method)) ? List.of() : implementedBy(method);
+                implemented.forEach(
+                        each -> implementations.computeIfAbsent(each, _ -> new LinkedHashSet<>()).add(deeds));
+                Stream.of(List.of(method), implemented, deeds.threadWrites)
+                        .flatMap(Collection::stream)
                         .forEach(read -> roots.addAll(Optional.ofNullable(waiting.remove(read)).orElse(Set.of())));
                 if (isTransactional(method)) {
                     roots.add(new Root(Members.path(method), deeds, null));
@@ -99,6 +107,15 @@ final class RepeatedEffectCheck {
             }
         });
         roots.forEach(this::check);
+    }
+
+    private List<ExecutableElement> implementedBy(ExecutableElement method) {
+        TypeElement type = Members.declaring(method);
+        return declaredMethods(type)
+                .filter(other -> other.getSimpleName().equals(method.getSimpleName())
+                        && other.getModifiers().contains(Modifier.ABSTRACT)
+                        && mirrors.elements().overrides(method, other, type))
+                .toList();
     }
 
     private Stream<ExecutableElement> handlers(TypeElement actor) {
@@ -171,8 +188,11 @@ final class RepeatedEffectCheck {
                 refuseRead(root, read);
             }
         }
-        if (libraryCalls(all, ThreadValues::sets).findAny().isEmpty()) {
-            libraryCalls(all, ThreadValues::reads).forEach(read -> refuseRead(root, read));
+        Set<String> made = made(all);
+        Function<Effect, Set<String>> invoked = call -> libraries.reachOfAny(method(call), made).invoked();
+        if (libraryCalls(all).map(invoked).noneMatch(ThreadValues::sets)) {
+            libraryCalls(all).filter(call -> ThreadValues.reads(invoked.apply(call)))
+                    .forEach(read -> refuseRead(root, read));
         }
     }
 
@@ -183,10 +203,26 @@ final class RepeatedEffectCheck {
                 + " handler is right without it, write @SuppressWarnings(\"kay\") on " + Members.path(handler));
     }
 
-    private Stream<Effect> libraryCalls(List<Deeds> all, Predicate<Set<String>> byReach) {
-        return all.stream()
-                .flatMap(deeds -> deeds.libraryCalls.stream())
-                .filter(call -> byReach.test(libraries.reach((ExecutableElement) call.used())));
+    private static Stream<Effect> libraryCalls(List<Deeds> all) {
+        return all.stream().flatMap(deeds -> deeds.libraryCalls.stream());
+    }
+
+    private static ExecutableElement method(Effect call) {
+        return (ExecutableElement) call.used();
+    }
+
+    private Set<String> made(List<Deeds> all) {
+        return libraries.madeBy(libraryCalls(all).map(RepeatedEffectCheck::method).distinct().toList());
+    }
+
+    /** The methods of an object count only if the code makes such an object. One in a field is judged by that field. */
+    private Stream<Effect> libraryEffects(List<Deeds> all) {
+        Set<String> made = made(all);
+        return all.stream().flatMap(deeds -> deeds.libraryCalls.stream().filter(call -> {
+            LibraryCode.Reach reach = libraries.reach(method(call), made);
+            return SharedEffects.hasEffect(reach.invoked()) || (!reach.isFollowed() && deeds.commands.contains(call)
+                    && !implementations.containsKey(call.used()));
+        }));
     }
 
     private boolean isNamed(ExecutableElement handler, Element name) {
@@ -208,6 +244,7 @@ final class RepeatedEffectCheck {
                 } else if (reached.add(deeds)) {
                     open.add(deeds);
                 }
+                implementations.getOrDefault(method, Set.of()).stream().filter(reached::add).forEach(open::add);
             }
         }
         return new ArrayList<>(reached);
@@ -223,7 +260,7 @@ final class RepeatedEffectCheck {
 
     private void refuse(List<Deeds> all, String reason) {
         Stream<Effect> effects = all.stream().flatMap(deeds -> deeds.effects.stream());
-        for (Effect effect : Stream.concat(effects, libraryCalls(all, SharedEffects::hasEffect)).toList()) {
+        for (Effect effect : Stream.concat(effects, libraryEffects(all)).toList()) {
             if (!reported.add(effect.code().getLeaf())) {
                 continue;
             }

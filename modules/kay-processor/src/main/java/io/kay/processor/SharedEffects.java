@@ -58,7 +58,8 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
     private static final Pattern WRITES = Pattern.compile("java\\.(nio\\.file\\.Files\\.(write\\w*|delete|move"
             + "|copy|create(File|Temp\\w+)|new(OutputStream|BufferedWriter))|io\\.File(Writer|OutputStream)\\.<init>"
             + "|lang\\.(ProcessBuilder\\.start|Runtime\\.exec)|sql\\.DriverManager\\.getConnection"
-            + "|net\\.((\\w*URLConnection|Socket)\\.getOutputStream|DatagramSocket\\.send))"
+            + "|net\\.((\\w*URLConnection|Socket)\\.getOutputStream|DatagramSocket\\.send)"
+            + "|nio\\.channels\\.\\w*(Socket|Datagram)Channel\\.open)"
             + "|jakarta\\.mail\\.Transport\\.send|com\\.stripe\\.model\\..*\\.create"
             + "|com\\.twilio\\.rest\\..*\\.(creat|updat|delet)[eo]r"
             + "|kong\\.unirest\\.(core\\.)?Unirest\\.(post|put|patch|delete)");
@@ -102,7 +103,26 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
                 && source.type(call).filter(type -> isA(type, OUTSIDE) && !isA(type, EXECUTOR)).isPresent());
     }
 
-    /** The same for a library's method, by {@linkplain LibraryCode#reach all that it invokes}. */
+    /** Whether an abstract method that returns nothing is invoked on what a static method has given. */
+    boolean isCommand(TreePath call, ExecutableElement method) {
+        return method.getModifiers().contains(Modifier.ABSTRACT) && method.getReturnType().getKind() == TypeKind.VOID
+                && !isA(Members.declaring(method).asType(), HARMLESS)
+                && HandlerFlow.receiver(call).filter(of -> comesFromStatic(of, new HashSet<>())).isPresent();
+    }
+
+    private boolean comesFromStatic(TreePath value, Set<Element> seen) {
+        Element element = source.element(value);
+        if (element instanceof VariableElement variable) {
+            return variable.getKind() == ElementKind.LOCAL_VARIABLE && seen.add(variable)
+                    && source.values(variable).stream().anyMatch(given -> comesFromStatic(given, seen));
+        }
+        return !source.callee(value).isEmpty() && element instanceof ExecutableElement method
+                && (method.getModifiers().contains(Modifier.STATIC)
+                        ? !source.callee(value).matches("java\\.(?!util\\.ServiceLoader).*")
+                        : SourceIndex.receiver(value).filter(of -> comesFromStatic(of, seen)).isPresent());
+    }
+
+    /** Whether a library's method has an effect, by {@linkplain LibraryCode#reach all that it invokes}. */
     static boolean hasEffect(Set<String> reach) {
         return reach.contains(LibraryCode.COUNTS) || reach.stream()
                 .anyMatch(name -> WRITES.matcher(name).matches() || (!name.startsWith("java.util.")

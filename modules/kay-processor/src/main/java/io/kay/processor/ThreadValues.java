@@ -7,7 +7,7 @@ import javax.lang.model.type.TypeKind;
 
 /**
  * Recognizes the holders of values that belong to a thread, such as the user or the tenant. A handler runs on kay's
- * thread, where they are empty. The test kit runs it on the test's thread, so a test would not show that.
+ * thread, where they are empty. The test kit runs it on the test's thread, so a test may not show that.
  */
 final class ThreadValues {
 
@@ -16,7 +16,6 @@ final class ThreadValues {
     private static final String OF_SPRING = "org\\.springframework\\..*ContextHolder\\.";
     private static final Pattern SPRING_READS = Pattern.compile(OF_SPRING + "(get|current)\\w+");
     private static final Pattern SPRING_SETS = Pattern.compile(OF_SPRING + "set\\w+");
-    private static final Pattern HOLDER = Pattern.compile(".*(Context|Holder)\\.\\w+");
 
     private ThreadValues() {}
 
@@ -38,21 +37,13 @@ final class ThreadValues {
         return method.isEmpty() || method.equals("set");
     }
 
-    /**
-     * Judges a library's method by {@linkplain LibraryCode#reach all that it invokes}. Libraries also keep a buffer or a
-     * format for each thread, so only the name of the class tells a holder.
-     */
+    /** Judges a library's method by {@linkplain LibraryCode#reach all that it invokes}. */
     static boolean reads(Set<String> reach) {
         return !sets(reach) && (reach.stream().anyMatch(SPRING_READS.asMatchPredicate())
-                || (reach.contains("java.lang.ThreadLocal.get") && hasHolder(reach)));
+                || reach.contains("java.lang.ThreadLocal.get"));
     }
 
     static boolean sets(Set<String> reach) {
-        return reach.stream().anyMatch(SPRING_SETS.asMatchPredicate())
-                || (reach.contains("java.lang.ThreadLocal.set") && hasHolder(reach));
-    }
-
-    private static boolean hasHolder(Set<String> reach) {
-        return reach.stream().filter(name -> !name.startsWith("java.")).anyMatch(HOLDER.asMatchPredicate());
+        return reach.stream().anyMatch(SPRING_SETS.asMatchPredicate()) || reach.contains("java.lang.ThreadLocal.set");
     }
 }

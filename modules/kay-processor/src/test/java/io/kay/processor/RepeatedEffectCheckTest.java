@@ -149,6 +149,63 @@ class RepeatedEffectCheckTest {
     }
 
     @Test
+    void anObjectOfALibraryOrBehindAnInterfaceIsRefusedOnlyIfItHasAnEffect() {
+        Compiler compiler = withLibrary(Map.of("lib/Sdk.java", """
+                package lib;
+                import java.net.http.*; import java.util.*; import java.util.function.*;
+                public class Sdk {
+                    private static final List<String> SENT = new ArrayList<>();
+                    private static final List<String> WORDS = List.of("a");
+                    private static final Sender ONLY = new Post();
+                    private static int numbers;
+                    private final int number = numbers++;
+                    private final List<String> lines = new ArrayList<>();
+                    private final Sender sender = new Post();
+                    public interface Sender { String send(String text); void close(); }
+                    public interface Plugin { void run(); }
+                    public static class Eager { public Eager() { SENT.add("made"); } }
+                    static class Post implements Sender {
+                        private HttpClient client;
+                        public String send(String text) { return client.sendAsync(null, null).toString(); }
+                        public void close() {}
+                    }
+                    public static Sender sender() { return new Post(); }
+                    public static Sender shared() { return ONLY; }
+                    public static Plugin plugin() { return ServiceLoader.load(Plugin.class).findFirst().get(); }
+                    public String charge() { return sender.send("a"); }
+                    public void note(String text) { SENT.add(text + number); }
+                    public void later(List<String> texts) { texts.forEach(text -> note(text)); }
+                    public int line(String text) { lines.add(WORDS.getFirst() + text); return lines.size(); }
+                }"""));
+
+        assertFindings(compiler, List.of(PARTS,
+                """
+                        import lib.Sdk;
+                        @ActorType class Order {
+                            private World world; @Key private long key; private long size;
+                            private void sell() { world.of(Product.class, 1L).sell(); }
+                            public void charges() { sell(); new Sdk().charge(); } // each run uses Sdk, whose effects
+                            public void notes() { sell(); var sdk = new Sdk(); sdk.note("a"); } // Order.notes calls
+                            public void loops() { sell(); new Sdk().later(List.of()); } // Order.loops calls
+                            public void makes() { sell(); new Sdk.Eager(); } // uses Eager
+                            public void sends() { sell(); Sdk.sender().send("a"); } // uses Sender
+                            public void shares() { sell(); Sdk.shared().send("a"); } // Order.shares calls
+                            public void loads() { sell(); var plugin = Sdk.plugin(); plugin.run(); } // uses Plugin
+                            public void prints() { sell(); size = Printer.usual().print(); }
+
+                            public void computes() { sell(); size = new Sdk().line("a"); Sdk.sender().close(); }
+                            public void alone() { new Sdk().charge(); Sdk.plugin().run(); }
+                            @SuppressWarnings("kay") public void waived() { sell(); new Sdk().charge(); }
+                        }
+                        interface Printer { int print(); static Printer usual() { return new Paper(); } }""",
+                """
+                        class Paper implements Printer {
+                            static int pages;
+                            public int print() { return ++pages; } // Order.prints calls
+                        }"""));
+    }
+
+    @Test
     void noHandlerMayReadALibrarysHolderOfItsCallersThread() {
         Compiler compiler = withLibrary(Map.of("org/springframework/security/SecurityContextHolder.java", """
                 package org.springframework.security;
@@ -167,6 +224,7 @@ class RepeatedEffectCheckTest {
                         public class Tools {
                             private static final ThreadLocal<StringBuilder> TEXT = ThreadLocal.withInitial(StringBuilder::new);
                             public static String user() { return org.springframework.security.SecurityContextHolder.getContext(); }
+                            public String name() { return user(); }
                             public static String format() { return TEXT.get().toString(); }
                         }"""));
 
@@ -181,6 +239,7 @@ class RepeatedEffectCheckTest {
                             public String byBean() { return users.current(); }
                             public String byLibrary() { return Tools.user(); } // where Tools.user does not have the caller's
                             public String tenant() { return TenantContext.get(); } // on Note.tenant
+                            public String byObject() { return new Tools().name(); } // where Tools.name does not
 
                             public String formats() { return Tools.format(); }
                             public String signsIn(String user) { SecurityContextHolder.setContext(user); return users.current(); }

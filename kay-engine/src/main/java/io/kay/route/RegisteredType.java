@@ -32,6 +32,7 @@ public final class RegisteredType<A> {
     private final ActorTypeDefinition<A> definition;
     private final KeyHomes homes;
     private final int number;
+    private final boolean hasBeans;
     /** Handler numbers by message tag. */
     private final int[] handlers;
     /** One of the messages that spawn instances; null if nothing does. */
@@ -69,6 +70,9 @@ public final class RegisteredType<A> {
             MessageTypes messages, int count, int firstLane, MailboxFactory factory) {
         this.definition = definition;
         this.number = number;
+        this.hasBeans = !definition.type().getName().startsWith("io.kay.")
+                && Arrays.stream(definition.type().getDeclaredConstructors())
+                        .anyMatch(constructor -> constructor.getParameterCount() > 0);
         handlers = new int[messages.size()];
         Arrays.fill(handlers, NO_HANDLER);
         for (int handler = 0; handler < definition.handled().size(); handler++) {
@@ -143,6 +147,11 @@ public final class RegisteredType<A> {
 
     public boolean publishes() {
         return publishes;
+    }
+
+    /** Whether it is a class of the application whose constructor takes something. */
+    public boolean hasBeans() {
+        return hasBeans;
     }
 
     /** Whether a call that throws leaves neither changes nor effects. Only a journal prevents that. */

@@ -418,7 +418,11 @@ public class Worker implements Runnable, Runner {
             WorkerMarks.mark(self);
         }
         world.enter(partition);
-        partition.handle(this);
+        if (partition.type().hasBeans()) {
+            TurnSurroundings.handle(partition, this);
+        } else {
+            partition.handle(this);
+        }
         world.leave();
     }
 

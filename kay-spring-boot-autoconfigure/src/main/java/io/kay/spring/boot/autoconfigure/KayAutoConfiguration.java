@@ -3,6 +3,7 @@ package io.kay.spring.boot.autoconfigure;
 import java.nio.file.Path;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,6 +27,7 @@ import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
 import io.kay.parking.ParkedMessages;
 import io.kay.remote.DomainStore;
+import io.kay.spring.boot.caller.CallerHolders;
 import io.kay.transaction.Transactions;
 
 /**
@@ -47,6 +49,11 @@ public final class KayAutoConfiguration {
     IgnoredSettings kayIgnoredSettings(KayProperties properties, FixedSettings fixed, Environment environment,
             ConfigurableListableBeanFactory beanFactory) {
         return new IgnoredSettings(properties, fixed, environment, beanFactory);
+    }
+
+    @Bean
+    InitializingBean kayCallerHolders() {
+        return CallerHolders::install;
     }
 
     @Bean

@@ -98,6 +98,24 @@ class EntityTests {
     }
 
     @Test
+    void aQueryWhoseFunctionWritesIsRolledBackWithTheTransaction() {
+        sql.execute("create alias if not exists raise for '" + Functions.class.getName() + ".raise'");
+
+        for (Runnable write : List.<Runnable>of(() -> sql.queryForObject("select raise(?)", Integer.class, id),
+                () -> sql.queryForList("select raise('" + id + "')"),
+                () -> entities.createNativeQuery("select raise(?1)").setParameter(1, id).getSingleResult())) {
+            assertThatThrownBy(() -> bank.run(way, () -> {
+                ann.book(1);
+                write.run();
+            })).hasMessageContainingAll("A SQL query writes", way.origin, "REQUIRES_NEW");
+        }
+        assertThat(List.of(ann.balance(), stored())).containsOnly(0L);
+
+        bank.run(way, () -> jpa.execute(_ -> sql.queryForObject("select raise(?)", Integer.class, id)));
+        assertThat(stored()).isEqualTo(1);
+    }
+
+    @Test
     void aChangeThatNobodyWritesRollsTheTransactionBack() {
         for (Runnable change : List.<Runnable>of(() -> find().cents++, () -> query().lines.add("plum"),
                 () -> find().parts.add(new Invoice()), () -> find().correction = new Invoice(),

@@ -20,8 +20,8 @@ final class Databases implements SmartInitializingSingleton, DisposableBean {
 
     /** Ends each refusal of a write within kay's transaction. */
     static final String WAYS_OUT = "To tie the two together, publish an event, and write in a @Transactional"
-            + " @KayListener; or begin with the database's transaction, and use TransactionalSender. To write by itself, and"
-            + " again in each repetition, use a method with @Transactional(propagation = REQUIRES_NEW)";
+            + " @KayListener; or begin with the database's transaction, and use TransactionalSender. To write by itself,"
+            + " use a method with @Transactional(propagation = REQUIRES_NEW)";
 
     private static final List<Databases> RUNNING = new CopyOnWriteArrayList<>();
 

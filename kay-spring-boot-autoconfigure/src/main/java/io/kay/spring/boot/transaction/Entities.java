@@ -77,6 +77,7 @@ final class Entities implements TransactionSynchronization {
                         open != null && bound instanceof EntityManagerHolder held ? held.getEntityManager() : null,
                         origin);
                 standIns.put(factory, standIn);
+                all.checkBeforeCommit(standIn::requireNoWrite);
                 if (open != null) {
                     rememberAll(open, true);
                 }

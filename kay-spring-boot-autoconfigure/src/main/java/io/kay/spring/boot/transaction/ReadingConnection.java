@@ -32,6 +32,7 @@ final class ReadingConnection implements ConnectionHandle {
     private final DataSource source;
     private final @Nullable ConnectionHolder outer;
     private final String origin;
+    private final ReadOnlyUse use;
     private @Nullable Connection proxy;
     private @Nullable Connection taken;
 
@@ -39,6 +40,7 @@ final class ReadingConnection implements ConnectionHandle {
         this.source = source;
         this.outer = outer;
         this.origin = origin;
+        this.use = new ReadOnlyUse(origin);
     }
 
     /** Stands in for each data source. Spring's manager takes the holder for an open transaction, and joins it. */
@@ -56,6 +58,7 @@ final class ReadingConnection implements ConnectionHandle {
                             : null,
                     origin);
             standIns.bind(source, new Holder(connection), connection::release);
+            standIns.checkBeforeCommit(connection.use::requireNoWrite);
         }
     }
 
@@ -84,6 +87,7 @@ final class ReadingConnection implements ConnectionHandle {
 
     private void release() {
         if (outer == null) {
+            use.end();
             JdbcUtils.closeConnection(taken);
         }
         taken = null;
@@ -110,9 +114,9 @@ final class ReadingConnection implements ConnectionHandle {
                 release();
                 yield null;
             }
-            case "createStatement" -> {
+            case "createStatement", "prepareStatement", "prepareCall" -> {
                 Object statement = Objects.requireNonNull(pass(real(), method, arguments));
-                yield Proxy.newProxyInstance(Statement.class.getClassLoader(), new Class<?>[] {Statement.class},
+                yield Proxy.newProxyInstance(Statement.class.getClassLoader(), new Class<?>[] {method.getReturnType()},
                         (_, called, given) -> pass(statement, called, given));
             }
             default -> pass(real(), method, arguments);
@@ -125,11 +129,14 @@ final class ReadingConnection implements ConnectionHandle {
         if (arguments != null && arguments[0] instanceof String sql && OpenTransaction.current() != null
                 && (name.startsWith("prepare") || name.startsWith("execute") || name.equals("addBatch"))) {
             var _ = SqlText.requireQuery(sql, origin);
+            if (outer == null && !SqlText.onlyDraws(sql)) {
+                use.begin(real());
+            }
         }
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {
-            throw e.getTargetException();
+            throw use.explain(e.getTargetException());
         }
     }
 }

@@ -7,12 +7,15 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.ConnectionAcquisitionMode;
 import org.hibernate.ConnectionReleaseMode;
+import org.hibernate.SessionEventListener;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
 import org.hibernate.resource.jdbc.spi.StatementInspector;
 import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerHolder;
+
+import io.kay.plain.OpenTransaction;
 
 /**
  * What Spring's JPA gets from a factory of Hibernate within kay's transaction: a session without a transaction, which
@@ -29,7 +32,9 @@ final class ReadingSession extends EntityManagerHolder {
     private final EntityManagerFactory factory;
     private final String origin;
     private final boolean adopted;
+    private final ReadOnlyUse use;
     private @Nullable EntityManager opened;
+    private boolean closed;
 
     /** @param ofThread the session of open-in-view; null to open one at the first use */
     ReadingSession(EntityManagerFactory factory, @Nullable EntityManager ofThread, String origin) {
@@ -37,7 +42,8 @@ final class ReadingSession extends EntityManagerHolder {
         this.factory = factory;
         this.origin = origin;
         this.adopted = ofThread != null;
-        this.opened = ofThread;
+        this.use = new ReadOnlyUse(origin);
+        this.opened = ofThread == null ? null : guarded(ofThread);
         setTransactionActive(true);
         setSynchronizedWithTransaction(true);
     }
@@ -45,7 +51,7 @@ final class ReadingSession extends EntityManagerHolder {
     @Override
     public EntityManager getEntityManager() {
         if (opened == null) {
-            opened = open();
+            opened = guarded(open());
         }
         return opened;
     }
@@ -72,6 +78,33 @@ final class ReadingSession extends EntityManagerHolder {
                 .openSession();
     }
 
+    /** A session cannot lose a listener, so that of open-in-view keeps one that does nothing. */
+    @SuppressWarnings("serial") // it is never serialized
+    private EntityManager guarded(EntityManager entities) {
+        SessionImplementor session = entities.unwrap(SessionImplementor.class);
+        session.addEventListeners(new SessionEventListener() {
+
+            @Override
+            public void jdbcPrepareStatementStart() {
+                if (!closed && OpenTransaction.current() != null && !session.isTransactionInProgress()) {
+                    use.begin(session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection());
+                }
+            }
+
+            @Override
+            public void jdbcConnectionReleaseStart() {
+                use.end();
+            }
+        });
+        return entities;
+    }
+
+    /** Throws if a query has written. */
+    void requireNoWrite() {
+        use.end();
+        use.requireNoWrite();
+    }
+
     /** Null before its first use. */
     @Nullable
     SessionImplementor session() {
@@ -95,6 +128,8 @@ final class ReadingSession extends EntityManagerHolder {
 
     /** Closes what it has opened, and what Spring has put into this holder. */
     void close() {
+        closed = true;
+        use.end();
         entityManager = adopted ? null : opened;
         closeAll();
     }

@@ -6,7 +6,7 @@ import org.springframework.transaction.IllegalTransactionStateException;
 
 /**
  * Tells a query from a statement that may write. Not all databases enforce a read-only connection, so the text decides.
- * It cannot show what a function does.
+ * What a function does is left to {@link ReadOnlyUse}.
  */
 final class SqlText {
 
@@ -16,8 +16,14 @@ final class SqlText {
     /** A write within a query or behind it. A lock {@code for update} and a function {@code insert(…)} are none. */
     private static final Pattern WRITE = Pattern.compile(
             "(?i)\\binto\\b|\\bdelete\\s+from\\b|\\bupdate\\s+(\\S+\\s+){1,4}set\\b|;\\s*[^\\s;]");
+    private static final Pattern DRAWS = Pattern.compile("(?i)\\s*select\\s+nextval\\s*\\((\\?|'[^']*')\\)\\s*;?\\s*");
 
     private SqlText() {}
+
+    /** Whether it takes a number of a sequence, which no rollback gives back, but a read-only transaction refuses. */
+    static boolean onlyDraws(String sql) {
+        return DRAWS.matcher(sql).matches();
+    }
 
     /** Returns a query, and throws for anything else. The message leaves out the text, which may have values. */
     static String requireQuery(String sql, String origin) {

@@ -1,7 +1,9 @@
 package io.kay.spring.boot.transaction;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.ResourceHolderSupport;
@@ -15,6 +17,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class StandIns {
 
     private final Deque<Bound> bound = new ArrayDeque<>(2);
+    private final List<Runnable> checks = new ArrayList<>(0);
     private boolean rollbackOnly;
 
     private record Bound(Object key, ResourceHolderSupport holder, @Nullable Object displaced, Runnable release) {}
@@ -22,6 +25,15 @@ final class StandIns {
     void bind(Object key, ResourceHolderSupport holder, Runnable release) {
         bound.push(new Bound(key, holder, TransactionSynchronizationManager.unbindResourceIfPossible(key), release));
         TransactionSynchronizationManager.bindResource(key, holder);
+    }
+
+    /** Adds what throws if the run must not commit. Spring would swallow that at the release of a connection. */
+    void checkBeforeCommit(Runnable check) {
+        checks.add(check);
+    }
+
+    void check() {
+        checks.forEach(Runnable::run);
     }
 
     int count() {

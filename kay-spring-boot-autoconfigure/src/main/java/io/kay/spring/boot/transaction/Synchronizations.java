@@ -187,6 +187,7 @@ final class Synchronizations implements OpenTransaction.Listener {
             TransactionSynchronizationUtils.triggerBeforeCommit(readOnly);
             requireWatchedJpa();
         });
+        standIns.check();
         if (standIns.isRollbackOnly()) {
             throw new UnexpectedRollbackException(
                     origin + " is rolled back, as a transactional method within it has thrown"

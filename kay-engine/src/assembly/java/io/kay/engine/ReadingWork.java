@@ -51,7 +51,7 @@ record ReadingWork(Engine system, String reason) implements OpenWork {
         try {
             return CompletableFuture.completedFuture(
                     system.transact(() -> (R) Objects.requireNonNull(OpenTransaction.current()).invoke(to, question),
-                            new OpenTransaction.Options(true, timeout, reason), false));
+                            new OpenTransaction.Options(true, timeout, reason, false), false));
         } catch (KayException failure) {
             return CompletableFuture.failedFuture(failure);
         }

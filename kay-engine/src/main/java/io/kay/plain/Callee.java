@@ -7,7 +7,9 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.Method;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The method that an instruction calls, or of which it makes a lambda. */
 record Callee(ClassDesc owner, String name, MethodTypeDesc type, Kind kind) {
@@ -21,6 +23,18 @@ record Callee(ClassDesc owner, String name, MethodTypeDesc type, Kind kind) {
                 : call.opcode() != Opcode.INVOKESPECIAL ? Kind.VIRTUAL
                         : call.name().equalsString("<init>") ? Kind.CONSTRUCTOR : Kind.SPECIAL;
         return new Callee(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol(), kind);
+    }
+
+    /** A virtual call of a method. */
+    static Callee ofMethod(Method method) {
+        return new Callee(describe(method.getDeclaringClass()), method.getName(),
+                MethodTypeDesc.of(describe(method.getReturnType()),
+                        Stream.of(method.getParameterTypes()).map(Callee::describe).toList()),
+                Kind.VIRTUAL);
+    }
+
+    static ClassDesc describe(Class<?> type) {
+        return ClassDesc.ofDescriptor(type.descriptorString());
     }
 
     /** Empty for any other instruction, also for a dynamic one that is no lambda of the JDK. */

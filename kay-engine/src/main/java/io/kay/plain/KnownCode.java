@@ -1,12 +1,14 @@
 package io.kay.plain;
 
+import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 import org.slf4j.Logger;
 
 /**
- * All that the scans of handlers take for granted about code that they do not read. Whatever is not listed here, and
+ * All that the scans of bytecode take for granted about code that they do not read. Whatever is not listed here, and
  * cannot be followed, is harmful. Any thread.
  */
 final class KnownCode {
@@ -24,7 +26,71 @@ final class KnownCode {
             "(java\\.util\\.\\w+|io\\.kay\\.Id)\\.(<init>|of|empty\\w*|none)\\(\\).*|java\\.lang\\.\\w+\\.valueOf.*");
     private static final Set<String> API = Set.of("io.kay", "io.kay.sim");
 
+    /** The parts of the JDK that reach no file, socket, process or other thread. */
+    private static final Pattern IN_PROCESS = Pattern.compile("java\\.(lang\\.(?!Process|Runtime\\.|Thread(Group)?\\."
+            + "|Thread\\$|System\\.(exit|set|clear|load))[\\w$]+|util\\.(?!Timer|ServiceLoader)[\\w$]+"
+            + "|util\\.(function|stream|regex|random|logging|concurrent\\.(atomic|locks))\\.[\\w$]+"
+            + "|util\\.concurrent\\.(Concurrent|CopyOnWrite|Completable|Completion|Future|TimeUnit|ThreadLocalR)[\\w$]*"
+            + "|(time|math|text|security|nio\\.charset)\\..*|nio\\.\\w+Buffer|net\\.UR(I|L..coder)"
+            + "|io\\.(String|ByteArray)\\w+|sql\\.(ResultSet\\w*|Timestamp|Date|Time))\\.(?!\\w*Async$|parallel)[\\w<>]+"
+            + "|java\\.lang\\.Thread\\.(currentThread|sleep|getName|interrupt)|java\\.io\\.PrintStream\\.print\\w*"
+            + "|java\\.lang\\.reflect\\.\\w+\\.(get|is)\\w+|javax\\.crypto\\..*");
+    /** The objects of the JDK whose state makes no difference to a second run. */
+    private static final Pattern STATELESS = Pattern.compile("java\\.(time\\..*|lang\\.(Class|Object|\\w*ThreadLocal.*)"
+            + "|util\\.(regex\\.Pattern.*|logging\\..*|concurrent\\.locks\\..*|.*(Random|Comparator).*"
+            + "|ImmutableCollections.*|Collections\\$(Unmodifiable|Empty|Singleton).*)|(text|security)\\..*)"
+            + "|sun\\.nio\\.cs\\..*");
+    private static final Pattern VIEW = Pattern
+            .compile("keySet|values|entrySet|(listI|i)terator|reversed|(sub|head|tail|descending)(List|Set|Map)");
+    /** A cache that is filled when it lacks a value is the same after a second run. */
+    private static final Pattern READS_SHARED = Pattern.compile("size|length|is[A-Z]\\w*|contains\\w*|get(?!And)\\w*"
+            + "|(lastI|i)ndexOf|hasNext|stream|forEach|to[A-Z]\\w*|peek\\w*|(first|last|floor|ceiling|higher|lower)\\w*"
+            + "|orElse\\w*|ifPresent\\w*|map|flatMap|filter|\\w+Value|sum|clone|computeIfAbsent");
+    private static final Pattern CHANGES_FIRST =
+            Pattern.compile("java\\.util\\.Collections\\.(addAll|shuffle|reverse|rotate|swap)\\(.*");
+
     private KnownCode() {}
+
+    /** Whether a class is kay's, whose calls and sends take part in the open transaction, but for subscriptions. */
+    static boolean joinsTransaction(Class<?> type) {
+        return type.getName().startsWith("io.kay.");
+    }
+
+    /** Whether a method of the JDK touches nothing but the objects that it is given. */
+    static boolean staysInProcess(Class<?> owner, String method) {
+        return owner.isArray() || Throwable.class.isAssignableFrom(owner)
+                || IN_PROCESS.matcher(owner.getName() + "." + method).matches();
+    }
+
+    /** Whether a method of the JDK may change its first operand, which is a given object. */
+    static boolean mayChange(Object operand, Callee callee) {
+        if (!callee.hasReceiver()) {
+            return CHANGES_FIRST.matcher(callee.fullName()).matches();
+        }
+        return !isPure(callee) && !(operand instanceof Enum) && !returnsView(operand, callee)
+                && !STATELESS.matcher(operand.getClass().getName()).matches()
+                && (callee.name().equals("setValue") || !READS_SHARED.matcher(callee.name()).matches())
+                && !(isCollection(operand) && callee.name().equals("next"));
+    }
+
+    /** Whether the result of a method changes the collection that it is called on. */
+    static boolean returnsView(Object receiver, Callee callee) {
+        return isCollection(receiver) && VIEW.matcher(callee.name()).matches();
+    }
+
+    private static boolean isCollection(Object object) {
+        return object instanceof Collection || object instanceof Map;
+    }
+
+    /** Whether a method is one of those of {@code Object} that any class implements without an effect. */
+    static boolean isPure(Callee callee) {
+        return callee.name().matches("equals|hashCode|toString|getClass");
+    }
+
+    /** Whether a method looks like one of a projection or another interface of mere data. */
+    static boolean isGetter(Callee callee) {
+        return callee.name().matches("(get|is)[A-Z].*") && callee.type().parameterCount() == 0;
+    }
 
     static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());

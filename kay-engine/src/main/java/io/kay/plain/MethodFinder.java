@@ -124,7 +124,7 @@ final class MethodFinder {
         }
     }
 
-    private List<MethodModel> methods(Class<?> type) {
+    List<MethodModel> methods(Class<?> type) {
         return files.computeIfAbsent(type, _ -> ActorClasses.file(type)
                 .map(ClassModel::methods)
                 .orElseThrow(() -> new Finding("kay cannot read the class file of " + type.getSimpleName())));

@@ -31,17 +31,19 @@ public abstract class OpenTransaction extends Caller {
      *
      * @param timeout shortens that of the system
      * @param whyReadOnly completes the word "but" where a change is refused; null if the user has asked for that
+     * @param givesWayLate whether it may not be repeated, so that older transactions should wait for it if they can
      */
-    public record Options(boolean readOnly, @Nullable Duration timeout, @Nullable String whyReadOnly) {
+    public record Options(boolean readOnly, @Nullable Duration timeout, @Nullable String whyReadOnly,
+            boolean givesWayLate) {
 
         public Options(boolean readOnly, @Nullable Duration timeout) {
-            this(readOnly, timeout, null);
+            this(readOnly, timeout, null, false);
         }
 
         /** These options, or read-only ones if the calling thread {@linkplain OutsideCalls may only read}. */
         public Options asAllowed() {
             String reason = readOnly ? null : OutsideCalls.whyOnlyReads(null);
-            return reason == null ? this : new Options(true, timeout, reason);
+            return reason == null ? this : new Options(true, timeout, reason, givesWayLate);
         }
     }
 

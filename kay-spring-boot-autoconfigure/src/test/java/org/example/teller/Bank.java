@@ -32,6 +32,7 @@ import io.kay.Actors;
 import io.kay.city.SharedApplications;
 import io.kay.engine.SystemTransactions;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
+import io.kay.spring.boot.autoconfigure.KayRepositoriesAutoConfiguration;
 import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;
 import io.kay.transaction.Transactions;
 
@@ -55,8 +56,9 @@ record Bank(ConfigurableApplicationContext context, AtomicInteger intercepted) {
     @AutoConfigurationPackage
     @EnableCaching(order = 0)
     @ImportAutoConfiguration({KayAutoConfiguration.class, KayTransactionAutoConfiguration.class,
+            KayRepositoriesAutoConfiguration.class,
             DataSourceTransactionManagerAutoConfiguration.class, TransactionAutoConfiguration.class})
-    @Import({Teller.class, Injected.class, Balances.class, ConcurrentMapCacheManager.class})
+    @Import({Teller.class, Injected.class, Balances.class, ConcurrentMapCacheManager.class, Branch.class})
     static class Application {}
 
     @ImportAutoConfiguration(DataSourceAutoConfiguration.class)
@@ -108,6 +110,9 @@ record Bank(ConfigurableApplicationContext context, AtomicInteger intercepted) {
         });
         inner.setMappedName("intercepted");
         ((Advised) bank.teller()).addAdvisor(inner);
+        var own = new NameMatchMethodPointcutAdvisor(new Branch.Auditing(context.getBean(Branch.Mailer.class)));
+        own.setMappedName("mailsInAnInterceptor");
+        ((Advised) context.getBean(Branch.class)).addAdvisor(own);
         return bank;
     }
 

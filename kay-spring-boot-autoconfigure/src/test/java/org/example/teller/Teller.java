@@ -37,10 +37,10 @@ class Teller {
 
     List<String> heard() { return heard; }
 
-    @Transactional("kay")
+    @Transactional(value = "kay", label = "retryable")
     void run(Runnable work) { work.run(); }
 
-    @Transactional(transactionManager = "kay", noRollbackFor = RefusedException.class)
+    @Transactional(transactionManager = "kay", noRollbackFor = RefusedException.class, label = "retryable")
     void lenient(Work work) throws IOException { work.run(); }
 
     @Transactional(transactionManager = "kay", rollbackFor = IOException.class)
@@ -52,10 +52,10 @@ class Teller {
     @Transactional(transactionManager = "kay", timeout = 0)
     void late(Runnable work) { work.run(); }
 
-    @Transactional("kay")
+    @Transactional(value = "kay", label = "retryable")
     <T> T intercepted(Supplier<T> work) { return work.get(); }
 
-    @Transactional("kay")
+    @Transactional(value = "kay", label = "retryable")
     <T> void with(T argument, Consumer<T> work) { work.accept(argument); }
 
     @Transactional("kay")

@@ -20,6 +20,9 @@ import io.kay.guard.Invariants;
  */
 public final class Coordinator {
 
+    /** How long a call waits until its transaction is taken to be in a deadlock. */
+    private static final long DEADLOCK_NANOS = 250_000_000;
+
     private final Site site;
     private final Map<Attempt, Transaction> open = new LinkedHashMap<>();
     private final Map<Attempt, Decision> decisions = new LinkedHashMap<>();
@@ -37,6 +40,11 @@ public final class Coordinator {
 
         default CallSource source() {
             return CallSource.UNTRACED_HANDLER;
+        }
+
+        /** Whether it cannot begin again, and so gives way to an older transaction only in a deadlock. */
+        default boolean givesWayLate() {
+            return false;
         }
 
         /** Whether it is the application's work, and not kay's housekeeping. */
@@ -59,6 +67,8 @@ public final class Coordinator {
         private Set<Long> views = Set.of();
         private @Nullable Invocation call;
         private boolean voting;
+        /** Whether an older transaction waits for it, and it has not given way. */
+        private boolean wounded;
         private long waitingSince;
 
         private Transaction(Attempt attempt, Root root, long deadline, long patience) {
@@ -253,11 +263,19 @@ public final class Coordinator {
         }
     }
 
-    /** A transaction that is voting waits for no lock, so it need not give way. */
+    /**
+     * A transaction that is voting waits for no lock, so it need not give way. Each deadlock has a wounded member whose
+     * call does not return, so one that gives way late is left to {@link #sweep}, unless the clock stands still.
+     */
     public void restart(Note.Restart restart) {
         Transaction transaction = open.get(restart.attempt());
         if (transaction != null && !transaction.voting) {
-            giveUp(transaction, restart.setback());
+            if (transaction.root.givesWayLate() && restart.setback().equals(Setback.WOUNDED)
+                    && !site.services.time().isVirtual()) {
+                transaction.wounded = true;
+            } else {
+                giveUp(transaction, restart.setback());
+            }
         }
         inquired(restart.attempt(), restart.from());
     }
@@ -269,6 +287,9 @@ public final class Coordinator {
             boolean waits = transaction.call != null || !transaction.voters.isEmpty();
             if (now - transaction.deadline >= 0 && site.services.time().timesOut()) {
                 giveUp(transaction, new Setback(Setback.Kind.TIMEOUT, awaitedBy(transaction)));
+            } else if (transaction.wounded && transaction.call != null
+                    && now - transaction.waitingSince >= DEADLOCK_NANOS) {
+                giveUp(transaction, Setback.WOUNDED);
             } else if (waits && site.domain.options.inCluster()
                     && now - transaction.waitingSince >= transaction.patience) {
                 giveUp(transaction, new Setback(Setback.Kind.STALLED, awaitedBy(transaction)));

@@ -533,7 +533,8 @@ public final class ActorTestKit implements AutoCloseable {
 
     /**
      * From now on, undoes the first run of each transaction on this machine and repeats it, as a conflict would. So a
-     * test shows what a lambda or a method with {@code @Transactional("kay")} would do twice under load.
+     * test shows what a lambda or a method with {@code @Transactional("kay")} does under load: a lambda runs twice, and
+     * so does a method, unless it has an effect outside kay. Then it throws a {@code ConcurrencyFailureException}.
      */
     public void repeatTransactions() {
         repeats.set(true);

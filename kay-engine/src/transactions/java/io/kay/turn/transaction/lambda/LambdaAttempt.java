@@ -452,7 +452,8 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
     private Response request(Attempt known, @Nullable Invocation call, boolean keeps) {
         long nanosLeft = retries.nanosLeft(time.nanoTime(), time);
         Request request = new Request(known, nanosLeft, retries.patienceNanos(), call, keeps,
-                keeps ? letters() : List.of(), CallSource.ofLambda(domain.routing.tracing()));
+                keeps ? letters() : List.of(), CallSource.ofLambda(domain.routing.tracing()),
+                series.options.givesWayLate());
         Duration timeout = keeps ? domain.options.timeout()
                 : domain.options.timeout().dividedBy(10).plusNanos(Math.max(0, nanosLeft));
         int home = Id.domain(known.root());

@@ -15,11 +15,11 @@ import io.kay.turn.transaction.Setback;
 /** What the thread of a lambda and the partition that coordinates its transaction tell each other. */
 final class LambdaProtocol {
 
-    static final String SERVICE = "transaction-lambdas/1";
+    static final String SERVICE = "transaction-lambdas/2";
     static final long NO_AGE = 0;
 
-    /** Takes the last request of a lambda that has letters. The release Elm does not offer it. */
-    static final String SENDING_SERVICE = "transaction-sends/1";
+    /** Takes the last request of a lambda that has letters. */
+    static final String SENDING_SERVICE = "transaction-sends/2";
 
     /** The coordinator has not taken the request, as it cannot send the letters. */
     static final Setback OTHER_BUILD = Setback.busy("a domain whose version can send its messages");
@@ -35,10 +35,10 @@ final class LambdaProtocol {
      * @param letters what the lambda itself has sent, if it keeps
      */
     record Request(Attempt attempt, long nanosLeft, long patience, @Nullable Invocation call, boolean keeps,
-            List<byte[]> letters, CallSource source) {
+            List<byte[]> letters, CallSource source, boolean givesWayLate) {
 
         Request with(List<byte[]> sent) {
-            return new Request(attempt, nanosLeft, patience, call, keeps, sent, source);
+            return new Request(attempt, nanosLeft, patience, call, keeps, sent, source, givesWayLate);
         }
 
         boolean begins() {
@@ -55,14 +55,15 @@ final class LambdaProtocol {
                     codec.write(call, out);
                 }
                 out.writeBoolean(keeps);
-                source.write(out); // the release Elm neither writes nor reads it
+                source.write(out);
+                out.writeBoolean(givesWayLate);
             });
         }
 
         static Request of(byte[] bytes, NoteCodec codec) {
             return Bytes.parse(bytes, in -> new Request(Attempt.read(in), in.readLong(), in.readLong(),
                     in.readBoolean() ? codec.readInvocation(in) : null, in.readBoolean(), List.of(),
-                    in.available() > 0 ? CallSource.read(in) : CallSource.ofLambda(null)));
+                    CallSource.read(in), in.readBoolean()));
         }
     }
 

@@ -59,6 +59,7 @@ public final class LambdaRoots {
     private final class Root implements Coordinator.Root {
 
         private final Coordinator.Transaction transaction;
+        private final boolean givesWayLate;
         private CompletableFuture<Response> response = new CompletableFuture<>();
         private Progress progress = Progress.NONE;
         private List<byte[]> letters = List.of();
@@ -66,6 +67,7 @@ public final class LambdaRoots {
 
         Root(Request first) {
             source = first.source();
+            givesWayLate = first.givesWayLate();
             long age = first.attempt().age() == LambdaProtocol.NO_AGE ? site.domain.router.nextAge()
                     : first.attempt().age();
             transaction = coordinator.begin(this, age, first.attempt().readOnly(), first.nanosLeft(), first.patience());
@@ -95,6 +97,11 @@ public final class LambdaRoots {
         @Override
         public CallSource source() {
             return source;
+        }
+
+        @Override
+        public boolean givesWayLate() {
+            return givesWayLate;
         }
 
         @Override

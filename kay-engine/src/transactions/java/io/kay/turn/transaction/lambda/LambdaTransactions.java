@@ -182,8 +182,8 @@ public final class LambdaTransactions {
         long now = ingress.time().nanoTime();
         return own != null && own.compareTo(domain.options.timeout()) < 0
                 ? new Series(options, check, new Retries(own, now))
-                : new Series(new Options(options.readOnly(), null, options.whyReadOnly()), check,
-                        new Retries(domain.options.timeout(), now));
+                : new Series(new Options(options.readOnly(), null, options.whyReadOnly(), options.givesWayLate()),
+                        check, new Retries(domain.options.timeout(), now));
     }
 
     /**

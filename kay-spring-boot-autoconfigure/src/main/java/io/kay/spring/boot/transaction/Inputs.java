@@ -10,11 +10,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.nio.channels.Channel;
+import java.security.Principal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -43,6 +45,33 @@ interface Inputs {
 
     /** Is called before each repetition, and throws if that must not take place. */
     void requireRepeatable();
+
+    /** Whether a conflict will probably end with a repetition, and not with an exception. */
+    default boolean expectsRepetition() {
+        return true;
+    }
+
+    /**
+     * The classes that an argument consists of; null unless it is mere data. Data has no code but that of these
+     * classes, and {@link #ofMethod} notices each change of it.
+     */
+    static @Nullable Set<Class<?>> classesOfData(@Nullable Object argument, Class<?> bean) {
+        Walk walk = new Walk(bean);
+        Set<Class<?>> classes = new HashSet<>();
+        walk.met = classes;
+        var _ = walk.hash(argument);
+        return classes.stream().allMatch(walk::isData) ? classes : null;
+    }
+
+    /** The class of the application's lambda, which Spring may have wrapped in one of its own. */
+    static Class<?> classOfCode(Object lambda) {
+        return Walk.captured(lambda)
+                .stream()
+                .<Class<?>>map(Object::getClass)
+                .filter(type -> !type.getName().startsWith("org.springframework."))
+                .findFirst()
+                .orElse(lambda.getClass());
+    }
 
     /** The kind of a class whose objects are used up by reading or writing them; null for any other. */
     static @Nullable Class<?> usedUpAs(Class<?> type) {
@@ -120,6 +149,9 @@ interface Inputs {
         /** Proxies, references to actors and lazy collections, which would call or load something if they were read. */
         private static final Pattern STAND_IN = Pattern.compile("\\$\\$|__|\\$\\w*Proxy|^org\\.hibernate\\.");
 
+        private static final Pattern JDK_DATA =
+                Pattern.compile("java\\.((lang|util|math)\\.[\\w$]+|time\\..*|net\\.URI)");
+
         private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
             @Override
             protected Shape computeValue(Class<?> type) {
@@ -149,6 +181,8 @@ interface Inputs {
         private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>(2));
         private final IdentityHashMap<Object, Long> known = new IdentityHashMap<>(2);
         private @Nullable Class<?> usedUp;
+        /** Null unless somebody wants to know the classes. */
+        private @Nullable Set<Class<?>> met;
 
         private Walk(Class<?> bean) {
             this.application = SHAPES.get(bean).vendor;
@@ -170,7 +204,21 @@ interface Inputs {
             return all;
         }
 
+        private boolean isData(Class<?> type) {
+            Shape shape = SHAPES.get(type);
+            if (shape.opaque || shape.usedUpAs != null || type.isHidden()) {
+                return false;
+            }
+            return type.isArray() || type.isRecord() || Enum.class.isAssignableFrom(type)
+                    || Principal.class.isAssignableFrom(type) || JDK_DATA.matcher(type.getName()).matches()
+                    || (shape.vendor.equals(application)
+                            && (type.getEnclosingClass() == null || Modifier.isStatic(type.getModifiers())));
+        }
+
         private long hash(@Nullable Object value) {
+            if (met != null && value != null) {
+                met.add(value.getClass());
+            }
             if (value == null || value instanceof String || value instanceof Enum) {
                 return value == null ? -1 : value.hashCode();
             } else if (value instanceof Long number) {

@@ -57,8 +57,8 @@ public final class KayTransactionAutoConfiguration {
 
     @Bean(name = BeanClasses.MANAGER, defaultCandidate = false)
     @Qualifier(BeanClasses.QUALIFIER)
-    KayTransactionManager kayTransactionManager(ObjectProvider<ActorSystem> system) {
-        return new KayTransactionManager(system::getObject);
+    KayTransactionManager kayTransactionManager(ObjectProvider<ActorSystem> system, ApplicationContext context) {
+        return new KayTransactionManager(system::getObject, new Repetitions(new SpringBeans(context)));
     }
 
     @Bean

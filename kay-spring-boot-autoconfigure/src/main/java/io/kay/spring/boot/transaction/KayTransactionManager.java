@@ -29,9 +29,11 @@ import io.kay.transaction.Transactions;
  */
 final class KayTransactionManager implements CallbackPreferringPlatformTransactionManager {
 
+    final Repetitions repetitions;
     private final Supplier<SystemTransactions> transactions;
 
-    KayTransactionManager(Supplier<ActorSystem> system) {
+    KayTransactionManager(Supplier<ActorSystem> system, Repetitions repetitions) {
+        this.repetitions = repetitions;
         this.transactions = SingletonSupplier.of(() -> (SystemTransactions) Transactions.of(system.get()));
     }
 
@@ -66,7 +68,7 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
         TransactionDefinition definition = given == null ? TransactionDefinition.withDefaults() : given;
         String name = Objects.requireNonNullElse(definition.getName(), "TransactionTemplate");
         requireIsolation(definition, name);
-        return (T) run(definition, name, () -> Inputs.ofLambda(callback), callback::doInTransaction);
+        return (T) run(definition, name, () -> repetitions.ofCallback(name, callback), callback::doInTransaction);
     }
 
     static void requireIsolation(TransactionDefinition definition, String name) {
@@ -86,10 +88,11 @@ final class KayTransactionManager implements CallbackPreferringPlatformTransacti
         if (outermost && !needsTransaction(definition)) {
             return code.apply(new Scope(name, null, false));
         }
-        var options = new OpenTransaction.Options(definition.isReadOnly(),
-                definition.getTimeout() < 0 ? null : Duration.ofSeconds(definition.getTimeout()));
-        boolean byItself = definition.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW;
         Inputs inputs = outermost ? given.get() : Inputs.NESTED;
+        var options = new OpenTransaction.Options(definition.isReadOnly(),
+                definition.getTimeout() < 0 ? null : Duration.ofSeconds(definition.getTimeout()), null,
+                !inputs.expectsRepetition());
+        boolean byItself = definition.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW;
         Outcome outcome;
         try {
             outcome = transactions.get()

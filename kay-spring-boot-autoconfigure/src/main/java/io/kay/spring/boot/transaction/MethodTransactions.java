@@ -95,7 +95,7 @@ final class MethodTransactions extends TransactionInterceptor {
         }
         return manager.get()
                 .run(method.attribute(), method.name(),
-                        () -> Inputs.ofMethod(method.name(), called, type, invocation.getArguments()),
+                        () -> manager.get().repetitions.ofMethod(method, type, (ProxyMethodInvocation) invocation),
                         scope -> method.once(invocation.getArguments(), requestNames.get(),
                                 () -> proceed((ProxyMethodInvocation) invocation, scope)));
     }

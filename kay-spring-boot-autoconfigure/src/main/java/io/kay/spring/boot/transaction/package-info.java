@@ -1,4 +1,4 @@
-/** Runs the methods with {@code @Transactional("kay")} as kay's transactions, and warns where Spring's only seem to be. */
+/** Runs the methods with {@code @Transactional("kay")} as kay's transactions. */
 @Internal
 @NullMarked
 package io.kay.spring.boot.transaction;

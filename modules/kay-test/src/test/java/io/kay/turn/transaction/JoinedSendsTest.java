@@ -188,7 +188,7 @@ class JoinedSendsTest {
         try (TestBed bed = new TestBed(kit -> kit.machines(2).inOrder())) {
             AtomicInteger refused = new AtomicInteger();
             ((Engine) bed.kay.machine(1).system()).domainTransactions().getFirst().calls
-                    .serve("transaction-sends/1", _ -> CompletableFuture.failedFuture(new DomainCallException(
+                    .serve("transaction-sends/2", _ -> CompletableFuture.failedFuture(new DomainCallException(
                             DomainCallException.Reason.UNSUPPORTED, "As Elm does, " + refused.incrementAndGet())));
             for (long key : List.of(1L, 2L, 3L, 4L, 5L, 6L)) {
                 bed.kay.transactions().run(() -> bed.tallies.send(key, Tally::bump));

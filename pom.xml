@@ -62,7 +62,7 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
         <!-- The packages whose Javadoc must be complete. The compiler checks it as a release does. -->
-        <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.api,io.kay.bookings,io.kay.browser,io.kay.cluster,io.kay.commits,io.kay.convert,io.kay.data,io.kay.domain,io.kay.engine,io.kay.events,io.kay.failure,io.kay.hidden,io.kay.imports,io.kay.index,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.migration,io.kay.observation,io.kay.parking,io.kay.placement,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.run,io.kay.scroll,io.kay.sim,io.kay.stale,io.kay.text,io.kay.spring.boot.actuate.autoconfigure,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.transaction,io.kay.unique,io.kay.upgrade,io.kay.value,io.kay.web</javadoc.checked.packages>
+        <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.api,io.kay.bookings,io.kay.browser,io.kay.cluster,io.kay.commits,io.kay.convert,io.kay.data,io.kay.domain,io.kay.engine,io.kay.events,io.kay.failure,io.kay.hidden,io.kay.imports,io.kay.index,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.migration,io.kay.observation,io.kay.parking,io.kay.placement,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.scroll,io.kay.sim,io.kay.stale,io.kay.text,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.transaction,io.kay.unique,io.kay.upgrade,io.kay.value,io.kay.web</javadoc.checked.packages>
         <skipTests>false</skipTests>
         <!-- That of the toolchain. -->
         <java.executable>java</java.executable>
@@ -85,7 +85,6 @@
         <error-prone.version>2.52.0</error-prone.version>
         <guava-testlib.version>33.8.0-jre</guava-testlib.version>
         <fastcsv.version>4.4.0</fastcsv.version>
-        <japicmp.version>0.27.0</japicmp.version>
         <javapoet.version>0.22.0</javapoet.version>
         <jcstress.version>0.16</jcstress.version>
         <jgroups.version>5.5.7.Final</jgroups.version>
@@ -244,11 +243,6 @@
                 </exclusions>
             </dependency>
 
-            <dependency>
-                <groupId>com.github.siom79.japicmp</groupId>
-                <artifactId>japicmp</artifactId>
-                <version>${japicmp.version}</version>
-            </dependency>
             <dependency>
                 <groupId>com.palantir.javapoet</groupId>
                 <artifactId>javapoet</artifactId>

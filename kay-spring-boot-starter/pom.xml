@@ -53,11 +53,6 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
-                    <groupId>com.github.siom79.japicmp</groupId>
-                    <artifactId>japicmp</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
                     <groupId>com.h2database</groupId>
                     <artifactId>h2</artifactId>
                     <scope>test</scope>
@@ -201,10 +196,6 @@
                                             <version>${project.version}</version>
                                         </path>
                                     </annotationProcessorPaths>
-                                    <compilerArgs combine.children="append">
-                                        <!-- japicmp has annotations of an older JAXB than Spring Boot manages. -->
-                                        <arg>-Xlint:-classfile</arg>
-                                    </compilerArgs>
                                 </configuration>
                             </execution>
                         </executions>

@@ -26,7 +26,6 @@ module io.kay.engine {
     exports io.kay.placement;
     exports io.kay.query;
     exports io.kay.reactive;
-    exports io.kay.run;
     exports io.kay.sim;
     exports io.kay.stale;
     exports io.kay.subscription;

@@ -316,9 +316,7 @@ public interface ActorSystem extends AutoCloseable {
      * @return the answer
      */
     @CheckReturnValue("use send if you need no answer")
-    default <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
-        throw new UnsupportedOperationException("This implementation cannot ask with a birth; use findOrSpawn");
-    }
+    <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question);
 
     /**
      * Asks the instance that has the key of a spawning. If none has it, one is spawned first. That is one step, so no
@@ -341,9 +339,7 @@ public interface ActorSystem extends AutoCloseable {
      * @return the answer
      */
     @CheckReturnValue("use send if you need no answer")
-    default <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
-        throw new UnsupportedOperationException("This implementation cannot ask with a birth; use findOrSpawn");
-    }
+    <A, R> CompletableFuture<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout);
 
     /**
      * Folds the answer of whichever instance has a key, or no answer if none has it.
@@ -357,10 +353,8 @@ public interface ActorSystem extends AutoCloseable {
      * @return the result of the collector
      */
     @CheckReturnValue("use send if you need no answer")
-    default <A, R, X> CompletableFuture<X> collect(KeyAddress<A> to, Question<? super A, R> question,
-            Collector<? super R, ?, X> collector) {
-        throw new UnsupportedOperationException("This implementation cannot collect by key; use ask");
-    }
+    <A, R, X> CompletableFuture<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector);
 
     /**
      * Asks every instance that the id addresses, and folds the answers inside each partition first. If a panic has
@@ -436,10 +430,7 @@ public interface ActorSystem extends AutoCloseable {
      * @throws IllegalStateException in a handler, in a transaction, or if the system has a journal
      */
     @CheckReturnValue("use send if you need not wait for the end")
-    default <A> CompletableFuture<Void> step(Id<A> all, Message<? super A> message, Duration limit) {
-        throw new UnsupportedOperationException(
-                getClass().getName() + " has no steps; let it pass step(Id, Message, Duration) on to kay's system");
-    }
+    <A> CompletableFuture<Void> step(Id<A> all, Message<? super A> message, Duration limit);
 
     /**
      * Sends a message once, after a delay. If the address is invalid, it becomes a dead letter at once, as in
@@ -490,9 +481,7 @@ public interface ActorSystem extends AutoCloseable {
      * @param message what to send
      * @return a handle that cancels the timer
      */
-    default <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
-        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
-    }
+    <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message);
 
     /**
      * As {@link #sendEvery(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
@@ -504,9 +493,7 @@ public interface ActorSystem extends AutoCloseable {
      * @param message what to send
      * @return a handle that cancels the timer
      */
-    default <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
-        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
-    }
+    <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message);
 
     /**
      * As {@link #sendAtFixedRate(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
@@ -518,9 +505,7 @@ public interface ActorSystem extends AutoCloseable {
      * @param message what to send
      * @return a handle that cancels the timer
      */
-    default <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
-        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
-    }
+    <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message);
 
     /**
      * The timer with a name, to be set or cancelled.
@@ -529,9 +514,7 @@ public interface ActorSystem extends AutoCloseable {
      * @return the timer, which need not be set
      * @throws IllegalArgumentException if the name is empty or too long
      */
-    default NamedTimer timer(String name) {
-        throw new UnsupportedOperationException("This implementation has no named timers; use unnamed ones");
-    }
+    NamedTimer timer(String name);
 
     /**
      * The timers that are set in this domain: first the named ones, then the others under generated names. The list
@@ -539,9 +522,7 @@ public interface ActorSystem extends AutoCloseable {
      *
      * @return an unmodifiable list that does not follow later changes
      */
-    default List<NamedTimer> timers() {
-        throw new UnsupportedOperationException("This implementation cannot list timers; keep their handles");
-    }
+    List<NamedTimer> timers();
 
     /**
      * {@return the {@link Actors} of an actor type}
@@ -551,19 +532,6 @@ public interface ActorSystem extends AutoCloseable {
      * @throws IllegalArgumentException if the class is not an actor type of this system
      */
     <A> Actors<A> actors(Class<A> type);
-
-    /**
-     * {@return the {@link Actors} of an actor type}
-     *
-     * @param <A> the actor type
-     * @param type the actor type
-     * @throws IllegalArgumentException if the class is not an actor type of this system
-     * @deprecated use {@link #actors}
-     */
-    @Deprecated
-    default <A> Actors<A> type(Class<A> type) {
-        return actors(type);
-    }
 
     /** {@return all actor types, sorted by name} */
     Collection<Actors<?>> types();
@@ -619,9 +587,7 @@ public interface ActorSystem extends AutoCloseable {
      * @throws IllegalArgumentException if no such panic is unresolved
      * @throws UnsupportedOperationException if the system has a journal, which cannot record this
      */
-    default CompletableFuture<Void> rollBackAndDrop(long panic) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement rollBackAndDrop");
-    }
+    CompletableFuture<Void> rollBackAndDrop(long panic);
 
     /**
      * As {@link #rollBackAndDrop(long)}, for many panics.
@@ -630,9 +596,7 @@ public interface ActorSystem extends AutoCloseable {
      * @return completes with the number of resolved panics once all of them are
      * @throws UnsupportedOperationException if the system has a journal, which cannot record this
      */
-    default CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement rollBackAndDrop");
-    }
+    CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which);
 
     /**
      * Takes a snapshot: a consistent copy of all instances, unread messages and timers, written while the system runs.

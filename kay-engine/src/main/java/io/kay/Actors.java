@@ -152,35 +152,27 @@ public interface Actors<A> {
      *
      * @param to a key, a {@link KeyAddress} or an {@link Id}
      */
-    default A of(Object to) {
-        throw noCalls();
-    }
+    A of(Object to);
 
     /**
      * {@return a reference as from {@link #of}, whose calls throw a {@link NoSuchInstanceException} if nobody has the key}
      *
      * @param key that of the instance
      */
-    default A existing(Object key) {
-        throw noCalls();
-    }
+    A existing(Object key);
 
     /**
      * {@return the id of a new instance of a plain class that has neither a key nor a {@code @Spawn} method}
      *
      */
-    default Id<A> create() {
-        throw noCalls();
-    }
+    Id<A> create();
 
     /**
      * {@return the id of a new instance of a plain class without a key}
      *
      * @param call calls a {@code @Spawn} method of its parameter
      */
-    default Id<A> create(Consumer<? super A> call) {
-        throw noCalls();
-    }
+    Id<A> create(Consumer<? super A> call);
 
     /**
      * {@return the {@linkplain io.kay.value.GeneratedKey generated key} of a new instance of a plain class} This is a
@@ -190,9 +182,7 @@ public interface Actors<A> {
      * @param keyClass the class of the key's field, such as {@code Long.class}
      * @param call calls a {@code @Spawn} method of its parameter, or any handler if the class has none
      */
-    default <K> K create(Class<K> keyClass, Consumer<? super A> call) {
-        throw noCalls();
-    }
+    <K> K create(Class<K> keyClass, Consumer<? super A> call);
 
     /**
      * {@return the key as from {@link #create(Class, Consumer)}, but the same for each repetition of a request} The
@@ -204,9 +194,7 @@ public interface Actors<A> {
      * @param call calls a {@code @Spawn} method of its parameter, or any handler if the class has none
      * @throws RequestConflictException if the request id was used for another call
      */
-    default <K> K create(Class<K> keyClass, Object request, Consumer<? super A> call) {
-        throw noCalls();
-    }
+    <K> K create(Class<K> keyClass, Object request, Consumer<? super A> call);
 
     /**
      * {@return the answer to a call as by {@link #of}, without waiting for it}
@@ -218,9 +206,7 @@ public interface Actors<A> {
      * @param call makes one call on its parameter, and returns its result
      */
     @CheckReturnValue("use send if you need no answer")
-    default <R> CompletableFuture<R> ask(Object to, Function<? super A, R> call) {
-        throw noCalls();
-    }
+    <R> CompletableFuture<R> ask(Object to, Function<? super A, R> call);
 
     /**
      * {@return the end of a call as by {@link #of}, for a method that returns nothing}
@@ -231,9 +217,7 @@ public interface Actors<A> {
      * @param call makes one call on its parameter
      */
     @CheckReturnValue("use send if you need no answer")
-    default CompletableFuture<Void> run(Object to, Consumer<? super A> call) {
-        throw noCalls();
-    }
+    CompletableFuture<Void> run(Object to, Consumer<? super A> call);
 
     /**
      * Sends a call one-way, as {@link ActorSystem#send(Id, Message)} does.
@@ -241,9 +225,7 @@ public interface Actors<A> {
      * @param to a key, a {@link KeyAddress} or an {@link Id}, such as {@link #all}
      * @param call makes one call on its parameter
      */
-    default void send(Object to, Consumer<? super A> call) {
-        throw noCalls();
-    }
+    void send(Object to, Consumer<? super A> call);
 
     /**
      * Makes a call on all instances as a {@linkplain ActorSystem#step(Id, Message) step}.
@@ -252,18 +234,14 @@ public interface Actors<A> {
      * @return completes when these calls and all that they have caused are handled
      */
     @CheckReturnValue("use send if you need not wait for the end")
-    default CompletableFuture<Void> step(Consumer<? super A> call) {
-        throw noCalls();
-    }
+    CompletableFuture<Void> step(Consumer<? super A> call);
 
     /**
      * {@return a call as a message, for timers, tasks and senders}
      *
      * @param call makes one call on its parameter
      */
-    default Message<A> message(Consumer<? super A> call) {
-        throw noCalls();
-    }
+    Message<A> message(Consumer<? super A> call);
 
     /**
      * {@return a call as a question, for {@code collect} and {@code Mono}}
@@ -271,18 +249,12 @@ public interface Actors<A> {
      * @param <R> the answer
      * @param call makes one call on its parameter, and returns its result
      */
-    default <R> Question<A, R> question(Function<? super A, R> call) {
-        throw noCalls();
-    }
+    <R> Question<A, R> question(Function<? super A, R> call);
 
     /**
     * {@return a call as the birth of an instance without a key, for {@link #spawn}, which does not wait}
     *
     * @param call makes one call of a {@code @Spawn} method
     */
-    default Spawning<A> birth(Consumer<? super A> call) { throw noCalls(); }
-
-    private static UnsupportedOperationException noCalls() {
-        return new UnsupportedOperationException("This Actors cannot call plain classes; send a record");
-    }
+    Spawning<A> birth(Consumer<? super A> call);
 }

@@ -18,12 +18,6 @@ public record Id<A>(long bits) {
     public static final int MAX_TYPE = (1 << 10) - 1;
     /** Highest number of a domain. */
     public static final int MAX_DOMAIN = (1 << 14) - 1;
-    /**
-     * Highest number of a domain.
-     *
-     * @deprecated use {@link #MAX_DOMAIN}
-     */
-    @Deprecated public static final int MAX_MACHINE = MAX_DOMAIN;
     /** Domain of an address that means all domains. */
     public static final int EVERYWHERE = MAX_DOMAIN;
     /** Domain of an address that means the domain of the system that uses it. */
@@ -81,18 +75,6 @@ public record Id<A>(long bits) {
     /** {@return the domain in an address} */
     public static int domain(long bits) {
         return (int) (bits >>> DOMAIN_SHIFT);
-    }
-
-    /**
-     * {@return the domain in an address}
-     *
-     * @param bits the address as {@link #bits()}
-     * @deprecated use {@link #domain(long)}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // kay does not depend on Error Prone's annotations
-    public static int machine(long bits) {
-        return domain(bits);
     }
 
     /** {@return the number of the actor type or trait in an address} */

@@ -58,9 +58,7 @@ public interface Reply<R> {
      * @param message makes the message from the value
      * @return this
      */
-    default <A> Reply<R> thenSend(KeyAddress<A> to, Function<? super R, ? extends Message<? super A>> message) {
-        throw new UnsupportedOperationException("This implementation cannot send by key; use an id");
-    }
+    <A> Reply<R> thenSend(KeyAddress<A> to, Function<? super R, ? extends Message<? super A>> message);
 
     /**
      * As {@link #orElseSend(Id, Function)}, to whichever instance has a key when the message is handled.
@@ -70,10 +68,8 @@ public interface Reply<R> {
      * @param message makes the message from the reason
      * @return this
      */
-    default <A> Reply<R> orElseSend(KeyAddress<A> to,
-            Function<? super Throwable, ? extends Message<? super A>> message) {
-        throw new UnsupportedOperationException("This implementation cannot send by key; use an id");
-    }
+    <A> Reply<R> orElseSend(KeyAddress<A> to,
+            Function<? super Throwable, ? extends Message<? super A>> message);
 
     /**
      * As {@link #orElseSend(Id, Message)}, to whichever instance has a key when the message is handled.

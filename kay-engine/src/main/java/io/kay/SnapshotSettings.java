@@ -200,24 +200,6 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
     }
 
     /**
-     * Settings with the default patience.
-     *
-     * @param directory as {@link #directory()}
-     * @param interval as {@link #interval()}
-     * @param keep as {@link #keep()}
-     * @param onShutdown as {@link #onShutdown()}
-     * @param verification as {@link #verification()}
-     * @param discardTypes as {@link #discardTypes()}
-     * @deprecated use {@link #in} and the methods that change one setting
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // kay does not depend on Error Prone's annotations
-    public SnapshotSettings(Path directory, Duration interval, int keep, boolean onShutdown, Verification verification,
-            Set<String> discardTypes) {
-        this(directory, interval, keep, onShutdown, verification, PATIENCE, discardTypes);
-    }
-
-    /**
      * Snapshots on request, when the system stops, and with commits daily; the last two are kept.
      *
      * @param directory directory of the snapshots; created if missing

@@ -198,9 +198,7 @@ public interface World {
      * @return the answer
      */
     @CheckReturnValue("use send if you need no answer")
-    default <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout) {
-        throw new UnsupportedOperationException("This implementation cannot ask by key with a timeout; use an id");
-    }
+    <A, R> Reply<R> ask(KeyAddress<A> to, Question<? super A, R> question, Duration timeout);
 
     /**
      * {@link #ask(KeyedSpawning, Question, Duration)} with the default timeout.
@@ -214,9 +212,7 @@ public interface World {
      * @return the answer
      */
     @CheckReturnValue("use send if you need no answer")
-    default <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question) {
-        throw new UnsupportedOperationException("This implementation cannot ask with a birth; use findOrSpawn");
-    }
+    <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question);
 
     /**
      * Asks the instance that has the key of a spawning. If none has it, one is spawned first. That is one step, so no
@@ -231,9 +227,7 @@ public interface World {
      * @return the answer
      */
     @CheckReturnValue("use send if you need no answer")
-    default <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout) {
-        throw new UnsupportedOperationException("This implementation cannot ask with a birth; use findOrSpawn");
-    }
+    <A, R> Reply<R> ask(KeyedSpawning<A> birth, Question<? super A, R> question, Duration timeout);
 
     /**
      * Folds the answer of whichever instance has a key, or no answer if none has it.
@@ -247,10 +241,8 @@ public interface World {
      * @return the result of the collector
      */
     @CheckReturnValue("use send if you need no answer")
-    default <A, R, X> Reply<X> collect(KeyAddress<A> to, Question<? super A, R> question,
-            Collector<? super R, ?, X> collector) {
-        throw new UnsupportedOperationException("This implementation cannot collect by key; use ask");
-    }
+    <A, R, X> Reply<X> collect(KeyAddress<A> to, Question<? super A, R> question,
+            Collector<? super R, ?, X> collector);
 
     /**
      * Asks every instance that the id addresses, and folds the answers inside each partition first. The collector's
@@ -279,9 +271,7 @@ public interface World {
      * @return null or zero, only for the {@code return} statement
      * @throws IllegalStateException if the running handler does not have that annotation
      */
-    default <R> R answerLater(Consumer<Answer<R>> keeper) {
-        throw noCalls();
-    }
+    <R> R answerLater(Consumer<Answer<R>> keeper);
 
     /**
      * Answers a question whose handler took an {@link Answer}. The first answer or refusal to arrive counts; later ones,
@@ -293,9 +283,7 @@ public interface World {
      * @param value what the asker gets
      * @throws NullPointerException if the value is null
      */
-    default <R> void answer(Answer<R> answer, R value) {
-        throw new UnsupportedOperationException("This World cannot answer later");
-    }
+    <R> void answer(Answer<R> answer, R value);
 
     /**
      * As {@link #answer}, but the ask fails with a {@link RefusedException}. Unlike throwing one, this undoes nothing.
@@ -303,9 +291,7 @@ public interface World {
      * @param answer the handle of the question
      * @param reason why. A Spring application sends it to its client, so it must contain no secret
      */
-    default void refuse(Answer<?> answer, String reason) {
-        throw new UnsupportedOperationException("This World cannot refuse later");
-    }
+    void refuse(Answer<?> answer, String reason);
 
     /**
      * As {@link #refuse(Answer, String)}, with a record that the asker gets from {@link RefusedException#reason()}.
@@ -366,9 +352,7 @@ public interface World {
      * @param message what to send
      * @return a handle that cancels the timer
      */
-    default <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message) {
-        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
-    }
+    <A> Timer sendAfter(Duration delay, KeyAddress<A> to, Message<? super A> message);
 
     /**
      * As {@link #sendEvery(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
@@ -380,9 +364,7 @@ public interface World {
      * @param message what to send
      * @return a handle that cancels the timer
      */
-    default <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message) {
-        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
-    }
+    <A> Timer sendEvery(Duration period, KeyAddress<A> to, Message<? super A> message);
 
     /**
      * As {@link #sendAtFixedRate(Duration, Id, Message)}, by key. No death ends the timer: a message that finds
@@ -394,9 +376,7 @@ public interface World {
      * @param message what to send
      * @return a handle that cancels the timer
      */
-    default <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message) {
-        throw new UnsupportedOperationException("This implementation has no timers by key; use an id");
-    }
+    <A> Timer sendAtFixedRate(Duration period, KeyAddress<A> to, Message<? super A> message);
 
     /**
      * The timer with a name, to be set or cancelled.
@@ -405,9 +385,7 @@ public interface World {
      * @return the timer, which need not be set
      * @throws IllegalArgumentException if the name is empty or too long
      */
-    default NamedTimer timer(String name) {
-        throw new UnsupportedOperationException("This implementation has no named timers; use unnamed ones");
-    }
+    NamedTimer timer(String name);
 
     /**
      * Publishes an event to the application's listeners, or a task to the bean that carries it out. It exists exactly if
@@ -418,9 +396,7 @@ public interface World {
      * @throws IllegalArgumentException if the actor type does not name its class
      * @throws LimitExceededException if it is too large
      */
-    default void publish(Object event) {
-        throw new UnsupportedOperationException("This implementation has no events; send a message to an actor");
-    }
+    void publish(Object event);
 
     /**
      * Gives a value to the present subscribers of this instance, on any pod. They get it exactly if this call succeeds, and
@@ -429,9 +405,7 @@ public interface World {
      * @param value a record of texts, numbers, ids, records and collections of them; it is copied at once
      * @throws IllegalArgumentException if its class cannot be emitted, whether or not anybody subscribes
      */
-    default void emit(Object value) {
-        throw new UnsupportedOperationException("This implementation has no subscribers; send a message to an actor");
-    }
+    void emit(Object value);
 
     /**
      * {@return the number of the subscription whose first call is running} If this call succeeds, the instance gets one
@@ -439,9 +413,7 @@ public interface World {
      *
      * @throws IllegalStateException in any other call, or if the actor type is no {@code SubscriptionListener}
      */
-    default long subscription() {
-        throw new UnsupportedOperationException("This implementation has no subscribers");
-    }
+    long subscription();
 
     /**
      * Has this instance told by one {@code DomainGone} when a page of a browser is gone, if this call succeeds. Watching a
@@ -451,9 +423,7 @@ public interface World {
      * @throws IllegalStateException if the actor type is no {@code PageWatcher}
      * @throws IllegalArgumentException if the id is not in a page
      */
-    default void watchPage(Id<?> page) {
-        throw new UnsupportedOperationException("This implementation cannot watch pages");
-    }
+    void watchPage(Id<?> page);
 
     /**
      * Runs blocking work on a virtual thread once the turn has ended. The work must not touch the state of the
@@ -535,9 +505,7 @@ public interface World {
      *
      * @return the UUID
      */
-    default UUID newUuid() {
-        throw new UnsupportedOperationException("This implementation makes no UUIDs; override newUuid");
-    }
+    UUID newUuid();
 
     /**
      * Sends a call to an instance of a plain actor class, one-way. A key creates its instance as with {@code Actors.of}.
@@ -547,9 +515,7 @@ public interface World {
      * @param to a key, a {@link KeyAddress} or an {@link Id}
      * @param call makes one call on its parameter
      */
-    default <A> void send(Class<A> type, Object to, Consumer<? super A> call) {
-        throw noCalls();
-    }
+    <A> void send(Class<A> type, Object to, Consumer<? super A> call);
 
     /**
      * {@return the reply to a call of an instance of a plain actor class}
@@ -563,9 +529,7 @@ public interface World {
      * @param call makes one call on its parameter, and returns its result
      */
     @CheckReturnValue("use send if you need no answer")
-    default <A, R> Reply<R> ask(Class<A> type, Object to, Function<? super A, R> call) {
-        throw noCalls();
-    }
+    <A, R> Reply<R> ask(Class<A> type, Object to, Function<? super A, R> call);
 
     /**
      * {@return the id of a new instance of a plain class without a key, as from {@link #spawn}}
@@ -574,9 +538,7 @@ public interface World {
      * @param type a plain actor class
      * @param call calls a {@code @Spawn} method of its parameter
      */
-    default <A> Id<A> create(Class<A> type, Consumer<? super A> call) {
-        throw noCalls();
-    }
+    <A> Id<A> create(Class<A> type, Consumer<? super A> call);
 
     /**
      * {@return the {@linkplain io.kay.value.GeneratedKey generated key} of an instance that is created within the
@@ -588,9 +550,7 @@ public interface World {
      * @param keyClass the class of the key's field, such as {@code Long.class}
      * @param call calls a {@code @Spawn} method of its parameter, or any handler if the class has none
      */
-    default <A, K> K create(Class<A> type, Class<K> keyClass, Consumer<? super A> call) {
-        throw noTransactions();
-    }
+    <A, K> K create(Class<A> type, Class<K> keyClass, Consumer<? super A> call);
 
     /**
      * {@return a call as a message, for timers and replies}
@@ -599,9 +559,7 @@ public interface World {
      * @param type a plain actor class
      * @param call makes one call on its parameter
      */
-    default <A> Message<A> message(Class<A> type, Consumer<? super A> call) {
-        throw noCalls();
-    }
+    <A> Message<A> message(Class<A> type, Consumer<? super A> call);
 
     /**
      * {@return a reference to an instance of a plain actor class} A call of it returns the answer or throws the refusal,
@@ -614,9 +572,7 @@ public interface World {
      * @param type a plain actor class
      * @param to a key, a {@link KeyAddress} or an {@link Id}
      */
-    default <A> A of(Class<A> type, Object to) {
-        throw noTransactions();
-    }
+    <A> A of(Class<A> type, Object to);
 
     /**
      * {@return a reference like that of {@link #of}, whose calls never create the instance}
@@ -625,9 +581,7 @@ public interface World {
      * @param type a plain actor class
      * @param to a key, a {@link KeyAddress} or an {@link Id}
      */
-    default <A> A existing(Class<A> type, Object to) {
-        throw noTransactions();
-    }
+    <A> A existing(Class<A> type, Object to);
 
     /**
      * {@return the answer to a call within the {@linkplain #of transaction} of the running handler}
@@ -639,9 +593,7 @@ public interface World {
      * @param to an id
      * @param question what the instance is asked
      */
-    default <A, R> R call(Id<A> to, Question<? super A, R> question) {
-        throw noTransactions();
-    }
+    <A, R> R call(Id<A> to, Question<? super A, R> question);
 
     /**
      * {@return the answer to a call within the {@linkplain #of transaction} of the running handler}
@@ -653,9 +605,7 @@ public interface World {
      * @param to a key
      * @param question what the instance is asked
      */
-    default <A, R> R call(KeyAddress<A> to, Question<? super A, R> question) {
-        throw noTransactions();
-    }
+    <A, R> R call(KeyAddress<A> to, Question<? super A, R> question);
 
     /**
      * {@return the answer to a call within the {@linkplain #of transaction} of the running handler}
@@ -667,9 +617,7 @@ public interface World {
      * @param to a birth, which takes place first if nobody has its key
      * @param question what the instance is asked
      */
-    default <A, R> R call(KeyedSpawning<A> to, Question<? super A, R> question) {
-        throw noTransactions();
-    }
+    <A, R> R call(KeyedSpawning<A> to, Question<? super A, R> question);
 
     /**
      * {@return the id of an instance that is created within the {@linkplain #of transaction} of the running handler}
@@ -680,9 +628,7 @@ public interface World {
      * @param birth what its {@code @Spawn} method gets
      * @throws KeyTakenException if an instance has the key
      */
-    default <A> Id<A> call(KeyedSpawning<A> birth) {
-        throw noTransactions();
-    }
+    <A> Id<A> call(KeyedSpawning<A> birth);
 
     /**
      * {@return the id of an instance that is created within the {@linkplain #of transaction} of the running handler}
@@ -690,15 +636,5 @@ public interface World {
      * @param <A> the actor type
      * @param birth what its {@code @Spawn} method gets
      */
-    default <A> Id<A> call(Spawning<A> birth) {
-        throw noTransactions();
-    }
-
-    private static UnsupportedOperationException noTransactions() {
-        return new UnsupportedOperationException("This World has no transactions; use send or ask");
-    }
-
-    private static UnsupportedOperationException noCalls() {
-        return new UnsupportedOperationException("This World cannot call plain classes; send a record");
-    }
+    <A> Id<A> call(Spawning<A> birth);
 }

@@ -92,7 +92,7 @@ class ArchitectureTest {
     @Test
     void onlyThePackageThatAssemblesTheEngineNamesIt() {
         noClasses().that()
-                .resideOutsideOfPackages("io.kay.engine", "io.kay.run") // the second has its deprecated name
+                .resideOutsideOfPackage("io.kay.engine")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("io\\.kay\\.engine\\.(Engine|Assembly)")

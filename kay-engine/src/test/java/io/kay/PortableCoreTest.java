@@ -59,9 +59,6 @@ class PortableCoreTest {
             "io.kay.state.InstanceBytes", "io.kay.state.ValuePieces", "io.kay.state.ElementChanges",
             "io.kay.state.StoredElements");
 
-    /** A deprecated method for code that builds a system. Nothing in the core calls it, so no page compiles it. */
-    private static final String BRIDGE_OUT = "Method <io.kay.dispatch.ActorTypeDefinition.of(java.lang.Class)>";
-
     /** Another runtime has a class in its place that checks nothing, so nothing is reached through it. */
     private static final String ASSERTIONS = "io.kay.state.StateInvariants";
 
@@ -147,9 +144,6 @@ class PortableCoreTest {
 
     private void follow(JavaClass type) {
         for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-            if (dependency.getDescription().startsWith(BRIDGE_OUT)) {
-                continue;
-            }
             JavaClass target = dependency.getTargetClass().getBaseComponentType();
             if (engine.containsKey(target.getName())) {
                 reach(engine.get(target.getName()), type);

@@ -152,27 +152,14 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * Number of this system in the ids it creates, 0 to 8191. Systems that exchange ids need different numbers.
+     * Number of this system in the ids it creates, 0 to 16382. Systems that exchange ids need different numbers. The
+     * numbers from 8192 are also those of pages, so a system with one of them can have no pages and no cluster.
      *
      * @param value the new value
      * @return this
      */
     public ActorSystemBuilder domain(int value) {
-        domain = Settings.checked("domain", value, 0, OtherDomains.FIRST_GUEST - 1);
-        return this;
-    }
-
-    /**
-     * As {@link #domain(int)}, but 0 to 16382. The numbers from 8192 are also those of pages, so a system with one of
-     * them can have no {@linkplain #guests guests} and cannot belong to a cluster.
-     *
-     * @param value the new value
-     * @return this
-     * @deprecated use {@link #domain(int)}, unless stored ids have a number above 8191
-     */
-    @Deprecated
-    public ActorSystemBuilder machine(int value) {
-        domain = Settings.checked("machine", value, 0, Id.MAX_DOMAIN - 1);
+        domain = Settings.checked("domain", value, 0, Id.MAX_DOMAIN - 1);
         return this;
     }
 
@@ -894,11 +881,11 @@ public final class ActorSystemBuilder {
     /** Pages and other domains tell an id of a page by its number alone. */
     private void requireUsableDomain() {
         if (identity != null && identity.number() != domain && domain >= OtherDomains.FIRST_GUEST) {
-            throw new IllegalArgumentException("machine is " + domain + ", but the cluster has given this system the"
-                    + " number " + identity.number() + "; remove the call of machine, or run without a cluster");
+            throw new IllegalArgumentException("domain is " + domain + ", but the cluster has given this system the"
+                    + " number " + identity.number() + "; remove the call of domain(int), or run without a cluster");
         }
         if (guestTypes != null && domain >= OtherDomains.FIRST_GUEST) {
-            throw new IllegalArgumentException("kay.machine (builder: machine) is " + domain + ", but a system with"
+            throw new IllegalArgumentException("kay.domain (builder: domain) is " + domain + ", but a system with"
                     + " pages needs the numbers from " + OtherDomains.FIRST_GUEST + " for them. To go on with the"
                     + " stored ids, run without kay.browser.enabled and @InBrowser types (builder: guests). To have"
                     + " pages, begin with a kay.domain up to " + (OtherDomains.FIRST_GUEST - 1)

@@ -115,12 +115,8 @@ public class Engine
     /**
      * A second handle of the same system. A subclass must pass {@link #start} on to the original, whose monitor a
      * shutdown waits for.
-     *
-     * @param original the system
-     * @deprecated only for {@code io.kay.run.Engine}; do not extend this class
      */
-    @Deprecated
-    protected Engine(Engine original) {
+    Engine(Engine original) {
         this.parts = original.parts;
         this.finder = original.finder;
         this.ingress = original.ingress;

@@ -46,17 +46,6 @@ public abstract class ActorTypeDefinition<A> {
         this.handled = List.copyOf(handled);
     }
 
-    /**
-     * The generated definition of an actor class. Not for handlers: it takes reflection, which a page does not have.
-     *
-     * @deprecated use {@link ActorTypeDefinitions#of}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // kay does not depend on Error Prone's annotations
-    public static <A> ActorTypeDefinition<A> of(Class<A> type) {
-        return ActorTypeDefinitions.of(type);
-    }
-
     /** The actor class. */
     public final Class<A> type() {
         return type;

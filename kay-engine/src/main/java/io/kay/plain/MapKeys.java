@@ -34,11 +34,7 @@ final class MapKeys<K> implements Iterator<K> {
 
     MapKeys(MapView<K, ?> map) {
         this.map = map;
-        StoredCollection stored = map.collection();
-        if (stored == null) {
-            map.readKeys(run);
-            return;
-        }
+        StoredCollection stored = Objects.requireNonNull(map.collection());
         left = map.size();
         if (left > 0 && stored.keyAt(0) instanceof String text) {
             K first = map.key(text);

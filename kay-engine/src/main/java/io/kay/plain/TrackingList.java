@@ -41,7 +41,7 @@ public final class TrackingList<E> extends ListView<E> {
     protected int count() { return stored.count(); }
 
     @Override
-    protected @Nullable Object row() { return stored.row(); }
+    protected Object row() { return stored.row(); }
 
     @Override
     E decode(int index) { return stored.read(index); }

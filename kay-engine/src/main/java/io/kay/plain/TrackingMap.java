@@ -35,7 +35,7 @@ public final class TrackingMap<K, V> extends MapView<K, V> {
     protected boolean holdsNull(@Nullable Object key) { return stored.holdsNull(key); }
 
     @Override
-    protected @Nullable Object row() { return stored.row(); }
+    protected Object row() { return stored.row(); }
 
     @Override
     protected K key(Object key) { return stored.key(key); }

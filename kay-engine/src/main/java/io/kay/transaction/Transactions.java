@@ -127,9 +127,7 @@ public interface Transactions {
      * @param id a {@code String}, {@code UUID} or {@code long}
      * @throws io.kay.InvalidIdException if the id is null or empty
      */
-    default Request request(String operation, Object id) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no request ids; use kay's Transactions");
-    }
+    Request request(String operation, Object id);
 
     /**
      * {@return the transactions of a system}

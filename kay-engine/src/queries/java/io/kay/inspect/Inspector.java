@@ -97,17 +97,6 @@ public final class Inspector {
         this.deferred = true;
     }
 
-    /**
-     * Inspects a system, which need not run.
-     *
-     * @param engine an {@code io.kay.run.Engine}
-     * @deprecated use {@code engine.inspector()}
-     */
-    @Deprecated
-    public Inspector(Inspectable engine) {
-        this(engine.inspector().inspection());
-    }
-
     /** {@return whether the system claims late, so that it has commits even if {@link #commits} is still empty} */
     @Internal
     public boolean isDeferred() {

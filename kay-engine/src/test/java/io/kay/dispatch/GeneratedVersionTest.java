@@ -8,8 +8,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actor;
 import io.kay.annotation.ActorType;
@@ -27,8 +25,8 @@ class GeneratedVersionTest {
     /** Its definition is written by hand, at the end of this file. */
     static final class Later {}
 
-    private static URLClassLoader library(String commit) {
-        URL jar = requireNonNull(GeneratedVersionTest.class.getResource("/generated/" + commit + ".jar"));
+    private static URLClassLoader library() {
+        URL jar = requireNonNull(GeneratedVersionTest.class.getResource("/generated/97edbc40.jar"));
         return new URLClassLoader(new URL[] {jar}, GeneratedVersionTest.class.getClassLoader());
     }
 
@@ -41,10 +39,9 @@ class GeneratedVersionTest {
     }
 
     /** The build of such a library has not refused what today's processor refuses. */
-    @ParameterizedTest
-    @ValueSource(strings = {"e19960f7", "97edbc40"})
-    void codeOfAnOlderProcessorIsRefused(String commit) throws Exception {
-        try (URLClassLoader library = library(commit)) {
+    @Test
+    void codeOfAnOlderProcessorIsRefused() throws Exception {
+        try (URLClassLoader library = library()) {
             Class<?> tally = library.loadClass("library.Tally");
 
             assertThatIllegalStateException().isThrownBy(() -> new ActorSystemBuilder().actorType(tally))

@@ -26,6 +26,8 @@ import io.kay.JournalSettings;
 import io.kay.JournalSync;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.engine.Engine;
 import io.kay.link.DomainIdentity;
 import io.kay.run.Meter.Add;
 import io.kay.run.Meter.AskParent;
@@ -49,7 +51,6 @@ import io.kay.run.Meter.Total;
  * Runtime.getRuntime().halt(0);
  * }</pre>
  */
-@SuppressWarnings("deprecation")
 class HighMachineNumbersTest {
 
     private final Path directory;
@@ -68,7 +69,7 @@ class HighMachineNumbersTest {
     }
 
     private ActorSystemBuilder builder(int machine, boolean lastSnapshot) {
-        return new ActorSystemBuilder().machine(machine)
+        return new ActorSystemBuilder().domain(machine)
                 .actorType(Meter.class)
                 .workers(2)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(lastSnapshot))
@@ -127,12 +128,12 @@ class HighMachineNumbersTest {
         unpack(9000);
 
         assertThatExceptionOfType(SnapshotException.class).isThrownBy(builder(0, false)::build)
-                .withMessageContaining("set kay.machine=9000, or machine(9000) of the builder");
+                .withMessageContaining("set kay.domain=9000, or domain(9000) of the builder");
     }
 
     @Test
     void aNumberOfPagesIsRefusedWithPages() {
-        var builder = new io.kay.engine.ActorSystemBuilder().machine(8192).guests(List.of());
+        var builder = new ActorSystemBuilder().domain(8192).guests(List.of());
 
         assertThatIllegalArgumentException().isThrownBy(builder::build)
                 .withMessageContaining("is 8192, but a system with pages needs the numbers from 8192");
@@ -140,10 +141,10 @@ class HighMachineNumbersTest {
 
     @Test
     void aNumberOfPagesIsRefusedInACluster() {
-        var builder = new io.kay.engine.ActorSystemBuilder().domain(new DomainIdentity(3, 0, 0, Map.of()))
-                .machine(9000);
+        var builder = new ActorSystemBuilder().domain(new DomainIdentity(3, 0, 0, Map.of()))
+                .domain(9000);
 
         assertThatIllegalArgumentException().isThrownBy(builder::build)
-                .withMessageContaining("machine is 9000, but the cluster has given this system the number 3");
+                .withMessageContaining("domain is 9000, but the cluster has given this system the number 3");
     }
 }

@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.Test;
@@ -32,12 +30,11 @@ class StarImportsTest {
                 import java.util.*;
                 class Names { Class<?>[] all = {
                 """);
-        try (ZipFile api = new ZipFile(ApiJar.write(folder.resolve("api.jar")).toFile())) {
-            api.stream()
-                    .map(ZipEntry::getName)
-                    .filter(file -> file.matches("io/kay/(annotation/)?\\w+\\.class"))
-                    .forEach(file -> source.append(Path.of(file).getFileName()).append(",\n"));
-        }
+        PublicTypes.all()
+                .stream()
+                .map(type -> type.thisClass().asInternalName())
+                .filter(name -> name.matches("io/kay/(annotation/)?\\w+"))
+                .forEach(name -> source.append(Path.of(name).getFileName()).append(".class,\n"));
         Path file = Files.writeString(folder.resolve("Names.java"), source.append("}; }"));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
 

@@ -151,7 +151,5 @@ public interface Bookings {
      * @return the booking, once it has ended. It fails with a {@link io.kay.RefusedException} if the booking is open and
      *         has no {@link Booking#problem()}, or with one of {@link UnknownBooking}
      */
-    default CompletableFuture<Booking> giveUp(String request) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot give up bookings; use Bookings.of");
-    }
+    CompletableFuture<Booking> giveUp(String request);
 }

@@ -66,9 +66,7 @@ public interface Cluster {
      * @param voters names of an odd number of machines that belong to the cluster
      * @throws ClusterException if they cannot be the voters, or if no majority answers
      */
-    default void changeVoters(List<String> voters) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement changeVoters");
-    }
+    void changeVoters(List<String> voters);
 
     /**
      * Moves all domains off a machine for good, and returns when it may be stopped.
@@ -80,9 +78,7 @@ public interface Cluster {
      * @throws ClusterException if no other machine can take its domains, or if no majority answers. Also if it takes
      *         longer than the join timeout; the drain then goes on
      */
-    default void drain(String machine) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement drain");
-    }
+    void drain(String machine);
 
     /**
      * Accepts that the state of a domain is lost. Its instances are gone for good, and other domains get its keys.
@@ -92,9 +88,7 @@ public interface Cluster {
      * @param domain its number
      * @throws ClusterException if a machine runs it, or if no majority answers
      */
-    default void giveUp(int domain) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement giveUp");
-    }
+    void giveUp(int domain);
 
     /**
      * Begins to move a domain, running or not, which stays where it is moved to.

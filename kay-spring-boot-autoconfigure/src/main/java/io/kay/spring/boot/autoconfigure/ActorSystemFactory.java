@@ -125,7 +125,6 @@ final class ActorSystemFactory {
                 .askTimeout(properties.ask().timeout())
                 .slowHandler(properties.slowHandler())
                 .panicScope(properties.panic().scope());
-        MachineProperty.apply(properties, builder);
         // Sources may spell one name differently. The source of highest precedence comes first, but the last call wins.
         List.copyOf(properties.panic().types().entrySet())
                 .reversed()

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.util.ClassUtils;
+
+import io.kay.route.OtherDomains;
 
 /**
  * Finds properties that are set, but have no effect without another one, or because of another one. Such a property is
@@ -96,8 +99,12 @@ record IneffectiveProperties(GivenSettings settings, SettingsCheck check) {
     }
 
     private void checkCluster() {
-        for (String number : List.of("kay.domain", "kay.machine")) {
-            advise(number, "in a cluster, which numbers its domains itself. Remove it");
+        if (Binder.get(settings.environment()).bind("kay.domain", Integer.class).orElse(0) < OtherDomains.FIRST_GUEST) {
+            advise("kay.domain", "in a cluster, which numbers its domains itself. Remove it");
+        } else {
+            refuse("kay.domain", "in a cluster. A cluster has only the numbers up to 8191. To go on with the stored ids,"
+                    + " set kay.cluster.enabled to false. To join a cluster, remove kay.domain and begin with an empty"
+                    + " directory");
         }
         if (isSet("kay.cluster.domains")) {
             for (String name : List.of("failover", "directory", "accept-loss")) {

@@ -69,7 +69,6 @@ public final class KayAutoConfiguration {
         ignored.checkBeforeBuilding();
         Environment environment = beanFactory.getBean(Environment.class);
         StateReset.requireDirectory(environment);
-        MachineProperty.check(properties, environment);
         boolean pages = Switches.isOn(environment, "kay.browser.enabled");
         return new ActorSystemFactory(properties, types, pages, beanFactory, customizers);
     }

@@ -8,7 +8,6 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
@@ -27,7 +26,7 @@ import io.kay.engine.ActorSystemBuilder;
  * even without a Bean Validation provider.
  *
  * @param name Name of the system and prefix of its thread names.
- * @param domain Number of this system in its ids, 0 to 8191. Systems that exchange ids need different numbers. A
+ * @param domain Number of this system in its ids, 0 to 16382; above 8191 without pages and a cluster. Systems that exchange ids need different numbers. A
  *     cluster ignores it.
  * @param packages Packages to scan for actor types. Defaults to those of the application.
  * @param workers Threads that run handlers in each domain, 1 to 64. Defaults to the cores, which the domains of a pod
@@ -45,7 +44,6 @@ import io.kay.engine.ActorSystemBuilder;
  * @param shutdown Shutdown of the application.
  * @param snapshot State that survives the end of the process.
  * @param journal External messages since the last snapshot.
- * @param machine Number of this system in its ids, 0 to 16382. Above 8191 it excludes pages and a cluster.
  * @param maxMessageSize Largest encoded message of an external sender, 1KB to 64MB.
  * @param maxBodySize Largest request body that Spring MVC reads into the heap, 1KB or more. Defaults to 1/32 of the
  *     heap for bodies with messages or addresses, and 1/4 for others.
@@ -60,62 +58,16 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         @DefaultValue Ask ask, @DefaultValue("1s") Duration slowHandler, @DefaultValue Panic panic,
         @DefaultValue Shutdown shutdown,
         @DefaultValue Snapshot snapshot, @DefaultValue Journal journal,
-        @DefaultValue("0") int machine, @DefaultValue("64MB") DataSize maxMessageSize,
+        @DefaultValue("64MB") DataSize maxMessageSize,
         @Nullable DataSize maxBodySize, @DefaultValue Commits commits,
         @DefaultValue Store store) implements Validator {
 
-    static final int MAX_DOMAIN = 8191;
-    private static final int MAX_MACHINE = 16_382;
+    private static final int MAX_DOMAIN = 16_382;
     private static final int MAX_TURN_MESSAGES = 1 << 20;
     private static final DataSize KILOBYTE = DataSize.ofKilobytes(1);
     private static final DataSize MEGABYTE = DataSize.ofMegabytes(1);
     private static final DataSize LARGEST_MESSAGE = DataSize.ofMegabytes(64);
     private static final Duration YEAR = Duration.ofDays(365);
-
-    /** The constructor that Spring binds. */
-    @ConstructorBinding
-    public KayProperties {}
-
-    /**
-     * Properties without {@code kay.machine} and commits, and with the default sizes of messages and bodies.
-     *
-     * @param name as {@link #name()}
-     * @param domain as {@link #domain()}
-     * @param packages as {@link #packages()}
-     * @param workers as {@link #workers()}
-     * @param partitions as {@link #partitions()}
-     * @param turnMessages as {@link #turnMessages()}
-     * @param blockSize as {@link #blockSize()}
-     * @param memoryLimit as {@link #memoryLimit()}
-     * @param inbox as {@link #inbox()}
-     * @param ask as {@link #ask()}
-     * @param slowHandler as {@link #slowHandler()}
-     * @param panic as {@link #panic()}
-     * @param shutdown as {@link #shutdown()}
-     * @param snapshot as {@link #snapshot()}
-     * @param journal as {@link #journal()}
-     */
-    public KayProperties(String name, int domain, List<String> packages, @Nullable Integer workers,
-            @Nullable Integer partitions, int turnMessages, DataSize blockSize, @Nullable DataSize memoryLimit,
-            Inbox inbox, Ask ask, Duration slowHandler, Panic panic, Shutdown shutdown, Snapshot snapshot,
-            Journal journal) {
-        this(name, domain, packages, workers, partitions, turnMessages, blockSize, memoryLimit, inbox, ask, slowHandler,
-                panic, shutdown, snapshot, journal, 0, LARGEST_MESSAGE, null, new Commits(false),
-                Store.DEFAULT);
-    }
-
-    /**
-     * {@return the value of {@code kay.machine}, 0 if it is not set}
-     *
-     * @deprecated use {@link #domain()}, unless stored ids have a number above 8191
-     */
-    @Deprecated
-    @DeprecatedConfigurationProperty(replacement = "kay.domain",
-            reason = "The first part of an id is a domain. Keep this property only for a number above 8191.")
-    @Override
-    public int machine() {
-        return machine;
-    }
 
     @Override
     public boolean supports(Class<?> type) {
@@ -130,7 +82,6 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     private void validate(Ranges ranges) {
         ranges.check("name", !name.isBlank(), "must not be blank");
         ranges.check("domain", domain >= 0 && domain <= MAX_DOMAIN, "must be 0 to " + MAX_DOMAIN);
-        ranges.check("machine", machine >= 0 && machine <= MAX_MACHINE, "must be 0 to " + MAX_MACHINE);
         ranges.check("workers", workers == null || (workers >= 1 && workers <= ActorSystemBuilder.MAX_PARTITIONS),
                 "must be 1 to " + ActorSystemBuilder.MAX_PARTITIONS);
         ranges.check("partitions", partitions == null || isPowerOfTwo(partitions),

@@ -90,7 +90,7 @@ class KayPropertiesTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"domain,-1", "domain,8192", "workers,0", "workers,65", "partitions,0", "partitions,3",
+    @CsvSource({"domain,-1", "domain,16383", "workers,0", "workers,65", "partitions,0", "partitions,3",
             "partitions,128", "memory-limit,1023KB", "turn-messages,0", "turn-messages,1048577", "block-size,1023B",
             "block-size,1048577B", "max-message-size,1023B", "max-message-size,65MB", "max-body-size,1023B",
             "inbox.limit,1023B", "inbox.total-limit,1023B", "inbox.max-wait,-1ms", "inbox.max-wait,366d",
@@ -108,7 +108,7 @@ class KayPropertiesTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"domain,0", "domain,8191", "workers,1", "workers,64", "partitions,1", "partitions,64",
+    @CsvSource({"domain,0", "domain,16382", "workers,1", "workers,64", "partitions,1", "partitions,64",
             "turn-messages,1", "turn-messages,1048576", "block-size,1KB", "block-size,1MB", "inbox.limit,1KB",
             "inbox.limit,1TB", "inbox.max-wait,0", "inbox.max-wait,365d", "ask.timeout,1ns", "ask.timeout,365d",
             "shutdown.drain-timeout,0", "shutdown.drain-timeout,365d", "snapshot.interval,0", "snapshot.interval,365d",
@@ -196,7 +196,7 @@ class KayPropertiesTests {
                 "kay.domain", "kay.failures.park", "kay.failures.policy", "kay.failures.stuck",
                 "kay.failures.types",
                 "kay.inbox.limit", "kay.inbox.max-wait", "kay.inbox.total-limit", "kay.journal.enabled",
-                "kay.journal.file-size", "kay.journal.interval", "kay.journal.sync", "kay.machine", "kay.max-body-size",
+                "kay.journal.file-size", "kay.journal.interval", "kay.journal.sync", "kay.max-body-size",
                 "kay.max-message-size", "kay.memory-limit", "kay.name", "kay.packages",
                 "kay.panic.health-scope", "kay.panic.scope", "kay.panic.types", "kay.partitions",
                 "kay.problem-details.enabled", "kay.read-only", "kay.reads.lease", "kay.shutdown.drain-timeout",

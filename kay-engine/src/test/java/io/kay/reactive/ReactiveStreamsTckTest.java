@@ -38,6 +38,7 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
+import io.kay.query.Query;
 
 /** Runs the Reactive Streams TCK on each publisher of kay. Its methods are dynamic tests, so TestNG runs nothing. */
 @FromTier(Tier.CI)
@@ -49,6 +50,8 @@ class ReactiveStreamsTckTest {
     private static final Duration PERIOD = Duration.ofMillis(1);
 
     public record Count(int number) {}
+
+    public record Beats(int count) {}
 
     @ActorType
     public static class Source {
@@ -79,7 +82,10 @@ class ReactiveStreamsTckTest {
         public void beat() { pulse.after(PERIOD); }
 
         @OnAlarm("pulse")
-        void beatAgain() { beat(); }
+        void beatAgain() {
+            count++;
+            beat();
+        }
 
         public Fate end() { return Fate.DIE; }
     }
@@ -131,6 +137,13 @@ class ReactiveStreamsTckTest {
     @FromTier(Tier.SOAK)
     Stream<DynamicTest> repeatedAnswers() {
         return tck(false, null, _ -> reactive.askEvery(only(), sources.question(Source::next), PERIOD));
+    }
+
+    @TestFactory
+    @FromTier(Tier.SOAK)
+    Stream<DynamicTest> aWatchedQuery() {
+        sources.of(0).beat();
+        return tck(false, null, _ -> reactive.watchQuery(Query.from(sources), PERIOD).list(Beats.class));
     }
 
     @TestFactory

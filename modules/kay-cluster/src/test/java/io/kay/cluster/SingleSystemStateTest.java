@@ -209,12 +209,11 @@ class SingleSystemStateTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
     void aNumberThatNoDomainCanHaveIsRefused() {
-        books.runAlone(Passbooks.builder(root).machine(9000));
+        books.runAlone(Passbooks.builder(root).domain(9000));
 
         assertThatThrownBy(() -> state(root).convert("a")).hasMessageContaining("the number 9000");
-        books.runAlone(Passbooks.builder(root).machine(9000));
+        books.runAlone(Passbooks.builder(root).domain(9000));
     }
 
     @Test

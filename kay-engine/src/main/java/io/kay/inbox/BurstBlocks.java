@@ -102,8 +102,8 @@ final class BurstBlocks {
         } else if (slab.used == 0 && (slab.size > blockBytes || !slab.equals(slabs.getFirst()))) {
             slabs.remove(slab);
             giveBack(slab);
-        } else if (slab.used == 0) { // it stays, or a single ordinary block that comes and goes would take a slab each time
-            reviewLater();
+        } else if (slab.used == 0) {
+            reviewLater(); // it stays, or an ordinary block that comes and goes would take a slab each time
         }
     }
 

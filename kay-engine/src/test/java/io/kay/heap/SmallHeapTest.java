@@ -176,7 +176,9 @@ class SmallHeapTest {
         return new ActorSystemBuilder().workers(1)
                 .askTimeout(PATIENCE)
                 .inboxWait(PATIENCE)
-                .memoryLimit(2L << 30) // so that the total of all inboxes is not reached first
+                .memoryLimit(2L << 30)
+                .inboxLimit(1L << 30) // the letters alone take the default, and the rest of their blocks counts too
+                .inboxTotal(2L << 30)
                 .snapshots(SnapshotSettings.in(directory).patience(PATIENCE))
                 .journal(way == Way.JOURNAL ? JournalSettings.of(JournalSync.OFF) : null)
                 .commits(way == Way.COMMITS);

@@ -9,7 +9,8 @@ import java.lang.annotation.Target;
 /**
  * Marks the handler of an {@code Alarm}. Signatures, each with an optional parameter {@code World}: {@code void name()}
  * and {@code Fate name()}. The alarm is cleared, or advanced if it repeats, before the handler runs; so the handler may
- * set or cancel it. If it throws, the call is undone, and the alarm is postponed.
+ * set or cancel it. If it throws, the call is undone, and the alarm is postponed. If it only finds the memory or a
+ * queue full, it tries again about each second.
  *
  * <p>Under {@link io.kay.failure.FailurePolicy#PANIC} an exception is a panic instead. {@code RETRY_MESSAGE} then fires
  * the alarm again, and so does a restart without commits. After {@code SKIP_MESSAGE} it counts as fired.

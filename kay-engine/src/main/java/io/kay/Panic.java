@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.SequencedMap;
 
 import io.kay.guard.StoredName;
-import io.kay.guard.Thrown;
 
 /**
  * A failed handler, and the evidence.
@@ -71,7 +70,7 @@ public record Panic(long number, Instant time, PanicScope scope, String type, Id
     @Override
     public String toString() {
         return "Panic[number=" + number + ", time=" + time + ", scope=" + scope + ", type=" + type + ", id=" + id
-                + ", message=" + subject() + ", cause=" + Thrown.classOf(cause) + ", partition=" + partition
+                + ", message=" + subject() + ", cause=" + cause.getClass().getName() + ", partition=" + partition
                 + ", turn=" + turn
                 + ", worker=" + worker + "]";
     }

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -21,6 +24,7 @@ import io.kay.Alarm;
 import io.kay.AnswerPage;
 import io.kay.Fate;
 import io.kay.Id;
+import io.kay.Instance;
 import io.kay.KayException;
 import io.kay.Question;
 import io.kay.RefusedException;
@@ -177,14 +181,17 @@ class WaysAndEndsTest {
         }
         kit.advance(Duration.ofMinutes(30));
         InstanceWatch watched = system.inspector().watch(lamp, Duration.ofMinutes(1), 10, () -> {}).join();
+        Map<String, @Nullable Object> shown = new HashMap<>(stateOf(lamp).orElseThrow());
         long before = handled();
         HISTORY.clear();
 
         spans.inRequest(() -> catchThrowableOfType(KayException.class, () -> call(way, end, lamp)));
         kit.advance(Duration.ofMillis(500));
 
-        List<String> cells = new ArrayList<>(List.of(
-                cell(Stream.generate(watched::next).takeWhile(Objects::nonNull).map(WaysAndEndsTest::describe)),
+        List<WatchedMessage> seen = Stream.generate(watched::next).takeWhile(Objects::nonNull).toList();
+        seen.forEach(each -> each.changes().forEach(change -> shown.put(change.field(), change.after())));
+        stateOf(lamp).ifPresent(state -> assertThat(shown).as("the state after the changes").isEqualTo(state));
+        List<String> cells = new ArrayList<>(List.of(cell(seen.stream().map(WaysAndEndsTest::describe)),
                 cell(spans.ended.stream().filter(each -> each.name.startsWith("Lamp")).map(this::describe)),
                 (handled() - before) + "/" + system.inspector().failures("Lamp"), cell(HISTORY.stream())));
         watched.close();
@@ -215,6 +222,10 @@ class WaysAndEndsTest {
             case CALLEE -> kit.actors(Room.class).of("hall").enter(id, end);
             case CALLEE_OF_LAMBDA -> kit.transactions().run(() -> lamps.of(id).use(end));
         }
+    }
+
+    private Optional<Map<String, Object>> stateOf(Id<Lamp> lamp) {
+        return system.inspector().instance(lamp).join().map(Instance::state);
     }
 
     private long handled() {

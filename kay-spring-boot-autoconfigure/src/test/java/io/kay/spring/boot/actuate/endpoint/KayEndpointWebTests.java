@@ -246,7 +246,7 @@ class KayEndpointWebTests {
 
             String body = discreet.get("/actuator/kay/types/Car/instances/" + hidden).body();
             assertThat(body).contains("\"position\":\"******\"")
-                    .contains("\"password\":\"******\"")
+                    .contains("\"owner\":\"******\"")
                     .contains(hidden.toString())
                     .doesNotContain("12345")
                     .doesNotContain("secret");

@@ -78,7 +78,7 @@ function entry(handled, fields) {
     if (typeof handled === "string") {
         return html`<li class="note">${handled}</li>`;
     }
-    const { type, millis, sender, message, changes, undone, outcome, exception } = handled;
+    const { type, millis, sender, message, changes, undone = [], outcome, exception } = handled;
     const refusal = handled.sent?.find(each => each.kind === "REFUSAL");
     const sent = handled.sent?.filter(each => each !== refusal) ?? [];
     const tone = refusal || outcome === "ROLLED_BACK" ? "warn" : "bad";

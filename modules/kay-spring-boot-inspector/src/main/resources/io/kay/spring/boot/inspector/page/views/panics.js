@@ -84,7 +84,7 @@ function evidence(panic) {
 }
 
 /** @param {Omit<Evidence, "panic">} evidence of a panic or a parked message */
-export const stateAndStack = ({ before, after, stackTrace, causes }) => html`<div class="pair evidence">
+export const stateAndStack = ({ before, after, stackTrace, causes = [] }) => html`<div class="pair evidence">
     ${card("State", "around the handler", table("State", Object.keys({ ...before, ...after }), [
         ["field", name => name], ["before", name => valueView(before[name]), "number"],
         ["after", name => format.text(before[name]) === format.text(after[name]) ? valueView(after[name])

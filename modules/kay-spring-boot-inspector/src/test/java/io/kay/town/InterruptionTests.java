@@ -42,7 +42,7 @@ import io.kay.storage.image.AtCut;
 
 /** The page while things happen around it: a session expires, a pod is lost, the application restarts. */
 @FromTier(Tier.SOAK)
-class IncidentTests extends InBrowser {
+class InterruptionTests extends InBrowser {
 
     private static final String REFUND = "/actuator/kay/types/Purse/correct?handler=refund&name=n&reason=r"
             + "&value=cents=1000&where=balance%3C0";

@@ -15,7 +15,6 @@ import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -323,13 +322,7 @@ public final class EffectScan {
             slot += TypeKind.from(parameter).slotSize();
             objects.lose(argument);
             Class<?> type = finder.load(parameter);
-            List<Method> methods = !type.isInterface() ? List.of()
-                    : Stream.of(type.getMethods())
-                            .filter(method -> Modifier.isAbstract(method.getModifiers())
-                                    && !KnownCode.isPure(Callee.ofMethod(method)))
-                            .toList();
-            if (methods.size() == 1) {
-                Callee callback = Callee.ofMethod(methods.getFirst());
+            for (Callee callback : KnownCode.callbacks(type)) {
                 callEach(caller, callback, argument.equals(OTHER) ? objects.mayBe(type) : List.of(argument),
                         padded(callback, List.of()));
             }

@@ -1,6 +1,9 @@
 package io.kay.plain;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,7 +33,8 @@ final class KnownCode {
     private static final Pattern IN_PROCESS = Pattern.compile("java\\.(lang\\.(?!Process|Runtime\\.|Thread(Group)?\\."
             + "|Thread\\$|System\\.(exit|set|clear|load))[\\w$]+|util\\.(?!Timer|ServiceLoader)[\\w$]+"
             + "|util\\.(function|stream|regex|random|logging|concurrent\\.(atomic|locks))\\.[\\w$]+"
-            + "|util\\.concurrent\\.(Concurrent|CopyOnWrite|Completable|Completion|Future|TimeUnit|ThreadLocalR)[\\w$]*"
+            + "|util\\.concurrent\\.(Concurrent|CopyOnWrite|Completable|Completion|Future|TimeUnit|ThreadLocalR)"
+            + "[\\w$]*"
             + "|(time|math|text|security|nio\\.charset)\\..*|nio\\.\\w+Buffer|net\\.UR(I|L..coder)"
             + "|io\\.(String|ByteArray)\\w+|sql\\.(ResultSet\\w*|Timestamp|Date|Time))\\.(?!\\w*Async$|parallel)[\\w<>]+"
             + "|java\\.lang\\.Thread\\.(currentThread|sleep|getName|interrupt)|java\\.io\\.PrintStream\\.print\\w*"
@@ -80,6 +84,18 @@ final class KnownCode {
 
     private static boolean isCollection(Object object) {
         return object instanceof Collection || object instanceof Map;
+    }
+
+    /** What harmless code may call on an argument in each run: a function, or a transaction's first callback. */
+    static List<Callee> callbacks(Class<?> parameter) {
+        List<Method> all = parameter.isInterface() ? List.of(parameter.getMethods()) : List.of();
+        List<Callee> functions = all.stream()
+                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                .map(Callee::ofMethod)
+                .filter(callee -> !isPure(callee))
+                .toList();
+        return functions.size() == 1 ? functions
+                : all.stream().filter(method -> method.getName().equals("beforeCommit")).map(Callee::ofMethod).toList();
     }
 
     /** Whether a method is one of those of {@code Object} that any class implements without an effect. */

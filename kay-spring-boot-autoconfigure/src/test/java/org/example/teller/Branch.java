@@ -44,6 +44,8 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 import org.springframework.web.client.RestClient;
@@ -248,6 +250,14 @@ class Branch {
         events.publishEvent(new Noted(account));
     }
 
+    void mailsAfterTheCommit(UUID account) {
+        book(account);
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() { mailer.send("mail"); }
+        });
+    }
+
     void callsAService(UUID account) {
         List.of(account).forEach(number -> accounts.of(number).book(ledger.balance(number) + 1));
     }
@@ -304,6 +314,14 @@ class Branch {
     }
 
     void mailsInAnInterceptor(UUID account) { book(account); }
+
+    void mailsBeforeTheCommit(UUID account) {
+        book(account);
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) { mailer.send("mail"); }
+        });
+    }
 
     void delivers(UUID account) {
         book(account);

@@ -51,7 +51,8 @@ class RepeatedMethodTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"observes", "readsSql", "queries", "publishes", "callsAService", "runsHooks"})
+    @ValueSource(strings = {"observes", "readsSql", "queries", "publishes", "callsAService", "runsHooks",
+            "mailsAfterTheCommit"})
     void aHarmlessMethodIsRepeated(String method) {
         call(method);
 
@@ -72,6 +73,7 @@ class RepeatedMethodTests {
     @CsvSource({"mails, Outbox.send uses List.add", "mailsByReference, Outbox.send", "mailsThroughAList, Outbox.send",
             "mailsThroughAHelper, Outbox.send", "mailsThroughAProxy, Outbox.send", "mailsInAListener, Outbox.send",
             "mailsInAnInterceptor, Outbox.send", "delivers, Courier.deliver goes through",
+            "mailsBeforeTheCommit, Outbox.send",
             "countsAtomically, AtomicInteger.incrementAndGet", "countsInAField, changes the field bookings",
             "countsInAnArray, changes an array", "countsStatically, changes the field opened",
             "addsWithinAMap, List.add", "writesByItself, Ledger.byItself may write", "posts, RestClient",

@@ -48,7 +48,7 @@ final class Deeds {
     final Set<Invoked> invoked = new LinkedHashSet<>();
     /** The invocations of methods and constructors that have only a class file. */
     final List<Effect> libraryCalls = new ArrayList<>();
-    /** Those of them that are {@linkplain SharedEffects#isCommand commands}, and so effects unless their code is found. */
+    /** The {@linkplain SharedEffects#isCommand commands} among them, which are effects unless their code is found. */
     final Set<Effect> commands = new HashSet<>();
     /** Where it reads a field that is one of the {@link ThreadValues}. */
     final List<Effect> threadReads = new ArrayList<>();

@@ -51,9 +51,9 @@ final class LibraryCode {
 
     private static final Pattern NOT_FOLLOWED = Pattern.compile("(java|jdk|sun|io/kay)/.*");
     /** Their objects only compute or observe, but could be configured to write a file. */
-    private static final Pattern HARMLESS_OBJECTS = Pattern.compile("(org/(slf4j|apache/(commons/)?logging|jboss/logging"
-            + "|hibernate/validator|springframework/(core|util|beans|expression|format|validation))|ch/qos/logback"
-            + "|io/(micrometer|opentelemetry)|(com/fasterxml|tools)/jackson)/.*");
+    private static final Pattern HARMLESS_OBJECTS = Pattern.compile("(org/(slf4j|apache/(commons/)?logging"
+            + "|jboss/logging|hibernate/validator|springframework/(core|util|beans|expression|format|validation))"
+            + "|ch/qos/logback|io/(micrometer|opentelemetry)|(com/fasterxml|tools)/jackson)/.*");
     private static final Pattern HOLDER = Pattern.compile(".*(Context|Holder)\\w*");
     private static final int MOST_METHODS = 3000;
     private static final Pattern COUNTERS =
@@ -199,8 +199,8 @@ final class LibraryCode {
                             statics.add(field.type().stringValue());
                             takeSingleton(field);
                         } else if (field.opcode() == Opcode.PUTSTATIC && SUMS.contains(code.get(i - 1).opcode())
-                                && i >= 3 && !(code.get(i - 3) instanceof StackInstruction)) { // that keeps the number before
-                            reached.add(COUNTS);
+                                && i >= 3 && !(code.get(i - 3) instanceof StackInstruction)) {
+                            reached.add(COUNTS); // unless the code has kept the number before, and so has drawn it
                         }
                     }
                     case NewObjectInstruction object -> make(object.className().asInternalName());

@@ -111,6 +111,9 @@ final class RepeatedEffectCheck {
 
     private List<ExecutableElement> implementedBy(ExecutableElement method) {
         TypeElement type = Members.declaring(method);
+        if (method.getModifiers().contains(Modifier.STATIC) || method.getModifiers().contains(Modifier.PRIVATE)) {
+            return List.of();
+        }
         return declaredMethods(type)
                 .filter(other -> other.getSimpleName().equals(method.getSimpleName())
                         && other.getModifiers().contains(Modifier.ABSTRACT)

@@ -177,8 +177,8 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
      * What happens when a handler throws.
      *
      * @param scope What a panic pauses: the system, the type or the instance. Essential messages are still handled.
-     *     A narrower scope than the system, also for one type, makes panic the default policy, unless some type has
-     *     that as its own.
+     *     A narrower scope, also for single types, makes panic the default policy, unless some types have that as
+     *     their own.
      * @param types Scopes of single actor types, as in kay.panic.types.Wallet=instance. Case and separators do not
      *     matter.
      * @param healthScope Smallest scope of an unresolved panic that takes the health down: system, type or instance.

@@ -48,13 +48,15 @@ record SpringBeans(ApplicationContext context) implements EffectScan.Beans {
             + "|~(ui|validation|data\\.domain|core\\.(env|convert)|security\\.(core|crypto)|web\\.util"
             + "|context\\.i18n))\\..*|(com\\.fasterxml|tools)\\.jackson\\..*\\.(?!writeValues?$)[\\w<>]+"
             + "|org\\.aopalliance\\.intercept\\.(\\w*Invocation|Joinpoint)\\.\\w+"
-            + "|com\\.google\\.common\\.(base\\.|collect\\.Immutable).*|org\\.apache\\.commons\\.lang3\\.\\w+Utils\\.\\w+"
+            + "|com\\.google\\.common\\.(base\\.|collect\\.Immutable).*"
+            + "|org\\.apache\\.commons\\.lang3\\.\\w+Utils\\.\\w+"
             + "|~(util\\.(Assert|\\w+Utils(?<!(Copy|System|Stream|Reflection)Utils))|context\\.MessageSource"
             + "|http\\.(Http(Status\\w*|Headers)|ResponseEntity.*|ProblemDetail|MediaType)"
             + "|transaction\\.(TransactionStatus|TransactionExecution))\\.[\\w<>]+"
             + "|(~(web\\.(multipart|context\\.request)|transaction\\.(support|interceptor))|jakarta\\.servlet)\\..*"
             + "\\.(get|is|current)[A-Z]\\w*|~transaction\\.support\\.\\w+\\.registerSynchronization"
-            + "|(~jdbc\\.core|jakarta\\.persistence)\\..*\\.(?!\\w*[uU]pdate|execute|call|persist|merge|remove)[\\w<>]+");
+            + "|(~jdbc\\.core|jakarta\\.persistence)\\..*"
+            + "\\.(?!\\w*[uU]pdate|execute|call|persist|merge|remove)[\\w<>]+");
     private static final Pattern HARMLESS_ADVICE = pattern("io\\.(kay|micrometer)\\..*|~(transaction|cache|validation"
             + "|security|dao|resilience|retry|aop\\.(support|interceptor\\.Expose))\\.?.*");
     /** These hear of all events, and pass on only those of their own project. */

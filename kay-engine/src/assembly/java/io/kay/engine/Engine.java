@@ -237,8 +237,7 @@ public class Engine
         for (Assembly domain : shown()) {
             Worker worker = domain.workers.current();
             if (worker != null) {
-                return new HandlerWork(domain, (TurnWorld) worker.world(), limits,
-                        parts.transactions().lambdas.warnings());
+                return new HandlerWork(domain, (TurnWorld) worker.world(), limits);
             }
         }
         return null;
@@ -248,11 +247,11 @@ public class Engine
         return openFor(null);
     }
 
-    /** See {@link OpenWork#staysOutside}. */
-    private void staysOutside(String method) {
+    /** See {@link OpenWork#requireNoRepetition}. */
+    private void requireNoRepetition(String method) {
         OpenWork own = own();
         if (own != null) {
-            own.staysOutside(method);
+            own.requireNoRepetition(method);
         }
     }
 
@@ -487,14 +486,14 @@ public class Engine
     @Internal
     @Override
     public <A, R> WatchedQuestion<R> watched(Id<A> to, Question<? super A, R> question) {
-        staysOutside("watchAnswers");
+        requireNoRepetition("watchAnswers");
         return parts.rechecks.watched(to, limits.checked(question));
     }
 
     @Internal
     @Override
     public <A, R> WatchedQuestion<R> watched(KeyAddress<A> to, Question<? super A, R> question) {
-        staysOutside("watchAnswers");
+        requireNoRepetition("watchAnswers");
         return parts.rechecks.watched(parts.registry.recipient(to), limits.checked(question));
     }
 
@@ -608,7 +607,7 @@ public class Engine
     @Override
     @SuppressWarnings("unchecked") // the public signatures have checked the function
     public <V> Flow.Publisher<V> subscribe(Object to, Class<V> values, @Nullable Object first) {
-        staysOutside("subscribe");
+        requireNoRepetition("subscribe");
         Question<?, ?> question = first instanceof Function<?, ?> call && !(first instanceof Question)
                 ? actors(parts.subscribers.typeOf(to).type()).question((Function<Object, ?>) call)
                 : (Question<?, ?>) first;
@@ -880,7 +879,9 @@ public class Engine
     public long stop(Duration drainTimeout) {
         if (OpenTransaction.current() instanceof LambdaAttempt lambda
                 && lambda.belongsTo(parts.transactions().lambdas)) {
-            lambda.work().staysOutside("stop");
+            lambda.warnings()
+                    .warn("stop", () -> "stop is no part of the open transaction, which cannot commit after it."
+                            + " Do it outside the transaction");
         }
         return shutdown.stop(drainTimeout);
     }

@@ -11,7 +11,6 @@ import io.kay.Message;
 import io.kay.Question;
 import io.kay.Spawning;
 import io.kay.World;
-import io.kay.guard.PlaceWarnings;
 import io.kay.message.Envelope;
 import io.kay.timer.JoiningTimers;
 import io.kay.timer.TimerSetter;
@@ -22,7 +21,7 @@ import io.kay.world.TurnWorld;
  * Passes what a handler does by {@code ActorSystem} on to its world, so that it is withdrawn if the call fails. The
  * worker's thread only.
  */
-record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits, PlaceWarnings warnings) implements OpenWork {
+record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits) implements OpenWork {
 
     private World world() {
         return Objects.requireNonNullElse(root.callee(), root);
@@ -66,13 +65,6 @@ record HandlerWork(Assembly domain, TurnWorld root, MessageLimits limits, PlaceW
     @Override
     public boolean finds(KeyAddress<?> key) {
         return false;
-    }
-
-    @Override
-    public void staysOutside(String method) {
-        warnings.warn(method,
-                () -> method + " is no part of the transaction of the running handler, and happens in each"
-                        + " run of that. Do it in world.offload or in a task");
     }
 
     @Override

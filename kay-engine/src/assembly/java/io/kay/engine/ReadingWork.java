@@ -71,7 +71,7 @@ record ReadingWork(Engine system, String reason) implements OpenWork {
     }
 
     @Override
-    public void staysOutside(String method) {}
+    public void requireNoRepetition(String method) {}
 
     @Override
     public IllegalStateException refusal(String method) {

@@ -17,12 +17,11 @@
  * <tr><td>{@code of}, {@code existing}, {@code create}</td> <td>refuses</td> <td>refuses</td> <td>joins</td></tr>
  * <tr><td>{@code step}, {@code collect} by id, {@code askNext}, {@code resume}</td> <td>refuses</td> <td>refuses</td>
  *     <td>refuses</td></tr>
- * <tr><td>{@code watchAnswers}, {@code watchQuery}, {@code subscribe}</td> <td>warns</td> <td>warns</td>
- *     <td>warns</td></tr>
+ * <tr><td>{@code watchAnswers}, {@code watchQuery}, {@code subscribe}</td> <td>refuses</td> <td>refuses</td>
+ *     <td>refuses</td></tr>
  * </table>
  *
- * <p>An operation that warns is outside the transaction: it happens at once, and again in each run. Sends, spawns and
- * timers are refused in a read-only transaction, beyond 16 MiB in a lambda, and by another system.
+ * <p>Sends, spawns and timers are refused in a read-only transaction, beyond 16 MiB in a lambda, and by another system.
  *
  * <h2>What a callee may do</h2>
  *

@@ -79,8 +79,8 @@ public final class WatchedQuery<R> implements WatchedQuestion<Long> {
         this.host = type.host();
         this.key = List.of(type, QueryParts.terms(query), kind);
         if (WorkerMarks.isInUndoableHandler() || OpenTransaction.current() != null) {
-            host.warnings.warn("watchQuery", () -> "watchQuery is no part of the open transaction. It is repeated with"
-                    + " that, sees none of its changes, and may wait for its locks. Do it outside the transaction");
+            throw new IllegalStateException("watchQuery cannot be part of a handler or a transaction, so it would be"
+                    + " repeated with that, and never be undone. Subscribe before or after it");
         }
     }
 

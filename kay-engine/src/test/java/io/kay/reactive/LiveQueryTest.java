@@ -483,20 +483,17 @@ class LiveQueryTest {
     }
 
     @Test
-    void aViewerInATransactionShowsNobodyItsChanges() {
+    void aViewerInATransactionIsRefused() {
         start();
-        List<List<Integer>> seen = new ArrayList<>();
+        List<Object> seen = new ArrayList<>();
 
-        assertThatThrownBy(() -> kit.transactions().run(() -> {
+        kit.transactions().run(() -> {
             trips.of(1).drive(1);
-            var _ = live(all().where(NUMBER.is(1))).list(Line.class)
-                    .take(1)
-                    .subscribe(lines -> seen.add(kms(lines)));
-            throw new IllegalStateException("rolled back");
-        })).hasMessage("rolled back");
+            var _ = live(all().where(NUMBER.is(1))).list(Line.class).subscribe(seen::add, seen::add);
+        });
         kit.run();
 
-        assertThat(seen).containsExactly(List.of(10));
+        assertThat(seen).singleElement().asString().contains("watchQuery cannot be part of a handler or a transaction");
     }
 
     @Test

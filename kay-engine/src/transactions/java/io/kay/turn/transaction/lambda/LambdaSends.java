@@ -173,13 +173,6 @@ final class LambdaSends implements OpenWork {
     }
 
     @Override
-    public void staysOutside(String method) {
-        system.warnings()
-                .warn(method, () -> method + " is no part of the open transaction. It is repeated with that, sees none"
-                        + " of its changes, and may wait for its locks. Do it outside the transaction");
-    }
-
-    @Override
     public IllegalStateException refusal(String method) {
         return new IllegalStateException(method + " cannot be part of a transaction, so it would be repeated with that,"
                 + " and never be undone. Use calls or a query, or do it before or after the transaction");

@@ -33,8 +33,10 @@ public interface OpenWork extends JoiningTimers.Work {
     /** Whether a query of the transaction is to find the key. */
     boolean finds(KeyAddress<?> key);
 
-    /** Warns of a method that never joins, and whose effect no rollback needs to undo, such as a subscription. */
-    void staysOutside(String method);
+    /** Refuses a method that never joins, such as a subscription, if this work may run again. */
+    default void requireNoRepetition(String method) {
+        throw refusal(method);
+    }
 
     /** The exception for a method that never joins, and may change something. */
     IllegalStateException refusal(String method);

@@ -96,7 +96,7 @@ class EntryPointsTest {
                     ActorSystem REFUSES REFUSES WARNS stop(Duration) close()
 
                     ActorSystem INERT INERT INERT find(KeyAddress) all(Class) here(Class) domain() parse(Class,String) timers()
-                    actors(Class) type(Class) types() panics() isPanicked() snapshot() restored()
+                    actors(Class) types() panics() isPanicked() snapshot() restored()
 
                     ReactiveActorSystem JOINS JOINS JOINS send(Id,Message) send(KeyAddress,Message)
                     send(KeyedSpawning,Message) spawn(Spawning)
@@ -110,7 +110,7 @@ class EntryPointsTest {
 
                     ReactiveActorSystem REFUSES REFUSES REFUSES collect(Id,Question,Collector) askEach(Id,Question)
 
-                    ReactiveActorSystem WARNS WARNS WARNS watchAnswers(Id,Question,Duration)
+                    ReactiveActorSystem REFUSES REFUSES REFUSES watchAnswers(Id,Question,Duration)
                     watchAnswers(KeyAddress,Question,Duration) watchQuery(Query,Duration)
                         subscribe(Id,Class) subscribe(Id,Class,Function) subscribe(Id,Class,Question)
                         subscribe(KeyAddress,Class) subscribe(KeyAddress,Class,Function) subscribe(KeyAddress,Class,Question)

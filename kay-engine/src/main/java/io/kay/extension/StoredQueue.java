@@ -20,4 +20,9 @@ public interface StoredQueue {
      * @param ofKeepers what all instances of the keepers take there, for this queue and for others
      */
     long bytes(int domain, long ofKeepers);
+
+    /** Whether it is known to be full, although {@link #bytes} does not tell all. */
+    default boolean isOverLimit() {
+        return false;
+    }
 }

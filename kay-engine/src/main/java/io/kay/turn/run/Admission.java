@@ -171,7 +171,6 @@ public final class Admission implements Throttle {
         QueueRoom.Level level = room.measure();
         long ofCall = QueueRoom.asState(turn.runner().outbox().heldBytes());
         long needed = ofCall + QueueRoom.asState(bytes);
-        boolean isShort = level.waiting() + ofCall <= level.least();
         if (level.slack() >= 0 && needed <= level.room()) {
             room.renewCredit(level.slack());
             return;
@@ -182,10 +181,11 @@ public final class Admission implements Throttle {
                     .write(FULL_QUEUE, "{} more calls have found the queue of the " + queue.title() + " full",
                             () -> LOG.warn("{}. Questions and new messages are refused; alarms and timers wait", reason));
             refuseAll(reason, room::isFull);
-        } else if (!isShort) { // this call alone is too large
+        } else if (level.waiting() + ofCall > level.least()) { // this call alone is too large
             refuse(whyFull(queue));
         }
         Work work = running();
+        boolean isShort = level.waiting() + ofCall <= level.least() && (work.mayDie || !queue.isOverLimit());
         Watermark mark = !isShort ? Watermark.ACCEPTED : work.mayDie ? Watermark.EVENTS_OF_DEATHS : Watermark.DEATHS;
         if (work.kind != Kind.OWN && storage.exceeds(mark, level.arriving() + needed)) {
             // The publisher fails, and is tried again. The keeper of the queue could only panic.

@@ -8,8 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.UsesReserve;
 import io.kay.guard.Digits;
 import io.kay.route.RegisteredType;
+import io.kay.route.Registry;
 import io.kay.store.ChunkStorage;
 import io.kay.store.Watermark;
 
@@ -20,11 +22,13 @@ final class Occupancy {
     static final int LIMIT = 100_000;
 
     private final ChunkStorage storage;
+    private final Registry registry;
     private final long memory;
     private final Map<RegisteredType<?>, AtomicLong> byType = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
 
-    Occupancy(ChunkStorage storage) {
+    Occupancy(ChunkStorage storage, Registry registry) {
+        this.registry = registry;
         this.storage = storage;
         this.memory = storage.limit();
     }
@@ -38,7 +42,7 @@ final class Occupancy {
      */
     @Nullable
     String take(RegisteredType<?> type, int size, boolean again) {
-        boolean inReserve = bytes.get() + size <= memory / 16 && !storage.exceeds(Watermark.PARKED, size);
+        boolean inReserve = bytes.get() + size <= memory / 16 && !storage.exceeds(Watermark.PARKED, size + arriving());
         if (!again && !inReserve && (bytes.get() + size > memory / 4 || storage.allocatedBytes() + size > memory / 8 * 5
                 || storage.isBudgetNearlyFull(size))) {
             return "memory is short";
@@ -48,6 +52,16 @@ final class Occupancy {
             return Digits.grouped(LIMIT) + " messages of the type are parked";
         }
         return null;
+    }
+
+    /** About what the parked messages, events and tasks that are on their way will take. Their keepers could only panic. */
+    private long arriving() {
+        return 2 * registry.types()
+                .stream()
+                .filter(type -> type.type().isAnnotationPresent(UsesReserve.class))
+                .flatMap(type -> type.mailboxes().stream())
+                .mapToLong(mailbox -> mailbox.user().bytes())
+                .sum();
     }
 
     /** Counts a message whatever the limits are. Returns how many its type has. */

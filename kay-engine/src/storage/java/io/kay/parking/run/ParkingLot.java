@@ -48,7 +48,7 @@ public final class ParkingLot {
     public ParkingLot(Routing routing, ChunkStorage storage, TimeSource time, SetAside setAside) {
         this.setAside = setAside;
         this.routing = routing;
-        this.occupancy = new Occupancy(storage);
+        this.occupancy = new Occupancy(storage, routing.registry());
         this.tickets = new RetryTickets(routing.registry());
         this.intake = new Intake(routing, time, occupancy, traces, tickets);
     }

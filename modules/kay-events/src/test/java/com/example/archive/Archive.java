@@ -71,6 +71,8 @@ class Archive {
     private final Set<Integer> stored = ConcurrentHashMap.newKeySet();
     private final Semaphore greetings = new Semaphore(0);
     private volatile CompletableFuture<Void> outage = CompletableFuture.completedFuture(null);
+    /** Not behind a broadcast, which pauses the orders until the listener has made room. */
+    private volatile boolean listenerEndsOrders;
 
     Archive(ApplicationContext context, ActorSystem system) {
         this.context = context;
@@ -109,7 +111,9 @@ class Archive {
     void on(List<Order.Left> events) {
         outage.join();
         events.forEach(event -> stored.add(event.number()));
-        system.together(() -> events.forEach(event -> orders.send(event.number(), Order::stored)));
+        if (listenerEndsOrders) {
+            system.together(() -> events.forEach(event -> orders.send(event.number(), Order::stored)));
+        }
     }
 
     @KayTask(name = "greet")
@@ -120,6 +124,7 @@ class Archive {
     private void survive(String[] overload, int capacityBefore) {
         stored.clear();
         boolean byTask = overload[overload.length - 1].equals("task");
+        listenerEndsOrders = !List.of(overload).contains(Way.BROADCAST.name());
         switch (overload[0]) {
             case "flood" -> flood(Way.valueOf(overload[1]), byTask);
             case "full" -> archiveAFullMemory(byTask);
@@ -143,7 +148,8 @@ class Archive {
         } finally {
             outage.complete(null);
         }
-        EVENTUALLY.until(() -> stored.size() >= acknowledged.size() && orders.count() == ORDERS - stored.size());
+        EVENTUALLY.until(() -> stored.size() >= acknowledged.size()
+                && orders.count() == ORDERS - (byTask || listenerEndsOrders ? stored.size() : 0));
         assertThat(stored).isEqualTo(Set.copyOf(acknowledged));
         orders.send(orders.all(), Order::stored);
         EVENTUALLY.until(() -> orders.count() == 0);

@@ -82,6 +82,11 @@ public final class BacklogLimit {
         public long bytes(int domain, long ofKeepers) {
             return Math.max(0, published.get() - seen);
         }
+
+        @Override
+        public boolean isOverLimit() {
+            return excesses.containsKey(listener);
+        }
     }
 
     private final EventsRuntime runtime;

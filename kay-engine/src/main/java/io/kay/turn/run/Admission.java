@@ -179,7 +179,7 @@ public final class Admission implements Throttle {
             String reason = whyFull(queue);
             routing.logLimit()
                     .write(FULL_QUEUE, "{} more calls have found the queue of the " + queue.title() + " full",
-                            () -> LOG.warn("{}. Questions and new messages are refused; alarms and timers wait", reason));
+                            () -> LOG.warn("{}. New calls are refused, and alarms and timers wait", reason));
             refuseAll(reason, room::isFull);
         } else if (level.waiting() + ofCall > level.least()) { // this call alone is too large
             refuse(whyFull(queue));

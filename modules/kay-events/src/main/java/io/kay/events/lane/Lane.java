@@ -351,8 +351,8 @@ public abstract class Lane implements Actor<Lane> {
         oldest(rest.isEmpty() ? done.at() : first(rest).at());
         position(new Position(position().number() + verdict.done(), done.id()));
         waiting(waiting() - verdict.done());
-        long passed = StoredEvent.lines(end < 0 ? lines : lines.substring(0, end)).stream().mapToLong(Lane::weight).sum();
-        chars(waiting() == 0 ? 0 : Math.max(0, chars() - passed));
+        List<String> passed = StoredEvent.lines(end < 0 ? lines : lines.substring(0, end));
+        chars(waiting() == 0 ? 0 : Math.max(0, chars() - passed.stream().mapToLong(Lane::weight).sum()));
         setAsideInARow(0);
         moved(verdict);
     }

@@ -67,7 +67,7 @@ public interface ParkedMessage {
     /** {@return the beginning of that exception's text, without hidden values; empty if it has none} */
     String causeMessage();
 
-    /** {@return the same for each cause in the {@link #stackTrace}; none if an earlier release has parked the message} */
+    /** {@return the same for each cause in the {@link #stackTrace}; none if an earlier release has parked it} */
     default List<String> deeperMessages() {
         return List.of();
     }

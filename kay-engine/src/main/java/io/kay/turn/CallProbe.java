@@ -257,8 +257,8 @@ public final class CallProbe {
     }
 
     /**
-     * The runs have ended. Does nothing if none was announced. The time of each counts, but a call counts once: a callee
-     * with its first run, and any other with its last.
+     * The runs have ended. Does nothing if none was announced. The time of each counts, but a call counts once: a
+     * callee with its first run, and any other with its last.
      *
      * @param suspended whether the last of them waits for a call or a lock, and will run again
      */

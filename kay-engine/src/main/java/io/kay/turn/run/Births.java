@@ -100,8 +100,8 @@ final class Births {
         turn.dispatcher().spawn(handler, block, offset + Envelope.size(kind), turn.world());
         turn.run().returned(row, false);
         if (keys != null) {
-            count(block, offset);
             firstUse.born(block, offset);
+            count(block, offset);
             if (Envelope.attempts(block, offset) == 0) { // else its follower counts as the retry
                 turn.overtakeRetries(row);
             }

@@ -79,8 +79,9 @@ final class PanelRun {
 
     static Town start(Path data, String... properties) {
         return Town.start(Stream.concat(
-                Stream.of("kay.packages=com.example.wallets.after", "kay.commits.enabled=true", "kay.commits.timeout=2m",
-                        "kay.snapshot.directory=" + data, "kay.panic.types.Safe=instance", "logging.level.io.kay=off"),
+                Stream.of("kay.packages=com.example.wallets.after", "kay.commits.enabled=true",
+                        "kay.commits.timeout=2m", "kay.snapshot.directory=" + data, "kay.panic.types.Safe=instance",
+                        "logging.level.io.kay=off"),
                 Stream.of(properties)).toArray(String[]::new));
     }
 

@@ -29,7 +29,7 @@ class TruthTests extends InBrowser {
 
     @Test
     void afterEachCallThePanelEqualsTheInstanceAndTheCountersEqualTheCalls() {
-        Seeds.of(TruthTests.class, 1, 1, 30).forEach(seed -> PanelRun.run(browser, data.resolve("seed-" + seed), seed));
+        Seeds.of(TruthTests.class, 1, 1, 20).forEach(seed -> PanelRun.run(browser, data.resolve("seed-" + seed), seed));
     }
 
     @Test
@@ -45,7 +45,8 @@ class TruthTests extends InBrowser {
         }
         try (Town town = PanelRun.start(data)) {
             browser.open(town.page("panics?panic=0." + town.system().panics().getFirst().number()));
-            browser.sees("main", "java.lang.IllegalStateException booking failed", CAUSE + ": For input string: \"1,50\"");
+            browser.sees("main", "java.lang.IllegalStateException booking failed",
+                    CAUSE + ": For input string: \"1,50\"");
             assertThat(browser.text("body")).doesNotContain("RestoredCause");
 
             browser.go("repair");

@@ -312,7 +312,8 @@ public final class MigrationPass {
         private void fail(Throwable thrown) {
             Throwable cause = thrown instanceof HandlerFailedException failed ? failed.panic().cause() : thrown;
             Thrown shown = Thrown.of(cause);
-            Failure failure = new Failure(call.to(), shown.className(), shortened(Objects.toString(shown.message(), "")));
+            Failure failure =
+                    new Failure(call.to(), shown.className(), shortened(Objects.toString(shown.message(), "")));
             if (round.failed++ < MigrationProgress.MAX_FAILURES) {
                 round.failures.add(failure);
             }

@@ -88,7 +88,8 @@ function entry(handled, fields) {
     return html`<li>
         <p><time>+${(millis / 1000).toFixed(2)} s</time><b title=${type}>${format.simpleName(type)}</b>
             <span class="hint">${sender && `from ${format.party(sender)}`} ${components(message)}</span>
-            ${outcome === "LIVES" ? nothing : badge(outcome === "PANICKED" ? "threw" : outcome, tone)} ${refusal ? nothing : exception}</p>
+            ${outcome === "LIVES" ? nothing : badge(outcome === "PANICKED" ? "threw" : outcome, tone)}
+            ${refusal ? nothing : exception}</p>
         ${refusal ? html`<p class="effect" title=${refusal.type}>${typeof refusal.message === "string"
         ? refusal.message : value(refusal.message)}</p>` : nothing}
         ${changes.map(({ field, before, after }) => html`

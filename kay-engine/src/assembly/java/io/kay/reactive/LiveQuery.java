@@ -178,6 +178,6 @@ public final class LiveQuery<A> {
 
     /** The kind must name all that the function uses, or viewers would get the results of others. */
     private <R> Flux<R> watch(Function<Query<A>, CompletableFuture<R>> result, Object... kind) {
-        return viewers.watch(query, List.of(kind), result, period);
+        return StreamListener.told(viewers.watch(query, List.of(kind), result, period));
     }
 }

@@ -48,7 +48,7 @@ tests:
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: shop}
-            exp_annotations: {summary: "kay has taken over 80 % of its memory.", runbook_url: /manual/docs/memory.html}
+            exp_annotations: {summary: "kay has taken over 80 % of its memory.", runbook_url: /manual/docs/on-call.html}
   - interval: 1m
     external_labels: {kay_manual: /manual}
     input_series:
@@ -60,7 +60,7 @@ tests:
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: shop}
-            exp_annotations: {summary: "At this rate, the memory of kay is full within a day.", runbook_url: /manual/docs/memory.html}
+            exp_annotations: {summary: "At this rate, the memory of kay is full within a day.", runbook_url: /manual/docs/on-call.html}
   - interval: 1m
     external_labels: {kay_manual: /manual}
     input_series:
@@ -138,7 +138,7 @@ tests:
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: shop, type: Wallet}
-            exp_annotations: {summary: "Parked messages wait for an operator.", runbook_url: /manual/docs/parked-messages.html}
+            exp_annotations: {summary: "Parked messages wait for an operator.", runbook_url: /manual/docs/failures.html}
   - interval: 1m
     external_labels: {kay_manual: /manual}
     input_series:
@@ -171,4 +171,4 @@ tests:
         eval_time: 3h
         exp_alerts:
           - exp_labels: {severity: warning, job: shop, kind: listener, name: mail}
-            exp_annotations: {summary: "A listener or a task is over five minutes behind.", runbook_url: /manual/docs/operating-events.html}
+            exp_annotations: {summary: "A listener or a task is over five minutes behind.", runbook_url: /manual/docs/events.html}

@@ -19,14 +19,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: kay has taken over 80 % of its memory.
-          runbook_url: "{{ $externalLabels.kay_manual }}/docs/memory.html"
+          runbook_url: "{{ $externalLabels.kay_manual }}/docs/on-call.html"
       - alert: KayMemoryFullSoon
         expr: predict_linear(kay_memory_used_bytes[1h], 86400) > kay_memory_limit_bytes and kay_memory_used_bytes offset 1h
         for: 1h
         labels: {severity: warning}
         annotations:
           summary: At this rate, the memory of kay is full within a day.
-          runbook_url: "{{ $externalLabels.kay_manual }}/docs/memory.html"
+          runbook_url: "{{ $externalLabels.kay_manual }}/docs/on-call.html"
       - alert: KayCommitsFailing
         expr: increase(kay_commits_failures_total[2m]) > 0
         for: 3m
@@ -75,7 +75,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Parked messages wait for an operator.
-          runbook_url: "{{ $externalLabels.kay_manual }}/docs/parked-messages.html"
+          runbook_url: "{{ $externalLabels.kay_manual }}/docs/failures.html"
       - alert: KayInstancesPaused
         expr: sum by (job, type) (kay_panics_unresolved) > 0
         for: 5m
@@ -96,4 +96,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A listener or a task is over five minutes behind.
-          runbook_url: "{{ $externalLabels.kay_manual }}/docs/operating-events.html"
+          runbook_url: "{{ $externalLabels.kay_manual }}/docs/events.html"

@@ -43,7 +43,7 @@ import io.kay.test.ActorTestKit;
 
 /**
  * What becomes of each kind of throw in each kind of call under each policy, seen from outside. {@code endings.txt} has the
- * expected table, and {@code docs/reference/failures.md} is generated from it.
+ * expected table, and {@code docs/failures.md} is generated from it.
  */
 @FromTier(Tier.CI)
 class EndingsTest {

@@ -18,7 +18,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-/** Runs the classes of {@code docs/lists.md}, with their indexes and without. */
+/** Runs the blog of {@code docs/queries.md}, with their indexes and without. */
 @FromTier(Tier.CI)
 @ExtendWith(OutputCaptureExtension.class)
 class ListsGuideTest {
@@ -62,7 +62,9 @@ class ListsGuideTest {
 
     private void run(String leftOut) throws Exception {
         Documentation.compile(Stream
-                .concat(Documentation.blocks(Documentation.root().resolve("docs/lists.md"), "java").stream(),
+                .concat(Documentation.blocks(Documentation.root().resolve("docs/queries.md"), "java")
+                        .stream()
+                        .filter(source -> source.startsWith("package blog;")),
                         Stream.of(READER))
                 .map(source -> source.replaceAll(leftOut, ""))
                 .toList(), folder, "-parameters");

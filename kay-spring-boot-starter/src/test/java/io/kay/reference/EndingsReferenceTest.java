@@ -23,7 +23,7 @@ class EndingsReferenceTest {
         List<String> observed =
                 Files.readAllLines(GeneratedPage.ROOT.resolve("kay-engine/src/test/resources/endings.txt"));
 
-        new GeneratedPage("failures.md").verify("endings", GeneratedPage.table(
+        new GeneratedPage("../failures.md").verify("endings", GeneratedPage.table(
                 List.of("call", "fails, under `undo`", "refuses, under `undo`", "fails, under `panic`",
                         "refuses, under `panic`"),
                 CALLS.stream()

@@ -37,6 +37,47 @@ import java.lang.annotation.Target;
  *
  * <p>If all broadcasts to a type must be seen in one order, give it one partition.
  *
+ * <h2>Collections that cost more</h2>
+ *
+ * <p>Access to a large collection takes logarithmic time on average: as in {@code java.util}, it is copied now and then
+ * while it grows or shrinks. These cost more:
+ *
+ * <ul>
+ * <li>An array, a collection inside a value, and a field declared as {@code ArrayList}, {@code HashSet} or
+ * {@code HashMap} are stored whole at each change.</li>
+ * <li>A loop first reads all keys of a map with accessors, or with keys such as enums, durations, zoned times and
+ * URIs.</li>
+ * <li>A list of bytes or booleans stays one array.</li>
+ * <li>After an upgrade, a set may be searched linearly until its next change. Unless its elements are texts, numbers,
+ * ids, enums, times or records of these, that happens after each start. A class with {@code equals} but without
+ * {@code hashCode} is always searched linearly.</li>
+ * </ul>
+ *
+ * <h2>Annotations without effect</h2>
+ *
+ * <p>These annotations fail the build. Each error says what to write instead.
+ *
+ * <table class="striped">
+ * <caption>Annotations without effect</caption>
+ * <tr><th>annotation</th> <th>{@code @SuppressWarnings("kay")} on the field or method</th></tr>
+ * <tr><td>one of kay's, where nothing reads it</td> <td>does not waive it</td></tr>
+ * <tr><td>a security annotation on an actor type, on what it inherits, or on its messages</td> <td>does not waive
+ * it</td></tr>
+ * <tr><td>{@code @ConvertedBy} with a converter that kay never calls</td> <td>waives it for a field of a subclass of
+ * the converted type</td></tr>
+ * <tr><td>one that needs a bean, such as {@code @Scheduled}, {@code @PostConstruct}, {@code @Transactional} or
+ * {@code @CacheEvict}</td> <td>waives it, for a superclass that beans share</td></tr>
+ * <tr><td>an interface of Spring's callbacks, such as {@code InitializingBean}</td> <td>waives it on the method that
+ * the error names</td></tr>
+ * <tr><td>a rule of JPA without kay's counterpart</td> <td>waives it, for a class that is an entity too</td></tr>
+ * <tr><td>one of kay's on a method, such as {@code @Spawn}, that an override does not repeat</td> <td>waives it on the
+ * override</td></tr>
+ * </table>
+ *
+ * <p>The parameters of a handler inherit kay's annotations from the methods that it overrides. Declare a superclass of
+ * actor types {@code abstract} if it is compiled apart from them. {@code @Async}, {@code @Cacheable}, {@code @Timed}
+ * and {@code @Component} change no result, and only get a warning.
+ *
  * @see io.kay.Actor
  */
 @Documented

@@ -39,6 +39,10 @@ import java.lang.annotation.Target;
  * <p>{@code sendAll} takes no keys; call {@code send} within {@code together} instead. {@code askEach} by a key that
  * nobody has gives no answers.
  *
+ * <p>In a class without a {@code @Spawn} method, a first call that only reads leaves no instance. The instance stays if
+ * the method changes or sends anything, is {@code void}, has a request id, returns the id of the instance, or begins a
+ * subscription. It also stays under the failure policy {@code panic}.
+ *
  * @see io.kay.KeyAddress
  */
 @Documented

@@ -74,6 +74,10 @@ import java.lang.annotation.Target;
  *     <td>would take effect again, so the start is refused,
  *     unless {@code kay.snapshot.discard-fields} has an entry such as {@code Wallet.requests}</td></tr>
  * </table>
+ *
+ * <p>If an answer gains a component that is neither {@code @Nullable} nor has a {@code @Backfill},
+ * {@code kay.snapshot.discard-messages=Wallet.Deposit} allows the start, and the repetitions fail. If the record of a
+ * remembered refusal gains such a component, the repetition gets the text of the refusal without the record.
  */
 @Documented
 @Target({ElementType.RECORD_COMPONENT, ElementType.PARAMETER})

@@ -65,6 +65,13 @@ import io.kay.api.Internal;
  * <li>A future that the outermost handler gets from a bean is cancelled if the handler throws. If the handler runs
  *     again, the future from its earlier run never completes.
  * </ul>
+ *
+ * <h2>Checks of the names of requests</h2>
+ *
+ * <p>The start refuses a {@code @Formerly} that names a method which still has a request id, and a {@code @RequestId}
+ * on a bean's method that is no transaction of kay. A class with stored requests that is merely no bean, as in another
+ * profile, refuses no start. A pod that cannot reach the stored names at its start checks them before its first
+ * request. A dry run does not check them, and nothing checks the operation of a lambda.
  */
 public interface Transactions {
 

@@ -87,6 +87,67 @@
  * <p>The start warns of a parameter that is a stream, an iterator, or a servlet's request or response. kay does not see
  * other changes to what a lambda captures, a body that you read from the request, or a cache that you use by its
  * {@code CacheManager}.
+ *
+ * <h2>SQL and JPA in kay's transaction</h2>
+ *
+ * <table class="striped">
+ * <caption>What kay does with SQL and JPA</caption>
+ * <tr><th>you</th> <th>kay</th></tr>
+ * <tr><td>run a statement that is no query</td> <td>throws an {@code IllegalTransactionStateException}</td></tr>
+ * <tr><td>run a query that writes through a function, or locks</td> <td>has the database refuse it, as the connection
+ * is read-only; on H2, throws at the end, and rolls back. {@code select nextval(…)} works by JDBC</td></tr>
+ * <tr><td>call {@code persist}, {@code merge} or {@code remove}</td> <td>throws a
+ * {@code TransactionRequiredException}</td></tr>
+ * <tr><td>change an entity that you have read within the transaction, or that {@code open-in-view} manages</td>
+ * <td>throws that at the end, and rolls back, unless you have detached the entity</td></tr>
+ * <tr><td>{@code find} an entity again that you have read within the transaction</td> <td>reads it again, unless you
+ * have changed it</td></tr>
+ * <tr><td>query it again</td> <td>shows what JPA has written for you meanwhile. As in a JPA transaction, changes by SQL
+ * or other threads need a {@code find}</td></tr>
+ * <tr><td>use the {@code EntityManager} of another provider than Hibernate</td> <td>throws at the end, and rolls
+ * back</td></tr>
+ * <tr><td>begin a transaction of any other manager</td> <td>throws, unless it is read-only or its annotation has
+ * {@code REQUIRES_NEW}</td></tr>
+ * </table>
+ *
+ * <p>A read gives its connection back at once; the session of {@code open-in-view} does so before an inner transaction.
+ * As in Spring, a connection that you take from the {@code DataSource} yourself takes no part. If a database's
+ * transaction is open around kay's, the connection and the entities are that one's.
+ *
+ * <h2>Beans in a handler that runs again</h2>
+ *
+ * <p>The compiler follows each handler that calls or is called, through its helpers and superclasses.
+ *
+ * <table class="striped">
+ * <caption>What such a handler may use</caption>
+ * <tr><th>the handler uses</th> <th>the build</th></tr>
+ * <tr><td>a bean, also as an argument or in a thread of its own</td> <td>fails, unless the bean's field has
+ * {@code @SuppressWarnings("kay")}</td></tr>
+ * <tr><td>a value, a record of values, {@code @ConfigurationProperties}, a logger, a meter or a {@code Clock}</td>
+ * <td>passes</td></tr>
+ * <tr><td>{@code Actors}, {@code ActorSystem}, Jackson's mapper, {@code PasswordEncoder}, {@code Validator},
+ * {@code MessageSource}, {@code Environment} or {@code ConversionService}</td> <td>passes</td></tr>
+ * <tr><td>a bean in the function of {@code world.offload}, which runs once</td> <td>passes</td></tr>
+ * <tr><td>a static or shared counter, list or queue that it adds to</td> <td>fails, unless the field has that
+ * waiver</td></tr>
+ * <tr><td>another static object</td> <td>fails likewise if it is a known client, such as an {@code HttpClient}, or if
+ * the method returns nothing</td></tr>
+ * <tr><td>{@code Files.write} and the like, a process, a connection, or a known client that it makes itself</td>
+ * <td>fails, unless the method has that waiver</td></tr>
+ * <tr><td>a static method of a library or another module, or an object that it makes of one, if that does one of these,
+ * adds to a static counter or list, or is an entrance of Stripe, Twilio, Unirest or Jakarta Mail</td> <td>fails
+ * likewise</td></tr>
+ * <tr><td>a method without a result, on an object from a static method, if the compiler finds no code for it</td>
+ * <td>fails likewise</td></tr>
+ * <tr><td>a random number that decides a call, or a retry around a call</td> <td>fails, unless the handler has that
+ * waiver</td></tr>
+ * <tr><td>a clock whose time decides a call</td> <td>warns. If two runs differ, the transaction begins anew, and fails
+ * the third time</td></tr>
+ * </table>
+ *
+ * <p>A call through an interface counts as one of each implementation in your module, and of each that a library makes
+ * for the handler. A plain {@code @Transactional} counts only if no other transaction manager of Spring is on the class
+ * path.
  */
 @NullMarked
 package io.kay.transaction;

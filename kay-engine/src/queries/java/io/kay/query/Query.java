@@ -124,6 +124,17 @@ import io.kay.state.StateField;
  * <tr><td>none of these</td> <td>all domains, by one call to each other pod</td></tr>
  * </table>
  *
+ * <h2>Beside transactions</h2>
+ *
+ * <p>While transactions change a type, its queries take longer. They wait twice for each partition, and call each other
+ * pod three times instead of once. An instance that a transaction changes meanwhile is copied for the query, within the
+ * query's heap. If the copies do not fit, the query fails with an {@code InvalidQueryException}. If a domain moves or
+ * restarts, the query begins again, until its timeout.
+ *
+ * <p>Within a transaction, a query blocks, never reads a stale copy, and never waits for the transaction's own locks.
+ * What its result refers to is read by a locking query. Once its transaction has a lock, a query may overtake a message
+ * that was sent but not answered, as a call may.
+ *
  * @param <A> the actor type
  */
 public final class Query<A> {

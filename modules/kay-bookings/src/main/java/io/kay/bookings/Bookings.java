@@ -56,6 +56,11 @@ import io.kay.route.Sharding;
  *
  * <p>If a machine's clock jumps far ahead, holds expire, but no ended booking is forgotten early. A hold that began
  * meanwhile starts its duration again, within ten minutes after the clock is corrected.
+ *
+ * <h2>Limits of a hold and of a refusal</h2>
+ *
+ * <p>The owner of a hold has at most 200 characters, and a hold lasts from 1 ms to 365 days. The text of a booking's
+ * refusal is cut at 500 characters, and a record above 4 KiB is left out.
  */
 public interface Bookings {
 

@@ -245,6 +245,12 @@
  * <p>So give a transfer a unique number that comes from outside, and let the recipient ignore numbers that it knows.
  * Even then, a power cut can keep the credit and lose the debit, as a handler's messages do not wait for the journal.
  * Only commits and cluster snapshots keep the machines consistent.
+ *
+ * <h2>Types while versions differ</h2>
+ *
+ * <p>Types convert as for stored messages, and back for each value that fits: a {@code long} to an {@code int}, or a
+ * list of one to its element. A removed component follows the rules for a new one. Nothing is converted for a browser's
+ * page.
  */
 @NullMarked
 package io.kay.cluster;

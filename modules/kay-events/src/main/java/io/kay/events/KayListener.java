@@ -83,6 +83,18 @@ import java.lang.annotation.Target;
  *     request, the lane's next owner ends the connection after that time, so let all pods log in as one role. On other
  *     databases, the lane waits until the connection closes.
  * </ul>
+ *
+ * <h2>A full backlog</h2>
+ *
+ * <p>While the backlog of a listener is full, kay refuses the calls that would publish for it. There are two
+ * exceptions:
+ *
+ * <ul>
+ * <li>A listener may call an actor whose events go to that same listener. If that call is refused and the listener
+ * throws the exception, kay admits messages of that class until the listener has caught up.</li>
+ * <li>If only the events that are set aside are too many, only the questions and alarms of their instances are
+ * refused.</li>
+ * </ul>
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -34,6 +34,12 @@ import io.kay.Message;
  *
  * <p>If kay may not read or delete rows of {@code kay_outgoing}, they wait. The log has the reason, and the endpoint a
  * failure with the id {@code table}.
+ *
+ * <h2>Rows that cannot be read</h2>
+ *
+ * <p>A row of {@code kay_outgoing} that a pod cannot read is marked {@code failed}. It and the later rows to its
+ * recipient wait, and all others go on. A pod that can read it releases it at its start, or within 30 seconds. An
+ * operator can retry or skip it.
  */
 public interface TransactionalSender {
 

@@ -170,6 +170,43 @@
  * <p>Readers wait only while the structure changes, or if row security is forced on the run's role. A transaction that
  * began earlier finds a new column null, and a new table filled. {@code kay_tables} records which columns are kay's, so
  * keep its row.
+ *
+ * <h2>Columns of the SQL tables</h2>
+ *
+ * <p>The tables and their columns have the names of types and fields in snake case: {@code position.x} becomes
+ * {@code position_x}. A name that is taken gets a number, as in {@code xmin_2}. Each table also has
+ * {@code instance_id}. That is its primary key if the type has no key, or if PostgreSQL cannot index one of the keys.
+ *
+ * <table class="striped">
+ * <caption>The column of each field</caption>
+ * <tr><th>field</th> <th>column</th></tr>
+ * <tr><td>{@code boolean}, numbers, {@code UUID}, {@code byte[]}</td> <td>the matching type; {@code numeric} for a
+ * {@code BigDecimal}</td></tr>
+ * <tr><td>{@code String}, {@code char}, enum, {@code Id}</td> <td>{@code text}; null for no id and for the {@code char}
+ * zero</td></tr>
+ * <tr><td>{@code Instant}, {@code Alarm}, {@code Duration}, {@code LocalDate}</td> <td>{@code timestamptz},
+ * {@code interval} or {@code date}, cut to microseconds</td></tr>
+ * <tr><td>{@code LocalDateTime}, {@code LocalTime}, {@code OffsetTime}, {@code Period}</td> <td>{@code timestamp},
+ * {@code time}, {@code timetz} or {@code interval}</td></tr>
+ * <tr><td>{@code ZonedDateTime}, {@code OffsetDateTime}, {@code Date}</td> <td>{@code timestamptz}, without the
+ * zone</td></tr>
+ * <tr><td>{@code Year}, {@code YearMonth}</td> <td>{@code integer}, or the {@code date} of the first day</td></tr>
+ * <tr><td>{@code MonthDay}, {@code Locale} and the like</td> <td>{@code text}</td></tr>
+ * <tr><td>a converted value</td> <td>that of its stored type</td></tr>
+ * <tr><td>an absent value</td> <td>null, in the columns of all its parts</td></tr>
+ * <tr><td>a list or set of those</td> <td>an array</td></tr>
+ * <tr><td>a list of records or classes, a map, an array, a nested collection</td> <td>{@code jsonb}, with
+ * {@code ******} for hidden components</td></tr>
+ * </table>
+ *
+ * <p>PostgreSQL cannot store some values. The character zero and half of a surrogate pair become U+FFFD. A time beyond
+ * its range becomes {@code infinity}, and such a duration or decimal becomes null. {@code kay_tables.altered_values}
+ * counts them.
+ *
+ * <p>{@code kay_message} names each recipient by {@code actor_type}, {@code key} and {@code instance_id}, as far as
+ * they are known. {@code failed} marks a message that is parked or has caused a panic; its instance is shown as it was
+ * before. A broadcast has a row for each instance that it has not reached, but only one while it is on its way to
+ * another domain.
  */
 @NullMarked
 package io.kay.jdbc;

@@ -10,6 +10,6 @@ final class TablesWrittenException extends RuntimeException {
                 + " messages under way."
                 + (altered == 0 ? ""
                         : " PostgreSQL cannot hold " + altered
-                                + " values as they are; see docs/reference/storage.md."));
+                                + " values as they are; see the Javadoc of the package io.kay.jdbc."));
     }
 }

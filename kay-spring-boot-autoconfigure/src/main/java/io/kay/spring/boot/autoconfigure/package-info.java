@@ -36,6 +36,44 @@
  * worker that ran the handler does, so move a continuation that blocks with {@code thenApplyAsync} or
  * {@code publishOn}. On a worker, {@code join()}, {@code get()} and Reactor's {@code block()} throw, as the worker
  * would wait for itself. A future of {@code CompletableFuture.allOf} is not checked.
+ *
+ * <h2>Settings that refuse the start</h2>
+ *
+ * <table class="striped">
+ * <caption>Settings that refuse the start</caption>
+ * <tr><th>setting</th> <th>if you mean it</th></tr>
+ * <tr><td>an unknown property below {@code kay} or one of kay's endpoints, or a known one in a wrong place, such as
+ * {@code spring.kay.storage} or {@code server.kay.storage}</td> <td>Give your own properties another prefix. One that
+ * fills a placeholder in another property is accepted.</td></tr>
+ * <tr><td>a line of YAML such as {@code storage=file:data} or {@code storage:jdbc} below {@code kay}</td> <td>Write
+ * {@code storage: jdbc}.</td></tr>
+ * <tr><td>an environment variable near a known name, such as {@code KAY_STORGE} or {@code KAY_SNAPSHOT_DIR}</td>
+ * <td>Rename it. Others, such as {@code KAY_HOME} and the service variables of Kubernetes, are left alone.</td></tr>
+ * <tr><td>{@code kay.store.*} or {@code kay.snapshot.*} while nothing is stored, or an empty directory name</td>
+ * <td>{@code kay.storage=memory}. A {@code @SpringBootTest} needs no such line.</td></tr>
+ * <tr><td>no {@code kay.storage}, although the application has {@code kay-jdbc} and a database</td>
+ * <td>{@code kay.storage=memory}. No test needs it.</td></tr>
+ * <tr><td>{@code kay.store.jdbc.*} beside {@code kay.snapshot.directory}</td> <td>{@code kay.store.type=directory}, or
+ * name the directory in {@code kay.storage}.</td></tr>
+ * <tr><td>{@code kay.cluster.*} or {@code kay.commits.*} without their {@code enabled}</td>
+ * <td>{@code enabled=false}</td></tr>
+ * <tr><td>{@code kay.cluster.failover} without a directory</td> <td>{@code kay.storage=memory}</td></tr>
+ * <tr><td>{@code management.endpoint.kay.roles} without {@code show-values=when-authorized}</td>
+ * <td>{@code show-values=never}</td></tr>
+ * <tr><td>a directory or schema with an unresolved {@code ${DIR}}, or with {@code ~}, {@code $HOME} or quotes</td>
+ * <td>A directory that already has state under that literal name is opened.</td></tr>
+ * </table>
+ *
+ * <p>A setting that is merely idle gets a warning, and so does one of a module that the application lacks. The check
+ * needs the file {@code META-INF/spring-configuration-metadata.json} of kay's jars, which a shaded jar may lose. The
+ * start then says so.
+ *
+ * <p>A misspelt or incomplete command ends the start, as an ordinary start would take the state over. That applies to
+ * {@code kay.read-only}, {@code kay.tables}, {@code kay.store.export-to}, {@code kay.store.import-from} and
+ * {@code kay.snapshot.dry-run}. Without the prefix, as in {@code --dry-run}, you get only a warning, because that may
+ * be your own option.
+ *
+ * <p>kay does not compare tuning properties with your own beans, and a customizer may override any property.
  */
 @NullMarked
 package io.kay.spring.boot.autoconfigure;

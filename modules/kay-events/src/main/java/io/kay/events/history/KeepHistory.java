@@ -22,6 +22,12 @@ import java.lang.annotation.Target;
  * <p>An absent value is {@code null}, and a birth or a death leaves out a field that stays null. Each part of a value
  * has its own entry, such as {@code address.city}. If all parts may be null, {@code address} itself changes between
  * {@code null} and {@code {}}.
+ *
+ * <h2>What stays after an erasure</h2>
+ *
+ * <p>{@code History.erase} leaves a digest of the key in {@code kay_erasure}, and a correction leaves a digest of each
+ * recipient in {@code kay_correction}. They expire with the longest history. Until then, a reader can check a guessed
+ * key against them.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -203,6 +203,29 @@
  * <p><b>Security.</b> The page sends Spring Security's CSRF token, also with {@code csrf.spa()}, and works behind a
  * proxy's prefix. Its Content Security Policy allows no other host, no inline script or style, and no markup from
  * strings. No other page may embed it, unless {@code management.endpoint.kayui.frame-ancestors} lists that origin.
+ *
+ * <h2>Statuses</h2>
+ *
+ * <table class="striped">
+ * <caption>Why a request is refused</caption>
+ * <tr><th>status</th> <th>cause</th></tr>
+ * <tr><td>400</td> <td>A parameter is wrong or unknown, or an upload broke off.</td></tr>
+ * <tr><td>403</td> <td>A field is masked, imports are off, or a role or a CSRF token is missing.</td></tr>
+ * <tr><td>404</td> <td>The thing does not exist, or is already repaired.</td></tr>
+ * <tr><td>405</td> <td>The access is not {@code unrestricted}.</td></tr>
+ * <tr><td>409</td> <td>An action of {@code kayevents} does not apply, or a file does not fit an earlier
+ * import.</td></tr>
+ * <tr><td>413, 415</td> <td>An import is too large, or the body has the wrong media type.</td></tr>
+ * <tr><td>422</td> <td>An import has problems. Its {@code outcome} says whether the other rows were imported.</td></tr>
+ * <tr><td>503</td> <td>A domain or the database is away, a handler hangs, or too many streams or imports run.
+ * {@code detail} says whether a change may still take effect.</td></tr>
+ * </table>
+ *
+ * <h2>What the inspector counts</h2>
+ *
+ * <p>A call counts once, even if it creates its instance or its handler runs several times. A callee counts again when
+ * its transaction begins again after a conflict. An inbox counts a waiting call that may create its instance as two
+ * messages.
  */
 @NullMarked
 package io.kay.spring.boot.actuate.endpoint;

@@ -46,6 +46,23 @@
  * <tr><td>a value cannot be written or converted</td> <td>{@code SubscriptionLostException},
  * {@code UNREADABLE}</td></tr>
  * </table>
+ *
+ * <h2>Slow subscribers</h2>
+ *
+ * <p>An instance never waits for its subscribers. Two rules end those that fall behind, with {@code TOO_SLOW}:
+ *
+ * <ul>
+ * <li>A subscriber does not keep up. More values than its buffer wait for it, and their number has not fallen for five
+ * seconds. So a burst does not end a subscriber that works through it, even one value at a time.</li>
+ * <li>The budget is used up. One budget covers the emitted values and first lists of the process's own subscribers, the
+ * values that wait for their commit or for another pod, and the messages to pages. Those whose oldest value has waited
+ * longest are ended first.</li>
+ * </ul>
+ *
+ * <p>A burst or a first list must fit into the budget, or it ends the subscribers of its instance.
+ *
+ * <p>During a takeover, a first call may also fail with an {@code AskTimeoutException}, as any call may. Subscribe
+ * again then too.
  */
 @NullMarked
 package io.kay.subscription;

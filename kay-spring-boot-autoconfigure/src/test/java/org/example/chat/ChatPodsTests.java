@@ -48,7 +48,7 @@ import io.kay.fixtures.Tier;
 @FromTier(Tier.SOAK)
 @Timeout(1800)
 @ExtendWith(OneAtATime.class)
-@Guards({"links", "kay-cluster", "docs/reference/subscriptions.md"})
+@Guards({"links", "kay-cluster", "docs/out-of-kay.md"})
 class ChatPodsTests {
 
     private static final int KILLS = Integer.getInteger("soak.kills", Tier.count(2, 2, 8));

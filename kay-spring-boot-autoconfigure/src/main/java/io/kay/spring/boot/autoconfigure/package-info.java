@@ -74,6 +74,35 @@
  * be your own option.
  *
  * <p>kay does not compare tuning properties with your own beans, and a customizer may override any property.
+ *
+ * <h2>Readiness and liveness</h2>
+ *
+ * <p>The log gives the reason for each change.
+ *
+ * <table class="striped">
+ * <caption>Readiness and liveness</caption>
+ * <tr><th>case</th> <th>ready</th> <th>live</th></tr>
+ * <tr><td>The database is away for a single process, or for all pods.</td> <td>yes</td> <td>yes</td></tr>
+ * <tr><td>A panic is open, a listener or task is stuck or behind, or another machine is in trouble.</td> <td>yes</td>
+ * <td>yes</td></tr>
+ * <tr><td>A pod is cut off from the database, and others may reach it.</td> <td>no</td> <td>yes</td></tr>
+ * <tr><td>A pod was removed for its dead links, and joins again.</td> <td>no</td> <td>yes</td></tr>
+ * <tr><td>A machine has no leader, and no link to a majority of the voters.</td> <td>no</td> <td>yes</td></tr>
+ * <tr><td>A machine is drained, or its own domain was moved.</td> <td>no</td> <td>yes</td></tr>
+ * <tr><td>Commits cannot be written to a directory.</td> <td>no</td> <td>yes</td></tr>
+ * <tr><td>Another system has taken over the claim or the directory.</td> <td>no</td> <td>no</td></tr>
+ * <tr><td>The database has lost acknowledged commits.</td> <td>no</td> <td>no</td></tr>
+ * <tr><td>The voters have removed the machine.</td> <td>no</td> <td>no</td></tr>
+ * <tr><td>A removed pod cannot join again, because another pod was given the domain number of its front meanwhile.</td>
+ * <td>no</td> <td>no</td></tr>
+ * <tr><td>The system was stopped while the application runs, or its workers have died.</td> <td>no</td>
+ * <td>no</td></tr>
+ * </table>
+ *
+ * <p>kay checks ten times a second, and corrects your code or Spring if they declare the application ready or live
+ * against this table. It never undoes a refusal of traffic by your code.
+ *
+ * <p>A system with snapshots alone stays live when it has lost its directory, as it still answers from memory.
  */
 @NullMarked
 package io.kay.spring.boot.autoconfigure;

@@ -133,6 +133,9 @@ import io.kay.guard.Durations;
  *     the last two stay.
  * </ul>
  *
+ * <p>A snapshot ends by deleting what it replaces. If that fails, the log warns, and kay tries again. If the process
+ * dies, the next owner finishes it after its start.
+ *
  * @param directory where snapshots are stored; used by one system at a time
  * @param interval time from one snapshot to the next. With zero, a system with commits takes one each day between 23:00
  *     and midnight UTC, so that erased values leave its files, and any other takes them only on request

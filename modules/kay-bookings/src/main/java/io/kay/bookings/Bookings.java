@@ -61,6 +61,14 @@ import io.kay.route.Sharding;
  *
  * <p>The owner of a hold has at most 200 characters, and a hold lasts from 1 ms to 365 days. The text of a booking's
  * refusal is cut at 500 characters, and a record above 4 KiB is left out.
+ *
+ * <h2>Open holds and the log</h2>
+ *
+ * <p>A handler that would end an instance with an open hold is rolled back. Its question is refused, its message is
+ * parked, and its alarm fires again later. Under the policy {@code panic}, the message becomes a dead letter.
+ *
+ * <p>While a pod is away, only the bookings that need it wait. The logger of this class has one line in ten seconds for
+ * each kind of trouble.
  */
 public interface Bookings {
 

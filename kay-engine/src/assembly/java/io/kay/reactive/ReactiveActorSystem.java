@@ -31,7 +31,6 @@ import io.kay.query.Query;
 import io.kay.route.Watchable;
 import io.kay.route.WatchedQuestion;
 import io.kay.subscription.SubscriptionLostException;
-import io.kay.subscription.Subscriptions.Provider;
 import io.kay.worker.WorkerMarks;
 
 /**
@@ -448,7 +447,8 @@ public final class ReactiveActorSystem {
     }
 
     private <R> Flux<R> keepingAlive(Object to, Flux<R> answers) {
-        return system instanceof Provider own ? Flux.using(() -> own.keepAlive(to), _ -> answers, Runnable::run)
+        return system instanceof io.kay.subscription.Subscriptions.Provider own
+                ? Flux.using(() -> own.keepAlive(to), _ -> answers, Runnable::run)
                 : answers;
     }
 

@@ -81,7 +81,7 @@ final class BurstBlocks {
         return block;
     }
 
-    private Slab take(int size) {
+    private synchronized Slab take(int size) {
         Slab slab = new Slab(storage.allocate(Math.max(size, storage.returnableBytes())), size);
         bytes += slab.memory.byteSize();
         peak = Math.max(peak, bytes);
@@ -107,7 +107,7 @@ final class BurstBlocks {
         }
     }
 
-    private void giveBack(Slab slab) {
+    private synchronized void giveBack(Slab slab) {
         bytes -= slab.memory.byteSize();
         if (clock == null) {
             storage.release(slab.memory);

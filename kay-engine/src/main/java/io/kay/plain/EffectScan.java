@@ -68,7 +68,11 @@ public final class EffectScan {
     /** A method of an object. It gets the arguments of the call that it stands for, if it has the same parameters. */
     public record Call(Object receiver, Method method) {}
 
-    /** @param effect a clause for users, such as "Mailer.send uses MailSender.send"; null if there is none */
+    /**
+     * What a scan has found.
+     *
+     * @param effect a clause for users, such as "Mailer.send uses MailSender.send"; null if there is none
+     */
     public record Verdict(@Nullable String effect, List<BooleanSupplier> premises) {
 
         /** Whether the fields that the scan has read still have their objects. */

@@ -59,7 +59,7 @@ final class Recording {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             responses.forEach((request, response) -> {
-                digest.update(request.array());
+                digest.update(request.duplicate().clear());
                 digest.update(response);
             });
             ByteBuffer bits = ByteBuffer.wrap(digest.digest());

@@ -292,9 +292,6 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     public record Store(@DefaultValue("directory") Type type, @Nullable String application, @Nullable Path cache,
             @Nullable Path importFrom, @Nullable Path exportTo, @DefaultValue Jdbc jdbc) {
 
-        private static final Store DEFAULT =
-                new Store(Type.DIRECTORY, null, null, null, null, new Jdbc(null, true, null, Duration.ofSeconds(10)));
-
         boolean isJdbc() {
             return type == Type.JDBC;
         }

@@ -20,7 +20,6 @@ public final class CallerHolders {
     private static final boolean SECURITY = isPresent("org.springframework.security.core.context.SecurityContext");
     private static final boolean SERVLETS = isPresent("jakarta.servlet.http.HttpServletRequest")
             && isPresent("org.springframework.web.context.request.RequestContextHolder");
-    private static final Runnable NOTHING = () -> {};
 
     private static final LocaleContext NO_LOCALE = new TimeZoneAwareLocaleContext() {
 
@@ -51,9 +50,9 @@ public final class CallerHolders {
     private static Runnable enter(Class<?> actor) {
         LocaleContext locale = LocaleContextHolder.getLocaleContext();
         LocaleContextHolder.setLocaleContext(NO_LOCALE);
-        Runnable user = SECURITY ? NoUser.enter() : NOTHING;
+        Runnable user = SECURITY ? NoUser.enter() : () -> {};
         // Code that is right without a request expects null, and a holder cannot decide that at the read.
-        Runnable request = SERVLETS && !HandlerReads.hasWaivedMethod(actor) ? NoRequest.enter() : NOTHING;
+        Runnable request = SERVLETS && !HandlerReads.hasWaivedMethod(actor) ? NoRequest.enter() : () -> {};
         return () -> {
             request.run();
             user.run();

@@ -32,8 +32,8 @@ sealed interface Target {
 
     /**
      * {@code GET kay/types/{type}/keys/{key}}: Shows the instance with this key. If a server refuses a key in a path,
-     * as one with a slash, write {@code encoded-keys} for {@code keys}, and the key in Base64url. That also holds for
-     * its diagnosis and its events.
+     * as one with a slash, write {@code /encoded-keys/} for {@code /keys/}, and the key in Base64url. That also holds
+     * for its diagnosis and its events.
      */
     record Keyed(String type, String key) implements OfType {}
 

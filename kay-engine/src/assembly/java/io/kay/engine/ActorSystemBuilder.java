@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
 import io.kay.Id;
-import io.kay.JournalSettings;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.SnapshotException;
@@ -52,7 +51,6 @@ import io.kay.route.Tracing;
 import io.kay.storage.commit.PodCommits;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.migration.Migrations;
 import io.kay.storage.migration.RerunChoice;
 import io.kay.storage.start.Persistence;
 import io.kay.storage.start.StateLocation;
@@ -106,7 +104,6 @@ public final class ActorSystemBuilder {
     /** Zero to follow the memory limit. */
     private int chunkBytes;
     private @Nullable SnapshotSettings snapshots;
-    private @Nullable JournalSettings journal;
     private boolean commits;
     private CommitSettings commit = CommitSettings.DEFAULT;
     private Set<String> discardFields = Set.of();
@@ -352,20 +349,8 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * How messages from outside are kept between snapshots; needs a directory for {@linkplain #snapshots snapshots}.
-     * Without a journal, or with null, messages sent since the last snapshot are lost when the process ends.
-     *
-     * @param value the new value
-     * @return this
-     */
-    public ActorSystemBuilder journal(@Nullable JournalSettings value) {
-        journal = value;
-        return this;
-    }
-
-    /**
      * Whether changed state is logged, and each acknowledgement and answer is held back until its cause is on disk; off
-     * by default. Needs a directory for {@linkplain #snapshots snapshots}, and excludes the {@linkplain #journal journal}.
+     * by default. Needs a directory for {@linkplain #snapshots snapshots}.
      *
      * @param value the new value
      * @return this
@@ -676,7 +661,7 @@ public final class ActorSystemBuilder {
 
     /**
      * What happens when a handler throws, for the actor types without {@link io.kay.failure.OnFailure}; by default
-     * {@link FailurePolicy#UNDO}. A {@linkplain #journal journal} has only panics.
+     * {@link FailurePolicy#UNDO}.
      *
      * @param value the new value
      * @return this
@@ -811,7 +796,7 @@ public final class ActorSystemBuilder {
      * @throws MemoryLimitException if the inboxes may hold more than the process may have
      * @throws UnknownActorTypeException if a panic scope or failure policy is set for an unknown actor type
      * @throws io.kay.SnapshotException if the snapshot cannot be restored
-     * @throws io.kay.JournalException if the journal cannot be read or written
+     * @throws io.kay.JournalException if a journal that an earlier release has left cannot be read
      */
     public Engine build() {
         return Interrupts.setAside(() -> buildWhole(false));
@@ -901,17 +886,13 @@ public final class ActorSystemBuilder {
         StuckSetup.requireCommits(stuck, commits, execution);
         publishing.requireCommits(commits, execution);
         boolean remote = hasStore();
-        if (remote && (!commits || journal != null)) {
+        if (remote && !commits) {
             throw new IllegalArgumentException("kay.store.type=jdbc (builder: store) keeps only commits. Set"
-                    + " kay.commits.enabled=true, and switch kay.journal.enabled off (builder: commits, journal)");
+                    + " kay.commits.enabled=true (builder: commits)");
         }
         if (commits && snapshots == null && !remote) {
             throw new IllegalArgumentException(
                     "Commits need a snapshot directory: set kay.snapshot.directory (builder: snapshots)");
-        }
-        if (commits && journal != null) {
-            throw new IllegalArgumentException("kay.commits.enabled and kay.journal.enabled (builder: commits, journal)"
-                    + " are both set. Switch the journal off: commits take its place, and take over what it contains");
         }
     }
 
@@ -924,7 +905,7 @@ public final class ActorSystemBuilder {
         int spread =
                 partitions > 0 ? partitions : Integer.highestOneBit(2 * (this.workers > 0 ? this.workers : cores) - 1);
         int workers = this.workers > 0 ? this.workers : defaultWorkers;
-        FailurePolicies policies = failures.of(types.keySet(), journal != null);
+        FailurePolicies policies = failures.of(types.keySet());
         publishing.requireUndo(types.keySet(), policies);
         int chunk = chunkBytes > 0 ? chunkBytes : ChunkStorage.chunkBytesFor(MemoryLimit.of(memoryLimit));
         return new Settings(name, new Place(domain, identity, guestTypes, dryRun ? null : pod),
@@ -939,23 +920,13 @@ public final class ActorSystemBuilder {
                 publishing, new Subscribers.Limits(subscriptions, subscriberBuffer, askTimeout), isReadOnly());
     }
 
-    private void requireMigratable() {
-        if (journal != null) {
-            Migrations.requireNone(types.keySet());
-        }
-    }
-
     private Engine buildWhole(boolean dryRun) {
         if (store instanceof StateCopy copy) {
             return buildOn(copy);
         }
         requireUsableDomain();
         requireUsableCommits();
-        requireMigratable();
         Settings settings = settings(dryRun);
-        // A dry run writes no journal, but it reads an earlier one, and has the failure policies of the start.
-        JournalSettings written = dryRun ? null : journal;
-        Assembly.requireSupported(settings, written);
         if (identity != null && !commits && !execution.isVirtual()
                 && (types.keySet().stream().anyMatch(CallingTypes::calls)
                         || types.containsKey(KeyEntry.TYPE))) {
@@ -975,10 +946,6 @@ public final class ActorSystemBuilder {
             return new Engine(remote.resume(settings, store.claim(domain, 0)));
         }
         if (snapshots == null) {
-            if (written != null) {
-                throw new IllegalArgumentException(
-                        "A journal needs a snapshot directory: set kay.snapshot.directory (builder: snapshots)");
-            }
             return new Engine(new Assembly(settings, execution, types, null));
         }
         Persistence persistence = null;
@@ -988,14 +955,11 @@ public final class ActorSystemBuilder {
             boolean ofDomain = identity != null || (dryRun && StateLocation.isLabelled(snapshots.directory()));
             // With commits, the start takes a snapshot. That must not give damaged bytes a new checksum.
             SnapshotSettings stored = commits ? snapshots.verification(SnapshotSettings.Verification.START) : snapshots;
-            persistence = Persistence.open(ofDomain ? stored : StateLocation.ofSingleSystem(stored), written,
+            persistence = Persistence.open(ofDomain ? stored : StateLocation.ofSingleSystem(stored),
                     opening, identity == null ? Set.of() : identity.read());
             // A cluster knows whether a domain is new, and refuses one that lacks its state. A simulated disk is new.
             if (identity == null && execution.disk().equals(Disk.REAL)) {
                 persistence.warnIfEmpty();
-                if (settings.commits()) {
-                    persistence = persistence.continuingJournal();
-                }
             }
             Engine engine = new Engine(new Assembly(settings, execution, types, persistence));
             built = true;
@@ -1018,7 +982,6 @@ public final class ActorSystemBuilder {
      */
     public List<String> dryRun() {
         requireUsableCommits();
-        requireMigratable();
         try (Engine engine = Interrupts.setAside(() -> buildWhole(true))) {
             publishing.dryRun(engine.parts().partitions);
             return engine.restored().isPresent()

@@ -63,7 +63,6 @@ module io.kay.engine {
     exports io.kay.guest to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
     exports io.kay.inspect.diagnosis to io.kay.spring.boot.autoconfigure;
-    exports io.kay.journal to io.kay.jdbc;
     exports io.kay.link.endpoint to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.link.stream to io.kay.cluster, io.kay.test;
     exports io.kay.parking.run to io.kay.spring.boot.autoconfigure, io.kay.test;

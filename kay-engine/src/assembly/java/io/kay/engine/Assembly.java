@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.JournalSettings;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
 import io.kay.copy.NoHandlers;
@@ -26,8 +25,6 @@ import io.kay.door.outside.Asks;
 import io.kay.durability.Committed;
 import io.kay.durability.CommittedAtIntervals;
 import io.kay.durability.HeldFrames;
-import io.kay.durability.JournalToCommits;
-import io.kay.durability.Journaled;
 import io.kay.durability.LossWindow;
 import io.kay.durability.Peers;
 import io.kay.durability.ReadOnly;
@@ -42,13 +39,11 @@ import io.kay.inspect.Scans;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.LifeCycle;
 import io.kay.lifecycle.LogLimit;
-import io.kay.lifecycle.Outputs;
 import io.kay.link.DomainCalls;
 import io.kay.link.endpoint.LocalEndpoint;
 import io.kay.link.endpoint.Rechecks;
 import io.kay.link.stream.DomainStreams;
 import io.kay.panic.Panics;
-import io.kay.plain.UncheckedConstraints;
 import io.kay.remote.ClaimedDomain;
 import io.kay.reply.AskExpiry;
 import io.kay.reply.Diagnosis;
@@ -61,6 +56,7 @@ import io.kay.route.DeadLetterSamples;
 import io.kay.route.DeadLetters;
 import io.kay.route.MisdirectedMessages;
 import io.kay.route.Operations;
+import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Routing;
 import io.kay.sample.Sampling;
@@ -132,7 +128,6 @@ final class Assembly {
     final Routing routing;
     final Callbacks callbacks;
     final Panics panics;
-    final Outputs outputs = new Outputs();
     final LogLimit logLimit = new LogLimit(this::after);
     final Ingress ingress;
     final Timers timers;
@@ -183,14 +178,6 @@ final class Assembly {
         return new Assembly(settings, execution, types, null, true);
     }
 
-    /** Refuses settings that the durability will not serve, before the directory is opened: that already changes it. */
-    static void requireSupported(Settings settings, @Nullable JournalSettings journal) {
-        if (journal != null) {
-            settings.failures().policies().need().ifPresent(need -> need.require(Journaled::obstacle));
-            ParkingSetup.need(settings.failures().park()).ifPresent(need -> need.require(Journaled::obstacle));
-        }
-    }
-
     private Assembly(Settings settings, Execution execution, Map<ActorTypeDefinition<?>, Dependencies> types,
             @Nullable Persistence persistence, boolean front) {
         this.settings = settings;
@@ -202,10 +189,6 @@ final class Assembly {
         FailurePolicies policies = settings.failures().policies();
         MemoryLimit.requireUsable(settings.memory().limit());
         policies.requireNoReplay(persistence);
-        if (persistence != null && persistence.journalSettings() != null && !settings.commits()) {
-            UncheckedConstraints.refuse(types.keySet(), "the replay of a journal could judge a call otherwise. Set"
-                    + " kay.commits.enabled=true in place of kay.journal.enabled (builder: commits, journal)");
-        }
         HeapBudget queryBudget = execution.queryBudget();
         Past past = Past.of(persistence);
         stuck = new StuckSetup(settings, execution, persistence);
@@ -216,7 +199,7 @@ final class Assembly {
         // Memory, and where messages go
         storage = settings.memory().storage();
         blocks = new BlockPool(storage, settings.memory().blockBytes());
-        registry = new Registry(place.domain(), place.others(outputs), place.guests(),
+        registry = new Registry(place.domain(), place.others(), place.guests(),
                 parking.numbers(place.agree(past.numbers())), parking.types(types.keySet()),
                 settings.scheduling().partitions(), policies.panicScopes(), workers, execution);
         policies.applyTo(registry);
@@ -232,16 +215,8 @@ final class Assembly {
         gate = new OutputGate(commits, execution, workers, settings.commit().timeoutOr(sending.inboxWait()));
         heldFrames = new HeldFrames(commits, gate);
         peers = new Peers(registry, workers);
-        Optional<Journaled> journaled = Optional.ofNullable(persistence)
-                .map(Persistence::journalSettings)
-                .map(journal -> new Journaled(journal, peers, workers, sending.inboxWait()));
-        if (journaled.isPresent()) {
-            sending.checks()
-                    .exemptHandlersWhile(() -> !settings.commits() || lifeCycle.phase() == LifeCycle.Phase.STARTING);
-        }
         durability = settings.readOnly() ? new ReadOnly()
-                : front ? new Relayed(peers, gate) : durability(persistence, journaled);
-        parking.need().ifPresent(need -> need.require(durability::obstacleTo)); // stored state may need it, too
+                : front ? new Relayed(peers, gate) : durability(persistence);
         ingress =
                 new Ingress(
                         routing, lifeCycle, execution, workers, new Backpressure(sending.room(routing), lifeCycle,
@@ -256,7 +231,7 @@ final class Assembly {
         blocks.reviewBy(timers::after);
 
         // Partitions and questions. No question gets the number of one that was asked before a restart.
-        results = new Results(lifeCycle, execution, workers, outputs, this::diagnosis,
+        results = new Results(lifeCycle, execution, workers, this::diagnosis,
                 new HeldResults(ingress, callbacks, timers, execution, sending.askTimeout()), durability);
         firstAsk = (place.start() ^ orReturnMemory(() -> past.start(execution.now()))) >>> 2;
         resumes = past.hasState();
@@ -320,20 +295,22 @@ final class Assembly {
             var _ = transactions(); // in a cluster, other domains may begin one at any time
         }
         scans = new Scans(queries, results, timers, callbacks, lifeCycle);
-        resolver = new PanicResolver(panics, partitions, results, execution, durability);
+        resolver = new PanicResolver(panics, partitions, results, execution);
         PanicRetries.serve(partitions, resolver, callbacks);
-        if (journaled.isPresent() || (persistence != null && persistence.needsReplay())) {
+        if (persistence != null && persistence.needsReplay()) {
+            sending.checks()
+                    .exemptHandlersWhile(() -> lifeCycle.phase() == LifeCycle.Phase.STARTING
+                            && !registry.types().stream().allMatch(RegisteredType::withdraws));
             registry.types().forEach(type -> type.journaled(true));
         }
         stored = persistence == null ? StoredState.none()
-                : orReturnMemory(() -> restore(persistence, messages, journaled));
+                : orReturnMemory(() -> restore(persistence, messages));
         if (settings.commits()) {
             beginCommits(changes, Objects.requireNonNull(persistence));
         }
         stuck.part(partitions, workers, results, parking.setAside()).ifPresent(stored::add);
         inspection = new Inspection(lifeCycle, registry, partitions, workers, slowCalls, deadLetters, panics, storage,
-                timers, callbacks, results, ingress, scans, queryBudget, execution, stored.snapshots().orElse(null),
-                stored::journal);
+                timers, callbacks, results, ingress, scans, queryBudget, execution, stored.snapshots().orElse(null));
     }
 
     /**
@@ -365,19 +342,18 @@ final class Assembly {
         return made;
     }
 
-    private Durability durability(@Nullable Persistence persistence, Optional<Journaled> journaled) {
+    private Durability durability(@Nullable Persistence persistence) {
         if (persistence == null) {
             return Volatile.inMemory();
         } else if (!settings.commits()) {
-            return journaled.isPresent() ? journaled.get() : Volatile.withSnapshots(persistence.settings().interval());
+            return Volatile.withSnapshots(persistence.settings().interval());
         }
         Duration wait = settings.sending().inboxWait();
-        Durability committed = switch (settings.commit().sync()) {
+        return switch (settings.commit().sync()) {
             case ALWAYS -> new Committed(gate, heldFrames, peers, workers, wait);
             case INTERVAL ->
                 new CommittedAtIntervals(gate, heldFrames, peers, workers, wait, lossWindow(persistence.ids()));
         };
-        return journaled.isPresent() ? new JournalToCommits(journaled.get(), committed) : committed;
     }
 
     /** The parts of a commit that hold state, in the order in which they write. They must exist before the restore. */
@@ -435,7 +411,7 @@ final class Assembly {
                 new TurnWorld.Services(registry, questions, expiry, offloaded, ingress, execution,
                         settings.publishing().sink(), this::transactions);
         Worker.Services services = new Worker.Services(settings.name(), workers, routing, partitions, pendingAsks,
-                panics, callbacks, outputs, world, execution, settings.scheduling().turnMessages(),
+                panics, callbacks, world, execution, settings.scheduling().turnMessages(),
                 settings.scheduling().threads(),
                 settings.place().pod() == null ? null : settings.place().pod().threads());
         for (int i = 0; i < settings.scheduling().workers(); i++) {
@@ -460,15 +436,9 @@ final class Assembly {
         }
     }
 
-    private StoredState restore(Persistence persistence, StoredMessages messages, Optional<Journaled> journaled) {
-        Restore restore =
-                new Restore(this, persistence, messages, journaled.isPresent() || !persistence.journal().isEmpty());
+    private StoredState restore(Persistence persistence, StoredMessages messages) {
+        Restore restore = new Restore(this, persistence, messages);
         SpentKeyNotes.connect(persistence.ids(), partitions);
-        if (journaled.isPresent() && durability instanceof JournalToCommits handover) {
-            restore.beginJournal(journaled.get(), handover);
-        } else if (journaled.isPresent()) {
-            restore.beginJournal(journaled.get());
-        }
         examples.addAll(restore.examples());
         return restore.finish();
     }

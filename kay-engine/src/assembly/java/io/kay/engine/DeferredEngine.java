@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Actors;
 import io.kay.AnswerPage;
 import io.kay.Id;
-import io.kay.JournalStatistics;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
@@ -623,11 +622,6 @@ final class DeferredEngine extends Engine {
     @Override
     public CompletableFuture<Snapshot> snapshot() {
         return claimed().snapshot();
-    }
-
-    @Override
-    public Optional<JournalStatistics> journal() {
-        return claimed().journal();
     }
 
     @Override

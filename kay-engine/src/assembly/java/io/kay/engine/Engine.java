@@ -23,7 +23,6 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.AnswerPage;
 import io.kay.Id;
-import io.kay.JournalStatistics;
 import io.kay.KayException;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
@@ -180,7 +179,7 @@ public class Engine
     @Internal
     public SetUp setUp() {
         boolean commits = snapshots().flatMap(Snapshots::commits).isPresent();
-        return new SetUp(snapshots().isPresent(), journal().isPresent(), commits, claim().isPresent(),
+        return new SetUp(snapshots().isPresent(), commits, claim().isPresent(),
                 parts.settings.place().inCluster(), parts.settings.failures().policies().usual());
     }
 
@@ -861,11 +860,6 @@ public class Engine
     /** {@return what was done with the snapshot from which this system was restored, one line per item} */
     public List<String> restoreReport() {
         return parts.stored.report();
-    }
-
-    /** {@return the statistics of the journal, empty if there is none} */
-    public Optional<JournalStatistics> journal() {
-        return parts.stored.journal();
     }
 
     /** {@return the snapshots of this system, empty if it has no directory for them} */

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.PanicScope;
 import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.door.Capability;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.route.Registry;
@@ -69,12 +68,11 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
          * The policies of the types. A setting for one type overrides its annotation, and that the setting for all,
          * which does not apply to a type that needs undo.
          *
-         * @param journaled whether the system has a journal, which cannot replay an undone call and so defaults to panic
          * @throws UnknownActorTypeException if a setting names another type
          */
-        FailurePolicies of(Collection<ActorTypeDefinition<?>> types, boolean journaled) {
+        FailurePolicies of(Collection<ActorTypeDefinition<?>> types) {
             FailurePolicy usual = Objects.requireNonNullElse(ofAll,
-                    journaled || isPanicImplied(types) ? FailurePolicy.PANIC : FailurePolicy.UNDO);
+                    isPanicImplied(types) ? FailurePolicy.PANIC : FailurePolicy.UNDO);
             List<String> names = types.stream().map(ActorTypeDefinition::name).sorted().toList();
             Map<String, FailurePolicy> policyOf = byExactName("A failure policy", policies, names);
             Map<String, Boolean> orderOf = byExactName("keepOrder", orders, names);
@@ -139,12 +137,6 @@ record FailurePolicies(FailurePolicy usual, SortedSet<String> undoing, Set<Strin
                 .stream()
                 .filter(type -> undoing.contains(type.name()))
                 .forEach(type -> type.undoFailures(ordered.contains(type.name())));
-    }
-
-    /** Empty if no type has the policy. */
-    Optional<Need> need() {
-        return any() ? Optional.of(new Need(Capability.UNDO, undoing + " have the failure policy undo"))
-                : Optional.empty();
     }
 
     /** Refuses a start that must replay the journal of an earlier run, if a type cannot do without undo meanwhile. */

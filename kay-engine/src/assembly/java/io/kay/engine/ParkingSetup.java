@@ -19,7 +19,6 @@ import io.kay.ResumeAction;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
 import io.kay.dispatch.Dispatcher;
-import io.kay.door.Capability;
 import io.kay.lifecycle.Callbacks;
 import io.kay.lifecycle.TimeSource;
 import io.kay.link.DomainCalls;
@@ -50,7 +49,6 @@ final class ParkingSetup {
 
     private final Set<String> entries;
     private final SetAside setAside;
-    private final Optional<Need> need;
     private final boolean on;
     private @Nullable ParkingLot lot;
     private @Nullable Supplier<ParkedMessages> messages;
@@ -65,23 +63,7 @@ final class ParkingSetup {
         this.entries = failures.park();
         this.setAside = new SetAside(entries, types);
         setAside.note(noted, types);
-        this.need = need(entries).or(() -> {
-            String reason = failures.policies().any() ? "an actor type has the failure policy undo"
-                    : past.hasParkedMessages() ? "the snapshot contains parked messages" : null;
-            return Optional.ofNullable(reason).map(text -> new Need(Capability.PARKING, text));
-        });
-        this.on = need.isPresent() || !setAside.isEmpty();
-    }
-
-    /** What the entries of {@code kay.failures.park} need; empty if there are none. */
-    static Optional<Need> need(Set<String> entries) {
-        return entries.isEmpty() ? Optional.empty()
-                : Optional.of(new Need(Capability.PARKING, "kay.failures.park (builder: park) is set"));
-    }
-
-    /** Empty if the system parks nothing. */
-    Optional<Need> need() {
-        return need;
+        this.on = !entries.isEmpty() || failures.policies().any() || past.hasParkedMessages() || !setAside.isEmpty();
     }
 
     /** The actor types of the system: those of the application, and perhaps the built-in one. */

@@ -4,7 +4,6 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.lifecycle.Outputs;
 import io.kay.link.DomainIdentity;
 import io.kay.link.Runs;
 import io.kay.route.GuestIncarnations;
@@ -35,10 +34,10 @@ record Place(int domain, @Nullable DomainIdentity identity, @Nullable List<Guest
         return guestTypes == null ? List.of() : guestTypes;
     }
 
-    OtherDomains others(Outputs outputs) {
+    OtherDomains others() {
         return inCluster()
-                ? new OtherDomains(GuestIncarnations.of(domain), GuestIncarnations.DOMAINS - 1, hasGuests(), outputs)
-                : new OtherDomains(GuestIncarnations.all(), 0, hasGuests(), outputs);
+                ? new OtherDomains(GuestIncarnations.of(domain), GuestIncarnations.DOMAINS - 1, hasGuests())
+                : new OtherDomains(GuestIncarnations.all(), 0, hasGuests());
     }
 
     /** The number by which other domains tell this run from earlier ones. */

@@ -38,14 +38,14 @@ final class RemoteStart {
     }
 
     private Persistence open(Path cache) {
-        return Persistence.open(in(cache, SnapshotSettings.Verification.BACKGROUND), null,
+        return Persistence.open(in(cache, SnapshotSettings.Verification.BACKGROUND),
                 path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of());
     }
 
     Assembly resume(Settings settings, ClaimedDomain claim) {
         try {
             Assembly restored = build(settings, Persistence.open(
-                    in(claim.directory(), SnapshotSettings.Verification.START), null,
+                    in(claim.directory(), SnapshotSettings.Verification.START),
                     _ -> SnapshotDirectory.open(claim), Set.of()));
             Lease lease = claim.lease();
             // A restore changes nothing that is stored, so it counts towards the wait. A pod waits itself, as it
@@ -90,14 +90,14 @@ final class RemoteStart {
 
     /** A read-only system. */
     Assembly readCopy(Settings settings, Path copy) {
-        Persistence found = Persistence.open(in(copy, SnapshotSettings.Verification.START).onShutdown(false), null,
+        Persistence found = Persistence.open(in(copy, SnapshotSettings.Verification.START).onShutdown(false),
                 path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of());
         if (found.needsReplay()) {
             found.log().close();
             found.close();
             throw new SnapshotException(
-                    "A part of the state is in a journal, which only handlers can replay. Stop the application"
-                            + " first, or switch it to commits");
+                    "A part of the state is in a journal, which only handlers can replay. Start the application"
+                            + " on the original once, which replays it");
         }
         return build(settings, found);
     }

@@ -4,28 +4,20 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.JournalStatistics;
 import io.kay.SnapshotException;
-import io.kay.door.Ingress;
-import io.kay.durability.JournalClock;
-import io.kay.durability.JournalToCommits;
-import io.kay.durability.Journaled;
-import io.kay.journal.Journal;
+import io.kay.durability.Volatile;
 import io.kay.journal.replay.Events;
-import io.kay.journal.replay.IngressJournal;
 import io.kay.journal.replay.JournalReplay;
 import io.kay.journal.replay.Pace;
 import io.kay.link.endpoint.Forwarding;
 import io.kay.parking.run.Parked;
 import io.kay.persistence.Snapshots;
-import io.kay.storage.image.AtCut;
 import io.kay.storage.image.Cut;
 import io.kay.storage.image.ForwardingSection;
 import io.kay.storage.image.IdReservations;
@@ -47,7 +39,7 @@ import io.kay.turn.run.Partition;
 
 /**
  * Restores the parts of a system from a directory while it is built, and makes its {@link StoredState}. The thread that
- * builds the system constructs this, begins a journal if there is to be one, and calls {@link #finish}.
+ * builds the system constructs this and calls {@link #finish}.
  */
 final class Restore {
 
@@ -58,7 +50,6 @@ final class Restore {
     private final RecordedTimes times;
     private final IdReservations ids;
     private final @Nullable ForwardingSection forwarding;
-    private final Events events;
     private final JournalReplay replay;
     private final Upgrade upgrade;
     private final MigrationHistory history;
@@ -69,15 +60,9 @@ final class Restore {
     /** The restored partitions that have work to do. */
     private final Collection<Partition> busy;
     private final List<String> report = new ArrayList<>();
-    private final List<AtCut> atCut = new ArrayList<>();
-    private final List<StoredState.Part> begun = new ArrayList<>();
 
-    /**
-     * Reads the snapshot, the commits after it and the journal. No file changes before all of them are accepted.
-     *
-     * @param recordedTime whether handlers begin with the times that a journal records
-     */
-    Restore(Assembly parts, Persistence found, StoredMessages messages, boolean recordedTime) {
+    /** Reads the snapshot, the commits after it and the journal. No file changes before all of them are accepted. */
+    Restore(Assembly parts, Persistence found, StoredMessages messages) {
         this.parts = parts;
         this.found = found;
         SnapshotReader newest = found.newest();
@@ -111,8 +96,8 @@ final class Restore {
                 forwarding.restore(newest, found.journal());
                 forwarding.apply(found.commits());
             }
-            events = new Events(parts.ingress, parts.partitions, parts.panics, parts.resolver, times.beginning());
-            if (recordedTime) {
+            Events events = new Events(parts.ingress, parts.partitions, parts.panics, parts.resolver, times.beginning());
+            if (found.needsReplay()) {
                 parts.storage.pages().forbid();
                 events.connect();
                 times.restore();
@@ -134,7 +119,6 @@ final class Restore {
         }
         times.begin();
         position = new LogPosition(found.directory(), Math.max(found.journal().nextNumber(), found.log().unusedFile()));
-        atCut.add(position);
         busy = reader == null ? List.of() : reader.busy();
     }
 
@@ -150,52 +134,14 @@ final class Restore {
         }
     }
 
-    /** Continues the journal that was read, for the whole run. */
-    void beginJournal(Journaled durability) {
-        IngressJournal journal = begin(durability);
-        atCut.add(journal);
-        begun.add(new RunningJournal(journal.journal()));
-    }
-
-    /** Continues it only until the start, which precedes each snapshot. */
-    void beginJournal(Journaled durability, JournalToCommits handover) {
-        Ingress ingress = parts.ingress;
-        Events recorded = events;
-        begun.add(new EndingJournal(begin(durability).journal(), closing -> ingress.whileNobodyAppends(() -> {
-            closing.run();
-            recorded.endRecording();
-            handover.endJournal();
-        })));
-    }
-
-    private IngressJournal begin(Journaled durability) {
-        JournalClock clock = new JournalClock(parts.execution, times::now, parts.outputs, parts.workers::isIdle);
-        IngressJournal journal = new IngressJournal(parts.settings.name(), parts.registry, found.directory(),
-                durability.settings(), found.journal(), position, times.started(), clock::beginsStage);
-        events.beginRecording(durability.begin(parts.ingress, journal.journal(), clock));
-        if (parts.endpoint != null) {
-            parts.endpoint.forwarding().successors().useJournal();
-        }
-        return journal;
-    }
-
     /** The state as it was found, ready to be started. */
     StoredState finish() {
-        boolean complete = false;
-        try {
-            Snapshots snapshots = snapshots();
-            snapshots.expire(upgrade.retention());
-            StoredState stored = new StoredState(Optional.of(snapshots), found.restored(), report);
-            begun.forEach(stored::add);
-            stored.add(new Directory(parts, snapshots, found.newest(), busy, replay,
-                    found.needsReplay() && !(parts.durability instanceof Journaled)));
-            complete = true;
-            return stored;
-        } finally {
-            if (!complete) { // a journal's thread would go on creating files in a directory that others may open
-                begun.forEach(part -> part.close((_, action) -> action.run()));
-            }
-        }
+        Snapshots snapshots = snapshots();
+        snapshots.expire(upgrade.retention());
+        StoredState stored = new StoredState(Optional.of(snapshots), found.restored(), report);
+        stored.add(new Directory(parts, snapshots, found.newest(), busy, replay, found.needsReplay(),
+                parts.durability instanceof Volatile));
+        return stored;
     }
 
     private Snapshots snapshots() {
@@ -210,7 +156,7 @@ final class Restore {
         if (base != null) {
             snapshots.buildOn(base);
         }
-        atCut.forEach(snapshots::atCut);
+        snapshots.atCut(position);
         snapshots.atCut(times);
         snapshots.atCut(ids);
         if (forwarding != null) {
@@ -222,10 +168,12 @@ final class Restore {
     /**
      * The snapshots of a directory, and the replay of what its journal contains.
      *
-     * @param endsJournal whether there is such a replay, after which the system runs without a journal
+     * @param endsJournal whether there is such a replay
+     * @param snapshotsAlone whether the system makes no commits
      */
     private record Directory(Assembly parts, Snapshots snapshots, @Nullable SnapshotReader newest,
-            Collection<Partition> busy, JournalReplay unreplayed, boolean endsJournal) implements StoredState.Part {
+            Collection<Partition> busy, JournalReplay unreplayed, boolean endsJournal, boolean snapshotsAlone)
+            implements StoredState.Part {
 
         @Override
         public void prepare() {
@@ -240,7 +188,14 @@ final class Restore {
                 journal.run(pace);
                 if (endsJournal) {
                     var _ = pace.rest(); // the failure policies apply only to what the journal does not contain
-                    parts.registry.types().forEach(type -> type.journaled(false));
+                    if (journal.hasResolvedAll()) {
+                        parts.registry.types().forEach(type -> type.journaled(false));
+                    } else {
+                        LOG.warn("An open panic of {} holds back messages whose own panics the journal has resolved."
+                                + " Resolve it before the next stop, or they are handled again. Until the next start,"
+                                + " each failure is a panic", parts.settings.name());
+                    }
+                    parts.ingress.publishAll();
                 }
             } catch (ActorSystemStoppedException e) {
                 LOG.info("{} is stopped while it replays the journal; the next start replays all of it",
@@ -248,9 +203,17 @@ final class Restore {
             }
         }
 
+        /** Commits take this snapshot themselves, as their log begins with it. */
+        @Override
+        public void replayed() {
+            if (endsJournal && snapshotsAlone) {
+                snapshots.replaceJournal();
+            }
+        }
+
         @Override
         public void running() {
-            snapshots.start(newest);
+            snapshots.start(endsJournal ? null : newest); // that one was verified, and may be gone by now
         }
 
         @Override
@@ -262,53 +225,6 @@ final class Restore {
         public void close(StoredState.Step step) {
             step.run("closing what was not replayed", unreplayed::close);
             step.run("unlocking the directory", snapshots::close);
-        }
-    }
-
-    private record RunningJournal(Journal files) implements StoredState.Part {
-
-        @Override
-        public void close(StoredState.Step step) {
-            step.run("closing the journal", files::close);
-        }
-
-        @Override
-        public Optional<JournalStatistics> journal() {
-            return Optional.of(files.statistics());
-        }
-    }
-
-    /** A journal that commits take over from at the start. */
-    private static final class EndingJournal implements StoredState.Part {
-
-        /** Runs the closing of the journal, and has commits acknowledge from then on. */
-        private final Consumer<Runnable> handOver;
-        /** Volatile: emptied by the thread that starts the system, read by any thread. */
-        private volatile Optional<Journal> files;
-
-        EndingJournal(Journal files, Consumer<Runnable> handOver) {
-            this.files = Optional.of(files);
-            this.handOver = handOver;
-        }
-
-        @Override
-        public void prepare() {
-            handOver.accept(this::end);
-        }
-
-        @Override
-        public void close(StoredState.Step step) {
-            step.run("closing the journal", this::end);
-        }
-
-        private void end() {
-            files.ifPresent(Journal::close);
-            files = Optional.empty();
-        }
-
-        @Override
-        public Optional<JournalStatistics> journal() {
-            return files.map(Journal::statistics);
         }
     }
 }

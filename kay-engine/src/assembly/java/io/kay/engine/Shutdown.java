@@ -26,8 +26,8 @@ import io.kay.worker.Worker;
  *
  * <p>First the system refuses everything new from outside, and drains. Then a last snapshot is taken. User messages
  * that are still queued at its cut are left to the system that resumes from it, or they would be handled twice. The
- * workers end, unread messages are counted, companions are closed, and all off-heap memory is returned. The journal and
- * the directory are closed. Last, the pending futures fail.
+ * workers end, unread messages are counted, companions are closed, and all off-heap memory is returned. The
+ * directory is closed. Last, the pending futures fail.
  */
 final class Shutdown {
 
@@ -171,7 +171,7 @@ final class Shutdown {
         steps.run("ending the workers", () -> parts.workers.stop(WORKERS_PATIENCE));
         parts.lifeCycle.end();
         parts.logLimit.flush();
-        steps.run("publishing what was sent", parts.ingress::publishAll); // after it, nobody appends to a journal
+        steps.run("publishing what was sent", parts.ingress::publishAll);
         parts.stored.close(steps); // before user code runs, as another process may wait for the directory
         steps.run("ending offloaded work", parts.offloaded::stop);
         steps.run("ending the watch for slow handlers", () -> endWatching(ran));

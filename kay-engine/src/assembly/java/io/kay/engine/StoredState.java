@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.JournalStatistics;
 import io.kay.Snapshot;
 import io.kay.persistence.Snapshots;
 import io.kay.remote.ClaimedDomain;
 
 /**
  * Owns what a system keeps on disk, from the {@link Restore} that makes it to the stop. It has a part for each kind of
- * file: snapshots, a journal, a commit log. A system without a directory has no part, and each step does nothing.
+ * file: snapshots, a commit log. A system without a directory has no part, and each step does nothing.
  */
 final class StoredState {
 
@@ -58,10 +57,6 @@ final class StoredState {
 
         /** The workers have ended. */
         default void close(Step step) {}
-
-        default Optional<JournalStatistics> journal() {
-            return Optional.empty();
-        }
 
         default Optional<ClaimedDomain> claim() {
             return Optional.empty();
@@ -146,10 +141,6 @@ final class StoredState {
 
     List<String> report() {
         return report;
-    }
-
-    Optional<JournalStatistics> journal() {
-        return parts.stream().flatMap(part -> part.journal().stream()).findAny();
     }
 
     Optional<ClaimedDomain> claim() {

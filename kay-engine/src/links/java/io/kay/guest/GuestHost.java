@@ -14,7 +14,6 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
-import io.kay.JournalException;
 import io.kay.NoSuchInstanceException;
 import io.kay.domain.DomainListener;
 import io.kay.domain.DomainListener.DomainGone;
@@ -250,9 +249,6 @@ public final class GuestHost implements AutoCloseable {
             }
             entry.append(input, number, Envelope.askerOf(guest.domain(), guest.incarnation()));
             return Outcome.SENT;
-        } catch (JournalException e) {
-            LOG.debug("A message of a guest is refused, as the journal cannot keep it", e);
-            return Outcome.FULL;
         }
     }
 

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.dispatch.AlarmRules;
-import io.kay.door.Capability;
 import io.kay.door.Ingress;
 import io.kay.door.outside.Asks;
 import io.kay.guard.UserCode;
@@ -72,8 +71,7 @@ final class KeepAlives {
         RegisteredType<?> type = registry
                 .typeAnywhere(to instanceof KeyAddress<?> key ? registry.recipient(key).to() : ((Id<?>) to).bits());
         Duration idle = type == null ? null : AlarmRules.idleTime(type.definition()).orElse(null);
-        // A journal would not record the signs, so its replay would end an instance that has lived.
-        if (idle == null || ingress.durability().obstacleTo(Capability.WATCHED_PAGES).isPresent()) {
+        if (idle == null) {
             return () -> {};
         }
         join(to, idle.dividedBy(SIGNS));

@@ -6,7 +6,7 @@ public interface BulkSend {
     /** Sends each like a single message, so each has its own record and receipt. */
     void oneByOne();
 
-    /** Sends whole blocks, as a {@link SendBatch}. That is faster, but no journal records them. */
+    /** Sends whole blocks, as a {@link SendBatch}. That is faster, but no other domain confirms them. */
     void inBlocks();
 
     /** As {@link io.kay.ActorSystem#together}. */

@@ -32,10 +32,10 @@ public interface Durability {
     /** What a crash would cost, as a sentence for the log. */
     String crashCost();
 
-    // Capabilities
+    // Clusters
 
-    /** Why a capability cannot be used, and the way out, as sentences for an error; empty if it can be used. */
-    default Optional<String> obstacleTo(Capability capability) {
+    /** Why a cluster must not set this domain back to a snapshot when another has crashed; empty if it may. */
+    default Optional<String> obstacleToClusterRecovery() {
         return Optional.empty();
     }
 
@@ -51,7 +51,7 @@ public interface Durability {
 
     // Inputs: messages, questions and timers from outside
 
-    /** Whether an input needs neither a record nor a receipt, so that a plain send needs no {@link Entry}. Constant. */
+    /** Whether an input needs no receipt, so that a plain send needs no {@link Entry}. Constant. */
     default boolean allowsPlainSend() {
         return false;
     }
@@ -66,11 +66,6 @@ public interface Durability {
     /** The fault of the storage for which inputs are refused at present; null if there is none. Does not block. */
     default @Nullable Throwable storageFault() {
         return null;
-    }
-
-    /** Where inputs are recorded before they are published. Do not keep it: it changes while a system starts. */
-    default InputLog log() {
-        return InputLog.NONE;
     }
 
     /** What the sender of an entry must wait for. Under the lock of its outbox, before anything is published. */
@@ -92,6 +87,9 @@ public interface Durability {
     default void sendAll(BulkSend messages) {
         messages.together(messages::oneByOne);
     }
+
+    /** A message is sent before a start that will replay a journal. Throws if its sender would wait for that start. */
+    default void sendBeforeReplay() {}
 
     /** A timer was set or cancelled after the stop. Throws the reason if a normal return would acknowledge the change. */
     default void timerAfterStop(ActorSystemStoppedException reason) {}
@@ -139,11 +137,6 @@ public interface Durability {
 
     /** Has a listener told the number of a domain for which a frame that was held back may leave. */
     default void onFrameDue(IntConsumer listener) {}
-
-    /** As {@link DomainEndpoint#mayLeave}. */
-    default boolean mayLeave(int to, Block frame) {
-        return true;
-    }
 
     /**
      * As {@link DomainEndpoint#numbered}.

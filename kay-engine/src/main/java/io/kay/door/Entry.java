@@ -11,7 +11,6 @@ import io.kay.link.Channel;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
-import io.kay.message.Moment;
 import io.kay.route.BirthPair;
 import io.kay.route.EncodedMessage;
 import io.kay.route.KeyedRecipient;
@@ -32,10 +31,9 @@ public final class Entry implements AutoCloseable {
     private final KeyOrder keys;
     private final Acknowledgements acknowledgements;
     private final Policy policy;
-    /** What is to be confirmed: the input, its recipient in the envelope, and the journal's ticket or 0. */
+    /** What is to be confirmed: the input, and its recipient in the envelope. */
     private @Nullable Input appended;
     private long recipient;
-    private long ticket;
     /** A birth that took another lane than its follower, and so is confirmed by another stream. */
     private @Nullable MessageType birthApart;
     /** The lane to the domain that is to confirm a command, or -1. */
@@ -52,22 +50,16 @@ public final class Entry implements AutoCloseable {
         this.policy = policy;
     }
 
-    /** Takes what no journal contains, such as operations and answers. */
+    /** Takes what is no input, such as operations and answers. */
     public Outbox outbox() {
         return outbox;
     }
 
-    /** Gives all that follows in this outbox a new time. All earlier inputs are in their inboxes then. */
-    public void begin(Moment moment) {
-        locked.begin(moment);
-    }
-
     /**
-     * Appends the one input of this entry to the journal, if the policy says so, and to the open block of its lane.
+     * Appends the one input of this entry to the open block of its lane.
      *
      * @param number of the question, if it is one
      * @return its recipient; for a birth in this domain, the new id
-     * @throws io.kay.JournalException if the journal refuses it; it is not sent then
      */
     public long append(Input input, long number, int asker) {
         KeyedRecipient key = input.key();
@@ -76,7 +68,7 @@ public final class Entry implements AutoCloseable {
             return recipient;
         }
         EncodedMessage message = withKey(input);
-        if (!durability.log().ordersKeys(keys) || !registry.isHere(input.to())) {
+        if (!keys.needsStamps() || !registry.isHere(input.to())) {
             address(input, message, number, asker);
             return recipient;
         }
@@ -93,7 +85,7 @@ public final class Entry implements AutoCloseable {
     public void append(Input birth, Input follower, long number) {
         EncodedMessage first = withKey(birth);
         EncodedMessage second = withKey(follower);
-        if (birth.key() == null || !durability.log().ordersKeys(keys) || !registry.isHere(birth.to())) {
+        if (birth.key() == null || !keys.needsStamps() || !registry.isHere(birth.to())) {
             writePair(birth, first, follower, second, number);
             return;
         }
@@ -126,16 +118,6 @@ public final class Entry implements AutoCloseable {
                 Objects.requireNonNull(key).suffix());
     }
 
-    /** Whether a journal contains what the caller does. */
-    public boolean isJournaled() {
-        return policy.journaled() && durability.log().recordsCaller();
-    }
-
-    /** Journals a command that fills a block. No inbox gets it: the caller applies it before closing this entry. */
-    public void record(Block command) {
-        ticket = durability.log().append(command, command.capacity());
-    }
-
     /** Sends a command that fills a block to another domain, on its lane for user messages. */
     public void pass(Block command, int lane) {
         outbox.pass(command, 0, command.capacity(), 1, lane);
@@ -155,10 +137,9 @@ public final class Entry implements AutoCloseable {
             if (!registry.isHere(to)) {
                 return write(input, to, message, number, asker);
             }
-            ids = born.keyFormat() == null ? durability.log().ids(outbox, born)
-                    : durability.log().ids(outbox, born, encoded.keyHash());
+            ids = outbox.ids().of(born, encoded, false);
         } else {
-            ids = durability.log().ids(outbox, born);
+            ids = outbox.ids().of(born, false);
         }
         long id = ids.next();
         try {
@@ -180,9 +161,6 @@ public final class Entry implements AutoCloseable {
         if (input.fromGuest()) {
             Envelope.markFromGuest(block, block.end());
         }
-        if (policy.journaled()) {
-            ticket = Math.max(ticket, durability.log().appendInput(outbox, lane, input, to, end));
-        }
         outbox.append(lane, end, Envelope.isSpawn(kind));
         locked.probe.sent(to, message);
         appended = input;
@@ -199,11 +177,6 @@ public final class Entry implements AutoCloseable {
     /** Whether the caller sends a batch, whose end acknowledges even its questions. */
     public boolean isInBatch() {
         return acknowledgements.isInBatch();
-    }
-
-    /** The journal's ticket for what was recorded, 0 for nothing. */
-    public long ticket() {
-        return ticket;
     }
 
     /** The other domains that the input or command was sent to, as far as they confirm anything. */

@@ -42,12 +42,12 @@ import io.kay.store.NoRoom;
  * <pre>
  * Input input = ingress.encode(kind, to, type, message);    // encode: user code runs here, under no lock
  * try (Entry entry = ingress.admit(policy, to, type)) {     // admit: room, the lock of an outbox, the phase
- *     entry.append(input, number, asker);                   // append: to the journal and to an open block
+ *     entry.append(input, number, asker);                   // append: to an open block
  * }                                                         // publish, then acknowledge
  * </pre>
  *
- * <p>Each thread always uses the same one of a few outboxes, which keeps its messages in order. What is recorded, and what
- * a sender waits for, is up to the {@link Durability} of the system. Any thread.
+ * <p>Each thread always uses the same one of a few outboxes, which keeps its messages in order. What
+ * a sender waits for is up to the {@link Durability} of the system. Any thread.
  */
 public final class Ingress {
 
@@ -209,7 +209,7 @@ public final class Ingress {
 
     /** Admits a producer with a number of its own, whose messages stay in order although its thread changes. */
     public Entry admit(Policy policy, int producer) {
-        return admit(policy, outboxOf(producer, durability.log()));
+        return admit(policy, outboxOf(producer));
     }
 
     Entry admit(Policy policy, IngressOutbox outbox) {
@@ -229,9 +229,9 @@ public final class Ingress {
             lifeCycle.requireBefore(policy.until());
             if (policy.waits()) {
                 durability.requireWritable();
-            }
-            if (outbox == outboxes[0]) {
-                setMoment(policy);
+                if (holding && !policy.asks() && lifeCycle.phase() == Phase.NEW) {
+                    durability.sendBeforeReplay();
+                }
             }
             if (tracing != null) {
                 outbox.trace(context);
@@ -240,24 +240,6 @@ public final class Ingress {
         } catch (Throwable refused) { // nobody will close the entry
             outbox.unlock();
             throw refused;
-        }
-    }
-
-    private @Nullable Moment setMoment(Policy policy) {
-        Moment moment = durability.log().arrival(policy, holding);
-        if (moment != null && !moment.equals(outboxes[0].outbox.moment())) {
-            outboxes[0].begin(moment);
-        }
-        return moment;
-    }
-
-    /** The time of arrival, for a producer with an outbox of its own; null if the log records none. */
-    public @Nullable Moment arrival() {
-        outboxes[0].lock.lock();
-        try {
-            return setMoment(Policy.USER);
-        } finally {
-            outboxes[0].release();
         }
     }
 
@@ -270,16 +252,12 @@ public final class Ingress {
 
     /** The outbox of the calling thread. */
     IngressOutbox outbox(Policy policy) {
-        return outbox(policy, durability.log());
-    }
-
-    private IngressOutbox outbox(Policy policy, InputLog log) {
         return holding && (!policy.held() || workers.isRepeated()) ? outboxes[outboxes.length - 1]
-                : outboxOf(execution.sender(), log);
+                : outboxOf(execution.sender());
     }
 
-    private IngressOutbox outboxOf(long sender, InputLog log) {
-        return outboxes[(int) (log.outboxOf(sender) & (outboxes.length - 2))];
+    private IngressOutbox outboxOf(long sender) {
+        return outboxes[(int) (sender & (outboxes.length - 2))];
     }
 
     /** All steps after encoding, for an input whose answer nobody awaits. Returns what {@link Entry#append} does. */
@@ -322,7 +300,7 @@ public final class Ingress {
             return;
         }
         int lane = registry.lane(to, type);
-        IngressOutbox shared = outbox(Policy.USER, InputLog.NONE);
+        IngressOutbox shared = outbox(Policy.USER);
         shared.lock.lock();
         try {
             if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
@@ -350,7 +328,7 @@ public final class Ingress {
             submit(Policy.USER, encode(Envelope.MESSAGE, key, type, message));
             return;
         }
-        IngressOutbox shared = outbox(Policy.USER, InputLog.NONE);
+        IngressOutbox shared = outbox(Policy.USER);
         shared.lock.lock();
         try {
             if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
@@ -461,16 +439,6 @@ public final class Ingress {
 
     public TimeSource time() {
         return execution;
-    }
-
-    /** Runs an action under the lock of the first outbox, which all producers hold while they append to a journal. */
-    public void whileNobodyAppends(Runnable action) {
-        outboxes[0].lock.lock();
-        try {
-            action.run();
-        } finally {
-            outboxes[0].release();
-        }
     }
 
     /**

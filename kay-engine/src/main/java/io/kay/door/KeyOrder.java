@@ -29,11 +29,8 @@ public final class KeyOrder {
         return !registry.isAlone() && !registry.homes().isShared();
     }
 
-    /**
-     * Lets only the caller journal and publish messages by key. So in a replay the same one of several instances gets a
-     * key, and a message finds whom it found before. Taken after the lock of an outbox.
-     */
-    public void lock() {
+    /** Lets only the caller stamp and publish messages by key. Taken after the lock of an outbox. */
+    void lock() {
         Backoff steps = new Backoff(KEYED_SPINS); // to sleep at once would hold up all who share this thread's outbox
         while (!keys.tryLock()) {
             if (!steps.await(false)) {
@@ -43,11 +40,7 @@ public final class KeyOrder {
         }
     }
 
-    public boolean isHeld() {
-        return keys.isHeldByCurrentThread();
-    }
-
-    public void unlock() {
+    void unlock() {
         keys.unlock();
     }
 

@@ -6,18 +6,18 @@ import io.kay.lifecycle.LifeCycle.Phase;
  * How a producer passes the door.
  *
  * @param waits whether it waits for room, and until what it sent is durable
- * @param journaled whether a journal contains its inputs; those with a key in the order in which they are read
- * @param held whether what it sends waits until the journal is replayed
+ * @param changes whether its inputs are changes that a commit must contain
+ * @param held whether what it sends waits until a journal is replayed
  * @param until the phase from which it is refused
  * @param answered whether an answer acknowledges its input, so that it need not wait for a commit
  */
-public record Policy(boolean waits, boolean journaled, boolean held, Phase until, boolean answered) {
+public record Policy(boolean waits, boolean changes, boolean held, Phase until, boolean answered) {
 
     /** Messages and births of external threads. */
     public static final Policy USER = new Policy(true, true, true, Phase.STOPPING);
     /** Their questions to one instance. */
     public static final Policy ASK = new Policy(true, true, true, Phase.STOPPING, true);
-    /** Their questions that a replay does not repeat, such as those to many instances. */
+    /** Their questions that need no commit, such as those to many instances. */
     public static final Policy QUERY = new Policy(true, false, true, Phase.STOPPING);
     /** Looking for a key or a free id. */
     public static final Policy LOOKUP = new Policy(false, false, true, Phase.STOPPED);
@@ -30,12 +30,12 @@ public record Policy(boolean waits, boolean journaled, boolean held, Phase until
     /** What a partition or another domain waits for, also while the system handles what is left. */
     public static final Policy RESULT = new Policy(false, false, false, Phase.STOPPED);
 
-    public Policy(boolean waits, boolean journaled, boolean held, Phase until) {
-        this(waits, journaled, held, until, false);
+    public Policy(boolean waits, boolean changes, boolean held, Phase until) {
+        this(waits, changes, held, until, false);
     }
 
     /** Whether it waits for room, and gets a result. */
     boolean asks() {
-        return waits && (answered || !journaled);
+        return waits && (answered || !changes);
     }
 }

@@ -8,20 +8,19 @@ import io.kay.link.Channel;
 /**
  * What must happen before a sender is acknowledged.
  *
- * @param ticket the journal's ticket for its last input, which stands for all before it; 0 for none
  * @param commit the commit that contains its last input, or {@link OutputGate#NO_COMMIT}
  * @param peers those that must confirm what was sent to them
  */
-public record Receipt(long ticket, long commit, Set<Peer> peers) {
+public record Receipt(long commit, Set<Peer> peers) {
 
     /** Acknowledges at once. */
-    public static final Receipt NONE = new Receipt(0, OutputGate.NO_COMMIT, Set.of());
+    public static final Receipt NONE = new Receipt(OutputGate.NO_COMMIT, Set.of());
 
     /** The receiving end of a stream to another domain. */
     public record Peer(int domain, Channel channel) {}
 
     boolean isEmpty() {
-        return ticket == 0 && commit == OutputGate.NO_COMMIT && peers.isEmpty();
+        return commit == OutputGate.NO_COMMIT && peers.isEmpty();
     }
 
     /** One receipt for this one and a later one of the same thread. */
@@ -31,6 +30,6 @@ public record Receipt(long ticket, long commit, Set<Peer> peers) {
             all = new LinkedHashSet<>(peers);
             all.addAll(later.peers);
         }
-        return new Receipt(later.ticket == 0 ? ticket : later.ticket, Math.max(commit, later.commit), all);
+        return new Receipt(Math.max(commit, later.commit), all);
     }
 }

@@ -30,7 +30,7 @@ public final class SendBatch implements AutoCloseable {
     private final int[] open;
     private int openCount;
 
-    /** An empty batch of the calling thread. No journal keeps its messages. */
+    /** An empty batch of the calling thread. */
     public SendBatch(Ingress ingress) {
         this.registry = ingress.routing().registry();
         this.pool = ingress.routing().blocks();

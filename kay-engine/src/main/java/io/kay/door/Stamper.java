@@ -8,7 +8,7 @@ import io.kay.route.KeyHomes;
 import io.kay.route.Stamp;
 
 /**
- * Gives a {@link Stamp} to each message that is about to be journaled and may be forwarded. Only
+ * Gives a {@link Stamp} to each message that may be forwarded before this domain knows the others. Only
  * {@linkplain KeyOrder#lock in the order of keys}, at a cut or before the start, unless a method says otherwise.
  */
 public final class Stamper {
@@ -30,7 +30,7 @@ public final class Stamper {
     }
 
     /** Whether messages with the hash of a key get a stamp. */
-    public boolean stamps(long hash) {
+    private boolean stamps(long hash) {
         return !homes.isShared() || homes.next(hash) != KeyHomes.NONE;
     }
 

@@ -7,8 +7,7 @@
  * nothing that a running worker writes, and publishes copies, so that its block stays in its own cache.
  *
  * <p>{@code SendBatch} waits for room before it begins a block, so a full inbox refuses exactly one message. A frame of
- * another domain takes the five steps as a whole, and its stream confirms it. With a journal, all external threads
- * share one outbox, so that inboxes get the order of the journal.
+ * another domain takes the five steps as a whole, and its stream confirms it.
  */
 @Internal
 @NullMarked

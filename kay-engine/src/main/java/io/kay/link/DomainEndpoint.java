@@ -40,14 +40,6 @@ public interface DomainEndpoint {
     @Nullable
     Block next(int to, Channel channel);
 
-    /**
-     * Whether a block from {@link #next} may be sent now. If not, its {@linkplain #onDeparture departure} is announced
-     * when it may. Any thread.
-     */
-    default boolean mayLeave(int to, Block block) {
-        return true;
-    }
-
     /** Counts a frame against the limit of what waits for its receiver, until the result is run. Any thread. */
     default Runnable charge(int to, Channel channel, Block frame) {
         return () -> {};

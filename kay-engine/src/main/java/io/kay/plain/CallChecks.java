@@ -127,7 +127,7 @@ public final class CallChecks {
     }
 
     /**
-     * Exempts the handlers that a journal replays or may replay. They must do the same each time, but a constraint may
+     * Exempts the handlers that a journal replays. They must do the same as in its run, but a constraint may
      * be new, or depend on the time.
      */
     public void exemptHandlersWhile(BooleanSupplier condition) {

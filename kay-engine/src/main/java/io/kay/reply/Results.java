@@ -12,7 +12,6 @@ import io.kay.door.Durability;
 import io.kay.door.OutputGate;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.LifeCycle;
-import io.kay.lifecycle.Outputs;
 import io.kay.route.Mailbox;
 import io.kay.route.Scheduler;
 
@@ -22,7 +21,6 @@ public final class Results {
     private final LifeCycle lifeCycle;
     private final Waiting waiting;
     private final Scheduler workers;
-    private final Outputs outputs;
     private final HeldResults held;
     final Durability durability;
     /** How a {@link Joiner} waits. */
@@ -44,12 +42,11 @@ public final class Results {
         void awaits(SystemFuture<?> result, boolean onWorker);
     }
 
-    public Results(LifeCycle lifeCycle, Waiting waiting, Scheduler workers, Outputs outputs,
+    public Results(LifeCycle lifeCycle, Waiting waiting, Scheduler workers,
             Diagnosis.Source diagnoses, HeldResults held, Durability durability) {
         this.lifeCycle = lifeCycle;
         this.waiting = waiting;
         this.workers = workers;
-        this.outputs = outputs;
         this.held = held;
         this.durability = durability;
         this.joins = new AnswerWait(durability);
@@ -146,7 +143,6 @@ public final class Results {
     }
 
     <T> void complete(CompletableFuture<T> future, UserCode.Outcome<T> outcome) {
-        outputs.add();
         UserCode.complete(future, outcome);
     }
 

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.inbox.Inbox;
-import io.kay.lifecycle.Outputs;
 
 /**
  * The other domains, as the senders of this one see them. Each domain of a cluster has a place with two inboxes, which a
@@ -33,7 +32,6 @@ public final class OtherDomains {
 
     /** The incarnations of the guests of this domain. */
     private final GuestIncarnations own;
-    private final Outputs outputs;
     /** How many domains of a cluster there can be at a time. The guests have the place after theirs. */
     private final int most;
     private final Inbox[] user;
@@ -62,11 +60,9 @@ public final class OtherDomains {
      * @param own the incarnations of the guests of this domain
      * @param most how many domains of a cluster there can be at a time, up to 126
      * @param guests whether there can be guests
-     * @param outputs notes that messages leave
      */
-    public OtherDomains(GuestIncarnations own, int most, boolean guests, Outputs outputs) {
+    public OtherDomains(GuestIncarnations own, int most, boolean guests) {
         this.own = own;
-        this.outputs = outputs;
         this.most = most;
         int count = guests ? most + 1 : most;
         user = inboxes(count);
@@ -206,7 +202,6 @@ public final class OtherDomains {
 
     /** Blocks wait at a place. */
     public void ready(int place) {
-        outputs.add();
         Integer domain = domains.get(place);
         IntConsumer told = ready.get(place);
         if (domain != null && told != null) {

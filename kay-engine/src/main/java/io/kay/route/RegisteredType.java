@@ -128,7 +128,7 @@ public final class RegisteredType<A> {
     }
 
     /**
-     * Sets whether a journal is written or replayed. The journal does not record which calls were undone, so meanwhile
+     * Sets whether a journal is replayed. The journal does not record which calls were undone, so meanwhile
      * each failure is a panic that leaves the state and the effects of its call as they are.
      */
     public void journaled(boolean value) {
@@ -154,7 +154,7 @@ public final class RegisteredType<A> {
         return hasBeans;
     }
 
-    /** Whether a call that throws leaves neither changes nor effects. Only a journal prevents that. */
+    /** Whether a call that throws leaves neither changes nor effects. Only the replay of a journal prevents that. */
     public boolean withdraws() {
         return !journaled;
     }
@@ -162,7 +162,7 @@ public final class RegisteredType<A> {
     /** Refuses what only a type with the policy undo can do. */
     public String needsUndo(String what) {
         return name() + " " + what + ", which needs the failure policy undo. " + (journaled
-                ? "The journal has only panics: set kay.commits.enabled=true in place of kay.journal.enabled"
+                ? "A journal is being replayed, whose run had only panics"
                 : "It has the policy panic: remove that from kay.failures (builder: failurePolicy), or annotate the"
                         + " type with @OnFailure(FailurePolicy.UNDO)");
     }

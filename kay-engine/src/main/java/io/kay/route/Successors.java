@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The domains that joined after this one, as far as each partition knows them. With a journal, a partition learns of one
- * in the order of its inbox. So an instance whose birth was journaled before is born here, also in a replay. Without a
- * journal, each partition knows all at once. Any thread.
+ * The domains that joined after this one, as far as each partition knows them. In the replay of a journal, a
+ * partition learns of one in the order of its inbox. So an instance whose birth was journaled before is born here.
+ * Otherwise each partition knows all at once. Any thread.
  */
 public final class Successors {
 

@@ -14,7 +14,6 @@ import io.kay.DomainLostException;
 import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.UnknownMessageException;
-import io.kay.door.Capability;
 import io.kay.guard.Durations;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.LifeCycle;
@@ -97,9 +96,6 @@ public final class Steps {
     private void requireUsable() {
         host.lifeCycle().requireBefore(LifeCycle.Phase.STOPPING);
         host.ingress().durability().requireWritable();
-        host.ingress().durability().obstacleTo(Capability.STEPS).ifPresent(obstacle -> {
-            throw new IllegalStateException("A step cannot begin. " + obstacle);
-        });
     }
 
     private CompletableFuture<Report> respond(Request request) {

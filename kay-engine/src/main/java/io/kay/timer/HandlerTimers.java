@@ -103,7 +103,7 @@ public final class HandlerTimers extends TimerSetter {
 
     private TimerHandle add(TimerSpec spec) {
         beginDelays();
-        TimerHandle timer = homes.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()), null);
+        TimerHandle timer = homes.homeOf(spec.to(), own).add(spec, SystemTime.plus(since, spec.interval()));
         added(timer);
         return timer;
     }
@@ -184,7 +184,7 @@ public final class HandlerTimers extends TimerSetter {
     private @Nullable TimerHandle command(TimerCommand command) {
         int lane = names.route(command);
         if (lane == system.registry.lanes()) {
-            return names.apply(command, null, false);
+            return names.apply(command, false);
         }
         Block encoded = command.encode();
         turn.outbox().pass(encoded, 0, encoded.capacity(), 1, lane);

@@ -7,7 +7,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.door.Entry;
 import io.kay.message.Envelope;
 import io.kay.route.OtherDomains;
 import io.kay.route.Registry;
@@ -86,11 +85,10 @@ final class NamedTimers {
     /**
      * Applies a command in this domain. If it throws, the former timer stays.
      *
-     * @param journal records the change; null if that is not needed
-     * @param journaled whether the command has its place in the journal
+     * @param journaled whether the command is replayed from a journal
      * @return the new timer, which must be started; null if there is none
      */
-    synchronized @Nullable TimerHandle apply(TimerCommand command, @Nullable Entry journal, boolean journaled) {
+    synchronized @Nullable TimerHandle apply(TimerCommand command, boolean journaled) {
         TimerHandle former = find(command.name());
         TimerHandle added = null;
         if (command.kind() == Envelope.SET_NAMED_TIMER) {
@@ -98,12 +96,7 @@ final class NamedTimers {
             if (before != null && before.isSameAs(command.spec(), registry.messages())) {
                 return null;
             }
-            added = homes.homeOf(command.spec().to(), null).add(command.spec(), command.due(), journal);
-        } else if (former != null && journal != null && TimerNames.Generated.parse(command.name()) != null) {
-            former.home().cancel(former, journal);
-            return null;
-        } else if (former != null && journal != null) {
-            journal.record(command.encode());
+            added = homes.homeOf(command.spec().to(), null).add(command.spec(), command.due());
         }
         if (former != null) {
             former.home().cancel(former, journaled);

@@ -58,8 +58,6 @@ public final class Outages {
         boolean refusing;
         long refusals;
         long checked;
-        /** What the journal's last tick says. */
-        long recorded;
 
         Grace(RegisteredType<?> type, AlarmDefinition idle) {
             this.type = type;
@@ -116,7 +114,6 @@ public final class Outages {
         }
         synchronized (this) {
             check(grace);
-            grace.recorded = grace.left;
             return grace.left / MILLISECOND;
         }
     }
@@ -128,12 +125,6 @@ public final class Outages {
             grace.left = 0;
             grace.add(graceMillis * MILLISECOND);
         }
-    }
-
-    /** Whether a panic has made the grace period of a type grow by a sixteenth since its last tick. */
-    synchronized boolean hasOutgrownTick(RegisteredType<?> type) {
-        Grace grace = types.get(type.number());
-        return grace != null && type.isPaused() && grace.left - grace.recorded > Math.max(PERIOD, grace.recorded / 16);
     }
 
     /** Checks all types. A check just before a change and one just after it make its time exact. */

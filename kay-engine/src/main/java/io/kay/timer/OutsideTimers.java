@@ -11,7 +11,6 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.InboxFullException;
-import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.Timer;
 import io.kay.door.Entry;
@@ -22,8 +21,8 @@ import io.kay.route.EncodedMessage;
 import io.kay.store.NoRoom;
 
 /**
- * Sets and cancels the timers of external threads. Each change passes the door, so it is either in a snapshot or in the
- * journal after it, and is confirmed like a message. Any thread.
+ * Sets and cancels the timers of external threads. Each change passes the door, and is
+ * confirmed like a message. Any thread.
  */
 public final class OutsideTimers extends TimerSetter {
 
@@ -32,7 +31,10 @@ public final class OutsideTimers extends TimerSetter {
 
     /** Set before the system is built. */
     private UnaryOperator<Object> sizeCheck = message -> message;
-    /** Changes that wait until the journal is replayed, as its records are older. Under its own lock. */
+    /** Set before the system is built. */
+    private boolean awaitsReplay;
+
+    /** Changes that wait until a journal is replayed, as its records are older. Under its own lock. */
     private final List<Runnable> held = new ArrayList<>();
     /** Volatile: set under that lock once they are applied, read without it. */
     private volatile boolean released;
@@ -46,6 +48,11 @@ public final class OutsideTimers extends TimerSetter {
     /** Has each message checked against the limit for messages from outside. */
     public void checkBy(UnaryOperator<Object> check) {
         sizeCheck = check;
+    }
+
+    /** Has changes wait until the start has replayed a journal. Before the system is built. */
+    public void holdUntilStart() {
+        awaitsReplay = true;
     }
 
     @Override
@@ -94,10 +101,9 @@ public final class OutsideTimers extends TimerSetter {
 
     private Timer add(TimerSpec spec) {
         PartitionTimers home = homes.homeOf(spec.to(), null);
-        try (Entry entry = system.ingress.admit(TimerHost.CHANGE)) {
+        try (Entry _ = system.ingress.admit(TimerHost.CHANGE)) {
             synchronized (home) {
-                TimerHandle timer = home.add(spec, SystemTime.plus(system.ticks().time().uptime(), spec.interval()),
-                        entry.isJournaled() ? entry : null);
+                TimerHandle timer = home.add(spec, SystemTime.plus(system.ticks().time().uptime(), spec.interval()));
                 home.start(timer);
                 return timer;
             }
@@ -122,8 +128,7 @@ public final class OutsideTimers extends TimerSetter {
                 lane = names.route(command);
                 // A timer that has not been handed over yet is out of date.
                 TimerHandle added = names.apply(
-                        lane == system.registry.lanes() ? command : TimerCommand.cancel(command.name()),
-                        entry.isJournaled() ? entry : null, entry.isJournaled());
+                        lane == system.registry.lanes() ? command : TimerCommand.cancel(command.name()), false);
                 if (added != null) {
                     added.home().start(added);
                 }
@@ -135,7 +140,7 @@ public final class OutsideTimers extends TimerSetter {
     }
 
     private boolean hold(Runnable change) {
-        if (!system.ingress.durability().log().recordsCaller()) {
+        if (!awaitsReplay || system.ingress.isOnWorker()) {
             return false;
         }
         system.lifeCycle.requireBefore(LifeCycle.Phase.STOPPED);
@@ -173,7 +178,7 @@ public final class OutsideTimers extends TimerSetter {
                 system.lifeCycle.whileRunning(partition::names).forEach(this::handOver);
             }
             handedOver = true;
-        } catch (JournalException | ActorSystemStoppedException | OutOfMemoryError e) {
+        } catch (ActorSystemStoppedException | OutOfMemoryError e) {
             LOG.debug("Named timers are sent to their homes at the next change of the cluster", e);
         }
     }

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Timer;
 import io.kay.commit.CommitOutput;
-import io.kay.door.Entry;
-import io.kay.message.Envelope;
 import io.kay.route.Mailbox;
 import io.kay.store.ChunkSink;
 import io.kay.store.ChunkStorage;
@@ -28,7 +26,7 @@ import io.kay.store.TrackingBudget;
  * own, so a replay can give them their numbers again, in whatever order handlers set others.
  *
  * <p>The lock of this object guards the tables. It is taken after those of an outbox and of {@link NamedTimers}, and
- * before those of the journal and the {@link Ticker}.
+ * before that of the {@link Ticker}.
  */
 public final class PartitionTimers {
 
@@ -88,21 +86,13 @@ public final class PartitionTimers {
                 .toString();
     }
 
-    /**
-     * Adds a timer, which must then be {@linkplain #start started}. Nothing has changed if this throws.
-     *
-     * @param journal records it; null if a replay sets it again by itself
-     */
-    synchronized TimerHandle add(TimerSpec spec, long due, @Nullable Entry journal) {
-        long number = nextNumber(spec.name() != null ? NAMED : journal != null ? JOURNALED : UNNAMED);
+    /** Adds a timer, which must then be {@linkplain #start started}. Nothing has changed if this throws. */
+    synchronized TimerHandle add(TimerSpec spec, long due) {
+        long number = nextNumber(spec.name() != null ? NAMED : UNNAMED);
         table(number).reserve(spec);
-        if (journal != null) {
-            journal.record((spec.name() != null ? TimerCommand.set(spec, due)
-                    : command(Envelope.SET_TIMER, spec, due, number)).encode());
-        }
         TimerHandle timer = insert(spec, number, due);
         if (spec.name() != null) {
-            tables[NAMED].rows.downtime(timer.row(), system.ticks().downtime(journal == null));
+            tables[NAMED].rows.downtime(timer.row(), system.ticks().downtime());
         }
         if (system.probe != null) {
             system.probe.set(name(number));
@@ -118,10 +108,6 @@ public final class PartitionTimers {
             used = true;
         }
         return new TimerHandle(this, number, table(number).add(spec, number, due));
-    }
-
-    private TimerCommand command(byte kind, TimerSpec spec, long due, long number) {
-        return new TimerCommand(kind, spec, due, mailbox.type().number(), mailbox.index(), number);
     }
 
     /** Adds and starts a timer of an earlier run. It keeps its number if that is still free. */
@@ -212,15 +198,6 @@ public final class PartitionTimers {
     /** Ends a timer whose message found its recipient dead. */
     public void cancel(long number) {
         cancel(new TimerHandle(this, number, 0), false);
-    }
-
-    /** Journals the end of an unnamed timer, and ends it. */
-    synchronized void cancel(TimerHandle timer, Entry journal) {
-        TimerSpec spec = spec(timer);
-        if (spec != null) {
-            journal.record(command(Envelope.CANCEL_TIMER, spec, 0, timer.number()).encode());
-            cancel(timer, true);
-        }
     }
 
     /**

@@ -190,8 +190,8 @@ public final class Ticker {
             paused &= !waitingPaused && Math.min(unnamedDue, toUptime(namedDue, uptime)) <= uptime;
         }
         try {
-            if (due && !ticks.send(mailbox, paused)) {
-                backOff();
+            if (due) {
+                ticks.send(mailbox, paused);
             }
         } catch (ActorSystemStoppedException e) {
             LOG.debug("Something became due while the system was stopping", e);

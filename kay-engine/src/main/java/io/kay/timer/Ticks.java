@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.ActorSystemStoppedException;
 import io.kay.commit.Commits;
 import io.kay.door.Ingress;
 import io.kay.inbox.BlockPool;
@@ -17,7 +16,6 @@ import io.kay.message.Block;
 import io.kay.message.Moment;
 import io.kay.message.Origin;
 import io.kay.route.Mailbox;
-import io.kay.route.RegisteredType;
 import io.kay.route.Routing;
 
 /** Brings the ticks of one system into inboxes, from the clock or from a journal. Any thread. */
@@ -32,27 +30,12 @@ public final class Ticks {
     private final Ingress ingress;
     /** By lane. */
     private final List<Ticker> tickers = new ArrayList<>();
-    /** Volatile: cleared after the replay of a journal that is not continued, read by the workers. */
-    private volatile @Nullable Recorder recorder;
+    /** Whether partitions follow recorded times. Volatile: cleared after the replay, read by the workers. */
+    private volatile boolean recorded;
     /** Set before the system is built. */
     private long resumed;
     /** Of the record that a replay has reached. Volatile: written by the thread that replays, read by the workers. */
     private volatile @Nullable Moment replayed;
-
-    /** Records ticks in a journal. */
-    public interface Recorder {
-
-        /**
-         * Records a tick with the present times and passes it to {@link Ticks#put}, so that journal and inbox agree on
-         * its place. Called by the clock, which holds no lock.
-         *
-         * @return false if that is impossible now; the clock tries again
-         */
-        boolean tick(Mailbox to, boolean paused);
-
-        /** The same for {@link Ticks#bringTime}. Called by the owner of the partition. */
-        void bringTime(Mailbox to);
-    }
 
     Ticks(Ingress ingress, Clock clock, Commits commits) {
         Routing routing = ingress.routing();
@@ -78,10 +61,10 @@ public final class Ticks {
         return tickers.get(mailbox.lane());
     }
 
-    /** Has all ticks recorded, and partitions follow recorded times. Before the system is built. */
-    public void recordBy(@Nullable Recorder journal) {
-        recorder = journal;
-        time.observeJumps(journal == null);
+    /** Has partitions follow the times of a journal, from before the system is built until its replay has ended. */
+    public void followJournal(boolean follow) {
+        recorded = follow;
+        time.observeJumps(!follow);
     }
 
     /** The wall time at which the snapshot was restored for the run that the journal records, or else for this one. */
@@ -106,14 +89,13 @@ public final class Ticks {
      * Wall clock minus uptime, for a timer that is being set. A replay takes both from its record, or a timer at a fixed
      * rate would catch up the downtime and the jumps of the clock since then.
      */
-    long downtime(boolean mayBeReplayed) {
+    long downtime() {
         Moment at = replayed;
-        return mayBeReplayed && at != null && !time.isStarted() ? at.now() - at.uptime()
-                : time.now() - time.uptime();
+        return at != null && !time.isStarted() ? at.now() - at.uptime() : time.now() - time.uptime();
     }
 
     public boolean isRecorded() {
-        return recorder != null;
+        return recorded;
     }
 
     /** Starts the uptime and the clock's ticks. What is overdue comes before all that is sent after this call. */
@@ -134,36 +116,15 @@ public final class Ticks {
         }
     }
 
-    /** A paused type gets no regular ticks. Without some, a start after a crash would not know of the outage. */
     private void checkOutages() {
         checkOutagesLater();
         outages.check();
-        try {
-            for (RegisteredType<?> type : ingress.routing().registry().types()) {
-                if (isRecorded() && outages.hasOutgrownTick(type)) {
-                    var _ = send(type.mailboxes().getFirst(), true);
-                }
-            }
-        } catch (ActorSystemStoppedException e) {
-            LOG.debug("The journal takes no more ticks, as the system is stopping", e);
-        }
     }
 
-    /** Moves the recorded time of a partition by a tick, unless the journal is being replayed. */
-    public void bringTime(Mailbox to) {
-        if (time.isStarted() && !time.source().isVirtual() && recorder != null) {
-            recorder.bringTime(to);
-        }
-    }
-
-    /** Sends a tick of the clock. Returns false if it must be retried. */
-    boolean send(Mailbox to, boolean paused) {
-        if (recorder != null) {
-            return recorder.tick(to, paused);
-        }
+    /** Sends a tick of the clock. */
+    void send(Mailbox to, boolean paused) {
         ingress.publish(to);
         put(to, new Tick(time.now(), time.uptime(), paused, outages.graceMillis(to.type())));
-        return true;
     }
 
     /** Puts a tick behind all that is published to a partition. Works without free memory, as firing frees some. */

@@ -26,12 +26,8 @@ record TimerHandle(PartitionTimers home, long number, int row) implements Timer 
     }
 
     private void cancelNow() {
-        try (Entry entry = home.system.ingress.admit(TimerHost.CHANGE)) {
-            if (entry.isJournaled()) {
-                home.cancel(this, entry);
-            } else {
-                home.cancel(this, false);
-            }
+        try (Entry _ = home.system.ingress.admit(TimerHost.CHANGE)) {
+            home.cancel(this, false);
         } catch (ActorSystemStoppedException e) {
             home.system.ingress.durability().timerAfterStop(e);
             LOG.debug("The system has stopped: timers no longer send", e);

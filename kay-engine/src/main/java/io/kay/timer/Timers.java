@@ -98,7 +98,7 @@ public final class Timers {
     }
 
     private void applyNamed(TimerCommand command) {
-        TimerHandle added = names.apply(command, null, ticks().isRecorded());
+        TimerHandle added = names.apply(command, ticks().isRecorded());
         if (added != null) {
             added.home().start(added);
         }

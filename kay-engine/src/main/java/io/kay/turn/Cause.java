@@ -19,8 +19,6 @@ public final class Cause {
      */
     private static final int MOST_RETURNS = 16;
     private static final int REMEMBERED = 32;
-    private static final int STALE_TURNS = 16;
-    private static final long STALE_NANOS = 10_000_000;
 
     private final PartitionTime time;
     private final Counters counters;
@@ -33,9 +31,6 @@ public final class Cause {
     private Moment newest = new Moment(0, 0);
     private boolean restored;
     private int returns;
-    /** Since when the time has stood still, by the worker's clock, and the turns with messages since. */
-    private long standingSince;
-    private int standingTurns;
     /** The calls that had ended when the current cause came; -1 if it may have been here before. */
     private long callsBefore = -1;
 
@@ -68,31 +63,14 @@ public final class Cause {
         time.advance(moment.now(), moment.uptime());
         if (moment.isAfter(newest)) {
             newest = moment;
-            standingSince = runner.now();
-            standingTurns = 0;
         }
         follow(moment.equals(newest) || returns++ < MOST_RETURNS ? moment : newest, runner);
     }
 
-    /** As {@link #enter}, for a record that overtakes messages. The time stays, so that they see their own. */
-    public void follow(Moment entered, Runner runner) {
-        restored = false;
+    private void follow(Moment entered, Runner runner) {
         current = entered;
         callsBefore = remember(entered.uptime()) ? calls() : -1;
         runner.outbox().moment(entered);
-    }
-
-    /**
-     * A turn has handled messages. Returns whether the partition needs a tick to learn the time: handlers that only send
-     * to each other would see it stand still for ever.
-     */
-    public boolean needsTime(Runner runner) {
-        if (current == null || ++standingTurns < STALE_TURNS || runner.now() - standingSince < STALE_NANOS) {
-            return false;
-        }
-        standingSince = runner.now();
-        standingTurns = 0;
-        return true;
     }
 
     /** Returns whether the cause is known to be new. */
@@ -112,17 +90,13 @@ public final class Cause {
         return counters.handled + counters.panics;
     }
 
-    /** Ends the following of causes, after the replay of a system that has no journal any longer. */
+    /** Ends the following of causes after the replay. */
     public void end() {
         current = null;
     }
 
     public Moment moment() {
         return current == null ? newest : current;
-    }
-
-    public Moment newest() {
-        return newest;
     }
 
     /** Whether the running handler does work that a snapshot contained without its cause. */
@@ -133,10 +107,5 @@ public final class Cause {
     /** The calls with the current cause that were counted here; -1 if that is not known. */
     public long callsSoFar() {
         return callsBefore < 0 ? -1 : calls() - callsBefore;
-    }
-
-    /** Whether the handler whose panic was just counted is known to be the first here with its cause. */
-    public boolean isFirstCall() {
-        return callsBefore >= 0 && callsBefore + 1 == calls();
     }
 }

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.guard.UserCode;
-import io.kay.lifecycle.Outputs;
 import io.kay.reply.AskFuture;
 import io.kay.reply.PendingAsks;
 
@@ -25,7 +24,6 @@ public final class Completions {
 
     private final PendingAsks asks;
     private final Runnable between;
-    private final Outputs outputs;
     private final Executor viewers;
     private final UndoableCall call;
     /** The commit that the answers need; negative if their turn did not reach its end. */
@@ -61,14 +59,12 @@ public final class Completions {
      *
      * @param asks the asks to answer
      * @param between called before each callback: a safepoint
-     * @param outputs notes that answers and other results leave the system
      * @param viewers completes the results of inspection
      * @param call holds back the answers of a call that can be undone
      */
-    public Completions(PendingAsks asks, Runnable between, Outputs outputs, Executor viewers, UndoableCall call) {
+    public Completions(PendingAsks asks, Runnable between, Executor viewers, UndoableCall call) {
         this.asks = asks;
         this.between = between;
-        this.outputs = outputs;
         this.viewers = viewers;
         this.call = call;
     }
@@ -150,7 +146,6 @@ public final class Completions {
     public void run() {
         boolean within = running; // an action may stop the system, which runs the rest first
         running = true;
-        outputs.add();
         int callbacks = callback.getPlain();
         try {
             while (delivered < answers.size()) {

@@ -17,7 +17,6 @@ import io.kay.dispatch.Safepoint;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.lifecycle.Callbacks;
-import io.kay.lifecycle.Outputs;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.PanicEvidence;
 import io.kay.panic.Panics;
@@ -86,13 +85,12 @@ public class Worker implements Runnable, Runner {
      *
      * @param system name of the system
      * @param callbacks runs the listeners of a panic between two turns
-     * @param outputs notes that something leaves the system
      * @param turnMessages maximum number of user messages in a turn
      * @param threads creates the workers' threads
      * @param shared the threads that the workers borrow instead, if any
      */
     public record Services(String system, Workers workers, Routing routing, Partitions partitions, PendingAsks asks,
-            Panics panics, Callbacks callbacks, Outputs outputs, TurnWorld.Services world, TimeSource time,
+            Panics panics, Callbacks callbacks, TurnWorld.Services world, TimeSource time,
             int turnMessages,
             ThreadFactory threads, @Nullable SharedThreads shared) {}
 
@@ -117,7 +115,7 @@ public class Worker implements Runnable, Runner {
         this.world = new TurnWorld(this, publisher.outbox(), services.world());
         this.self = new WeakReference<>(this);
         Executor viewers = services.world().sender().durability().continuations(services.callbacks()::run);
-        this.completions = new Completions(services.asks(), this::standIfWanted, services.outputs(), viewers,
+        this.completions = new Completions(services.asks(), this::standIfWanted, viewers,
                 publisher.call());
         this.ready = ready;
         this.next = new NextPartition(workers, index, ready, services.partitions());

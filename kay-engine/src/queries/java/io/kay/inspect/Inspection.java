@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,6 @@ import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.Instance;
-import io.kay.JournalStatistics;
 import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
 import io.kay.Panic;
@@ -78,7 +76,6 @@ public final class Inspection {
     private final HeapBudget budget;
     private final TimeSource time;
     private final @Nullable Snapshots snapshots;
-    private final Supplier<Optional<JournalStatistics>> journal;
     private final PartitionCounters counters;
     private final Sampler sampler;
 
@@ -101,14 +98,12 @@ public final class Inspection {
      * @param budget the heap of queries
      * @param time the time of the system
      * @param snapshots null if the system has no directory
-     * @param journal gives its statistics, if there is one
      */
     public Inspection(LifeCycle lifeCycle, Registry registry, Partitions partitions, Workers workers,
             SlowCalls slowCalls,
             DeadLetters deadLetters, Panics panics, ChunkStorage storage, Timers timers, Callbacks callbacks,
             Results results,
-            Ingress sender, Scans scans, HeapBudget budget, TimeSource time, @Nullable Snapshots snapshots,
-            Supplier<Optional<JournalStatistics>> journal) {
+            Ingress sender, Scans scans, HeapBudget budget, TimeSource time, @Nullable Snapshots snapshots) {
         this.lifeCycle = lifeCycle;
         this.registry = registry;
         this.partitions = partitions;
@@ -125,7 +120,6 @@ public final class Inspection {
         this.budget = budget;
         this.time = time;
         this.snapshots = snapshots;
-        this.journal = journal;
         this.counters = new PartitionCounters(workers, time);
         this.sampler = new Sampler(timers, time, counters, deadLetters, scans);
     }
@@ -143,11 +137,6 @@ public final class Inspection {
     /** The snapshots, empty if the system has no directory for them. */
     Optional<Snapshots> snapshots() {
         return Optional.ofNullable(snapshots);
-    }
-
-    /** Statistics of the journal, empty if there is none. */
-    Optional<JournalStatistics> journal() {
-        return journal.get();
     }
 
     /** Statistics of the commits, empty if the system makes none. */

@@ -206,8 +206,7 @@ public final class Inspector {
         return shown.get()
                 .snapshots()
                 .map(snapshots -> new PersistenceView(snapshots.settings().directory(), snapshots.last(),
-                        snapshots.failure(), snapshots.isUnderWay(), snapshots.taken(), snapshots.failures(),
-                        shown.get().journal()));
+                        snapshots.failure(), snapshots.isUnderWay(), snapshots.taken(), snapshots.failures()));
     }
 
     /** {@return how far the current snapshot is, or the removal of what an earlier one has replaced; else empty} */

@@ -3,7 +3,6 @@ package io.kay.inspect;
 import java.nio.file.Path;
 import java.util.Optional;
 
-import io.kay.JournalStatistics;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 
@@ -16,8 +15,6 @@ import io.kay.SnapshotException;
  * @param underWay whether a snapshot is being taken
  * @param taken number of snapshots taken since the start
  * @param failures number of failed attempts since the start
- * @param journal empty if there is none
  */
 public record PersistenceView(Path directory, Optional<Snapshot> last, Optional<SnapshotException> failure,
-        boolean underWay, long taken, long failures,
-        Optional<JournalStatistics> journal) {}
+        boolean underWay, long taken, long failures) {}

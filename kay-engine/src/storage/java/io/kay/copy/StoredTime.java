@@ -23,7 +23,7 @@ final class StoredTime {
         // The snapshot's checksums are verified later, when the domain is restored.
         SnapshotSettings settings = SnapshotSettings.in(folder).verification(SnapshotSettings.Verification.BACKGROUND);
         Persistence found =
-                Persistence.open(settings, null, path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of());
+                Persistence.open(settings, path -> SnapshotDirectory.open(path, CacheDisk.UNFLUSHED), Set.of());
         try (CommitLogReader log = found.log()) {
             SnapshotReader snapshot = found.newest();
             if (snapshot == null || found.needsReplay()) {

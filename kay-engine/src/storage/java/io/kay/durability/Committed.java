@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystemStoppedException;
+import io.kay.commits.CommitException;
 import io.kay.door.BulkSend;
-import io.kay.door.Capability;
 import io.kay.door.Durability;
 import io.kay.door.Entry;
 import io.kay.door.OutputGate;
@@ -68,13 +68,12 @@ public class Committed implements Durability {
         return CRASH_COST;
     }
 
-    // Capabilities
+    // Clusters
 
     @Override
-    public Optional<String> obstacleTo(Capability capability) {
-        return capability != Capability.CLUSTER_RECOVERY ? Optional.empty()
-                : Optional.of("It makes commits, but kay.cluster.recovery is cluster, which would undo what they have"
-                        + " acknowledged. Set it to domain, or switch commits off");
+    public Optional<String> obstacleToClusterRecovery() {
+        return Optional.of("It makes commits, but kay.cluster.recovery is cluster, which would undo what they have"
+                + " acknowledged. Set it to domain, or switch commits off");
     }
 
     @Override
@@ -99,7 +98,7 @@ public class Committed implements Durability {
     @Override
     public Receipt receipt(Entry entry) {
         Policy policy = entry.policy();
-        if (!policy.journaled()) {
+        if (!policy.changes()) {
             return Receipt.NONE; // it changes nothing, or follows from the state
         }
         if (workers.isCurrent()) { // it cannot wait, but the answer of its handler can
@@ -113,7 +112,7 @@ public class Committed implements Durability {
             gate.acknowledgeQuestions();
         }
         long commit = gate.change();
-        return policy.waits() ? new Receipt(0, commit, peers.of(entry)) : Receipt.NONE;
+        return policy.waits() ? new Receipt(commit, peers.of(entry)) : Receipt.NONE;
     }
 
     @Override
@@ -135,6 +134,13 @@ public class Committed implements Durability {
             gate.requireWritable();
             messages.together(messages::inBlocks);
         }
+    }
+
+    @Override
+    public void sendBeforeReplay() {
+        throw new CommitException("The message was not sent: the directory has a journal of an earlier release, and"
+                + " nothing can be committed before the start has replayed it. Send after the start, as in an"
+                + " ApplicationRunner, or start the release that wrote the journal once more and stop it in order");
     }
 
     @Override

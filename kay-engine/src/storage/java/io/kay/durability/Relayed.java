@@ -66,8 +66,8 @@ public final class Relayed implements Durability {
     @Override
     public Receipt receipt(Entry entry) {
         Policy policy = entry.policy();
-        boolean acknowledged = policy.waits() && policy.journaled() && (!policy.answered() || entry.isInBatch());
-        return acknowledged ? new Receipt(0, OutputGate.NO_COMMIT, peers.of(entry)) : Receipt.NONE;
+        boolean acknowledged = policy.waits() && policy.changes() && (!policy.answered() || entry.isInBatch());
+        return acknowledged ? new Receipt(OutputGate.NO_COMMIT, peers.of(entry)) : Receipt.NONE;
     }
 
     @Override

@@ -7,15 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.JournalException;
-import io.kay.JournalSync;
-import io.kay.remote.Pace;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.LogFile;
 import io.kay.storage.file.SnapshotDirectory;
@@ -30,13 +26,10 @@ import io.kay.storage.file.SnapshotDirectory;
  */
 public final class JournalContents implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
+    private static final Logger LOG = LoggerFactory.getLogger(JournalContents.class);
 
-    private final Disk disk;
-    private final Path directory;
     private final List<JournalReader> files;
     private final long nextNumber;
-    private final boolean torn;
 
     /** Receives the records in order. */
     @FunctionalInterface
@@ -54,12 +47,9 @@ public final class JournalContents implements AutoCloseable {
         void record(JournalTables tables, boolean stage, MemorySegment bytes, long offset, int length);
     }
 
-    private JournalContents(Disk disk, Path directory, List<JournalReader> files, long nextNumber, boolean torn) {
-        this.disk = disk;
-        this.directory = directory;
+    private JournalContents(List<JournalReader> files, long nextNumber) {
         this.files = files;
         this.nextNumber = nextNumber;
-        this.torn = torn;
     }
 
     /**
@@ -89,7 +79,7 @@ public final class JournalContents implements AutoCloseable {
                 LOG.warn("There is no journal file in {}, but the snapshot refers to {}: messages sent since"
                         + " the snapshot are lost", directory, SnapshotDirectory.journal(from));
             }
-            return follow(disk, directory, files, from);
+            return follow(directory, files, from);
         } catch (IOException e) {
             files.forEach(JournalReader::close);
             throw new JournalException("The journal in " + directory + " cannot be read: " + e, e);
@@ -124,7 +114,7 @@ public final class JournalContents implements AutoCloseable {
     }
 
     /** Reads the records, checks what comes after them, and skips files without records. */
-    private static JournalContents follow(Disk disk, Path directory, List<JournalReader> files, long from) {
+    private static JournalContents follow(Path directory, List<JournalReader> files, long from) {
         int last = 0;
         for (int i = 0; i < files.size(); i++) {
             if (i > 0 && !files.get(i).follows(files.get(i - 1))) {
@@ -134,7 +124,7 @@ public final class JournalContents implements AutoCloseable {
             last = i;
         }
         if (files.isEmpty()) {
-            return new JournalContents(disk, directory, files, from, false);
+            return new JournalContents(files, from);
         }
         JournalReader end = files.get(last);
         if (last == files.size() - 1 && end.isFollowed()) {
@@ -150,9 +140,10 @@ public final class JournalContents implements AutoCloseable {
         }
         torn |= anyRecord;
         if (proof.compareTo(new JournalPosition(end.number(), end.end())) > 0
-                || (anyRecord && end.sync() == JournalSync.OFF)) {
+                || (anyRecord && !end.wasForced())) {
             throw end.damagedAtEnd();
         }
+        long next = from + files.size();
         List<JournalReader> unread = files.subList(last + 1, files.size());
         unread.forEach(JournalReader::close);
         unread.clear();
@@ -160,7 +151,7 @@ public final class JournalContents implements AutoCloseable {
             LOG.warn("{} ends with an incomplete record at byte {}; it was never acknowledged and is"
                     + " dropped", end.path(), end.end());
         }
-        return new JournalContents(disk, directory, files, end.number() + 1, torn);
+        return new JournalContents(files, next);
     }
 
     /** {@return whether there are no records} */
@@ -214,63 +205,9 @@ public final class JournalContents implements AutoCloseable {
         files.forEach(file -> file.forEach(visitor));
     }
 
-    /** {@return the number of the next file} */
+    /** {@return a number above those of all its files, also of those after a torn record, which must never be read} */
     public long nextNumber() {
         return nextNumber;
-    }
-
-    /** The end offsets of the files, by file number. */
-    SortedMap<Long, Integer> ends() {
-        SortedMap<Long, Integer> ends = new TreeMap<>();
-        files.forEach(file -> ends.put(file.number(), file.end()));
-        return ends;
-    }
-
-    /**
-     * Removes torn records and what follows them, so that new records can be appended. Flushes everything that was read
-     * to disk.
-     *
-     * @throws JournalException if the directory cannot be written to
-     */
-    public void repair() {
-        try {
-            for (Path file : LogFile.list(disk, directory).reversed()) { // never leaves a gap
-                if (SnapshotDirectory.journalNumber(file).getAsLong() >= nextNumber) {
-                    disk.deleteIfExists(file);
-                }
-            }
-            for (JournalReader file : files) {
-                file.repair(torn && file == files.getLast());
-            }
-        } catch (IOException e) {
-            throw new JournalException("The journal in " + directory + " cannot be written: " + e
-                    + ". Make room, or make the directory writable", e);
-        }
-    }
-
-    /** Writes to the last file that another one follows. */
-    void followedBy(long next) throws IOException {
-        if (!files.isEmpty()) {
-            files.getLast().followedBy(next);
-        }
-    }
-
-    /**
-     * Removes the files with numbers below a limit, because a complete snapshot contains everything in them.
-     *
-     * @param directory where the files are
-     * @param below the number of the first file to keep
-     */
-    public static void remove(SnapshotDirectory directory, long below, Pace pace) {
-        remove(directory.disk(), directory.path(), below, pace);
-    }
-
-    static void remove(Disk disk, Path directory, long below, Pace pace) {
-        try {
-            JournalFiles.removeBelow(disk, directory, below, pace);
-        } catch (IOException e) {
-            LOG.warn("Old journal files could not be removed from {}", directory, e);
-        }
     }
 
     /** Releases the files. */

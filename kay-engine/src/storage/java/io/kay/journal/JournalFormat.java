@@ -8,8 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.storage.file.FileFormat;
 import io.kay.storage.file.LogFile;
 
@@ -23,7 +21,7 @@ import io.kay.storage.file.LogFile;
  *          16 long  number of the file
  *          24 int   size of the file
  *          28 int   size of the header: the first record starts after it
- *          32 int   {@link JournalSync#code()}
+ *          32 int   when it was forced to disk: 'a' always, 'i' at intervals, 'o' never
  *          36 int   zero
  *          40 …     {@link JournalTables}, then zeros up to a multiple of 8
  * record:   0 int   size of the body in bytes; negative if a user did not send it; with {@link #STAGE} if it begins a stage
@@ -45,19 +43,16 @@ final class JournalFormat {
     static final int TABLES_AT = LogFile.HEADER_BYTES;
     static final int RECORD_HEADER = 8;
     static final int MARK_BODY = 16;
-    static final int MARK_BYTES = RECORD_HEADER + MARK_BODY;
     static final int FIRST_BODY = 8;
-    static final int FIRST_BYTES = RECORD_HEADER + FIRST_BODY;
-    /** Added to the size of a record that begins a stage, see {@link Stages}. No file is that large. */
-    static final int STAGE = JournalSettings.MAX_FILE_BYTES;
+    static final int MAX_FILE_BYTES = 1 << 30;
+
+    /** Added to the size of a record that begins a stage of the replay. No file is that large. */
+    static final int STAGE = MAX_FILE_BYTES;
     /** Records start at multiples of this. */
     static final int ALIGNMENT = 8;
 
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer place = ByteBuffer.allocate(20).order(ByteOrder.nativeOrder());
-
-    /** Bytes that must remain free after a record: for a mark, and for the record that names the next file. */
-    static final int TAIL_BYTES = MARK_BYTES + FIRST_BYTES;
 
     /** Size of a record whose body has {@code body} bytes. */
     static int recordBytes(int body) {
@@ -66,26 +61,6 @@ final class JournalFormat {
 
     private static int align(int bytes) {
         return Math.addExact(bytes, ALIGNMENT - 1) & -ALIGNMENT;
-    }
-
-    static ByteBuffer header(long number, int size, JournalSync sync, int version, byte[] tables) {
-        ByteBuffer header = ByteBuffer.allocate(headerBytes(tables)).order(ByteOrder.nativeOrder());
-        header.putLong(LogFile.MAGIC)
-                .putInt(version)
-                .putInt(0)
-                .putLong(number)
-                .putInt(size)
-                .putInt(header.capacity())
-                .putInt(sync.code())
-                .putInt(0)
-                .put(tables)
-                .clear();
-        header.putInt(LogFile.HEADER_CRC, LogFile.headerCrc(header));
-        return header;
-    }
-
-    static int headerBytes(byte[] tables) {
-        return align(TABLES_AT + tables.length);
     }
 
     /**
@@ -101,16 +76,6 @@ final class JournalFormat {
         view.limit(offset + RECORD_HEADER + Math.abs(length(first))).position(offset + RECORD_HEADER);
         crc.update(view);
         return (int) crc.getValue();
-    }
-
-    /** The record that names the next file. */
-    ByteBuffer last(long number, int offset, long next) {
-        ByteBuffer record = ByteBuffer.allocate(FIRST_BYTES).order(ByteOrder.nativeOrder());
-        record.putLong(RECORD_HEADER, next);
-        crc.reset();
-        crc.update(place.clear().putLong(number).putLong(offset).putInt(-FIRST_BODY).flip());
-        crc.update(record.position(RECORD_HEADER));
-        return record.clear().putInt(-FIRST_BODY).putInt((int) crc.getValue()).rewind();
     }
 
     /** Whether there is a valid record at an offset. */

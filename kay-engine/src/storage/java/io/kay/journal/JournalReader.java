@@ -16,17 +16,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.LogFile;
 
 /** A journal file open for reading. One thread at a time. */
 final class JournalReader implements AutoCloseable {
 
-    private static final int ZEROS = 1 << 20;
-
-    private final Disk disk;
     private final Path path;
     private final long number;
     private final Arena arena;
@@ -34,7 +29,7 @@ final class JournalReader implements AutoCloseable {
     private final ByteBuffer view;
     private final JournalFormat format = new JournalFormat();
     private final JournalTables tables;
-    private final JournalSync sync;
+    private final boolean forced;
     private final int begin;
     private int end;
     private int records;
@@ -42,15 +37,18 @@ final class JournalReader implements AutoCloseable {
     /** The position before which, according to the records, everything was once on disk. */
     private JournalPosition proof = JournalPosition.START;
 
-    private JournalReader(Disk disk, Path path, long number, Arena arena, MemorySegment bytes) {
-        this.disk = disk;
+    private JournalReader(Path path, long number, Arena arena, MemorySegment bytes) {
         this.path = path;
         this.number = number;
         this.arena = arena;
         this.bytes = bytes;
         this.view = bytes.asByteBuffer().order(ByteOrder.nativeOrder());
         ByteBuffer header = header();
-        sync = JournalSync.of(header.getInt(32));
+        forced = switch (header.getInt(32)) {
+            case 'a', 'i' -> true;
+            case 'o' -> false;
+            default -> throw new IllegalArgumentException("Unknown code of a way to sync: " + header.getInt(32));
+        };
         begin = header.capacity();
         end = begin;
         tables = JournalTables.decode(version(view), header.position(JournalFormat.TABLES_AT).slice());
@@ -62,10 +60,10 @@ final class JournalReader implements AutoCloseable {
         Arena arena = Arena.ofShared();
         boolean opened = false;
         try (FileChannel channel = disk.open(path, StandardOpenOption.READ)) {
-            if (channel.size() > JournalSettings.MAX_FILE_BYTES) {
+            if (channel.size() > JournalFormat.MAX_FILE_BYTES) {
                 throw damaged(path, "its size is " + channel.size() + " bytes");
             }
-            JournalReader reader = new JournalReader(disk, path, number, arena,
+            JournalReader reader = new JournalReader(path, number, arena,
                     disk.map(channel, MapMode.READ_ONLY, channel.size(), arena));
             opened = true;
             return reader;
@@ -165,8 +163,9 @@ final class JournalReader implements AutoCloseable {
         return tables;
     }
 
-    JournalSync sync() {
-        return sync;
+    /** Whether its writer has forced records to disk. */
+    boolean wasForced() {
+        return forced;
     }
 
     /** Offset after the last record that was read. */
@@ -247,31 +246,6 @@ final class JournalReader implements AutoCloseable {
                 visitor.record(tables, JournalFormat.beginsStage(bytes, offset), bytes,
                         offset + (long) JournalFormat.RECORD_HEADER, length);
             }
-        }
-    }
-
-    /** Flushes the file to disk; if {@code clean}, first zeroes everything after the {@linkplain #end end}. */
-    void repair(boolean clean) throws IOException {
-        try (FileChannel channel = disk.open(path, StandardOpenOption.WRITE)) {
-            if (clean) {
-                ByteBuffer zeros = ByteBuffer.allocateDirect(ZEROS);
-                for (long offset = end; offset < bytes.byteSize(); offset += ZEROS) {
-                    disk.write(channel, zeros.clear().limit((int) Math.min(ZEROS, bytes.byteSize() - offset)), offset);
-                }
-            }
-            disk.force(channel);
-        }
-    }
-
-    /** Records that another file follows, if there is room. The records of this file are not read afterwards. */
-    void followedBy(long next) throws IOException {
-        if (!followed && end > begin && end + JournalFormat.FIRST_BYTES <= bytes.byteSize()) {
-            try (FileChannel channel = disk.open(path, StandardOpenOption.WRITE)) {
-                disk.write(channel, format.last(number, end, next), end);
-                disk.force(channel);
-            }
-            followed = true;
-            end += JournalFormat.FIRST_BYTES;
         }
     }
 

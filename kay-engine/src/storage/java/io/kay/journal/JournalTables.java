@@ -1,9 +1,5 @@
 package io.kay.journal;
 
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,7 +24,7 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
     /** The first version with times, events and timers. */
     public static final int TIMED = 3;
     /**
-     * The version that is written. A tick may end with a grace period, which a reader of {@link #TIMED} would pass over.
+     * The last version. A tick may end with a grace period, which a reader of {@link #TIMED} would pass over.
      * The number between them is {@link io.kay.storage.file.LogFile#WITH_COMMITS}.
      */
     public static final int VERSION = 5;
@@ -54,36 +50,7 @@ public record JournalTables(int domain, SortedMap<Integer, String> types, List<M
         return numbers;
     }
 
-    byte[] encode() {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeInt(domain);
-            out.writeInt(types.size());
-            for (Map.Entry<Integer, String> type : types.entrySet()) {
-                out.writeInt(type.getKey());
-                write(out, type.getValue());
-            }
-            out.writeInt(messages.size());
-            for (MessageSchema message : messages) {
-                write(out, message.name);
-                write(out, message.schema);
-            }
-            if (version >= TIMED) {
-                out.writeLong(started);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("Writing to memory", e);
-        }
-        return bytes.toByteArray();
-    }
-
-    private static void write(DataOutputStream out, String text) throws IOException {
-        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        out.writeInt(utf8.length);
-        out.write(utf8);
-    }
-
-    /** Reads what {@link #encode} wrote. The checksum has already been verified. */
+    /** Reads the tables of a header, whose checksum has been verified. Each list and text begins with its length. */
     static JournalTables decode(int version, ByteBuffer in) {
         int domain = in.getInt();
         SortedMap<Integer, String> types = new TreeMap<>();

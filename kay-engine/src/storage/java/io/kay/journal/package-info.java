@@ -1,5 +1,5 @@
 /**
- * The journal as files: writing, syncing, rotating and reading records. Nothing here knows a running engine, and of
+ * The files of the journal, a format of earlier releases that kay only reads. Nothing here knows a running engine, and of
  * snapshots only the directory that holds both.
  */
 @Internal

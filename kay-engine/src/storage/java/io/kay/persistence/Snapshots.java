@@ -218,6 +218,12 @@ public final class Snapshots {
         return request.outcome.thenApply(_ -> Optional.ofNullable(request.failure));
     }
 
+    /** Takes the snapshot that replaces a replayed journal, and waits for it. If it fails, the journal stays. */
+    @Internal
+    public void replaceJournal() {
+        var _ = pacing.hurryUntil(request(false).outcome).join();
+    }
+
     /** Adds an action to run at each cut. Call before the first cut. */
     @Internal
     public void atCut(AtCut action) {
@@ -679,7 +685,7 @@ public final class Snapshots {
         if (directory.isLost()) {
             return "this system no longer owns its state";
         }
-        return isLast ? "it stops, and resumes from the previous one, and its journal or commits if any"
+        return isLast ? "it stops, and resumes from the previous one, and its commits if any"
                 : "it keeps running";
     }
 

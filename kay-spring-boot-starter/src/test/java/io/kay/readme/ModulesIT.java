@@ -54,7 +54,6 @@ class ModulesIT {
                     .filter(export -> !export.isQualified() || export.targets().contains("io.kay." + part))
                     .map(ModuleDescriptor.Exports::source)
                     .toList();
-            assertThat(exported.contains("io.kay.journal")).as(part).isEqualTo(part.equals("jdbc"));
             assertThat(packagesUsedBy(jars.find("io.kay." + part).orElseThrow())).as(part)
                     .filteredOn(engine.packages()::contains)
                     .isNotEmpty()

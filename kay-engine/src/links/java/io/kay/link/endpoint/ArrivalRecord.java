@@ -3,7 +3,6 @@ package io.kay.link.endpoint;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.kay.inbox.BlockPool;
 import io.kay.link.Arrival;
 import io.kay.link.Channel;
 import io.kay.link.Runs;
@@ -34,31 +33,6 @@ public record ArrivalRecord(Arrival arrival, List<Stamp> stamps) {
     /** The field for the recipient contains the incarnation, this bit for the channel, and the sending domain. */
     private static final long ESSENTIAL = 1L << 32;
     private static final int FROM = 33;
-
-    /** A block for a frame and what this domain adds to it, which together may exceed the largest message. */
-    static Block acquire(BlockPool memory, int bytes) {
-        return bytes > BlockPool.MAX_MESSAGE_BYTES ? memory.onHeap(bytes) : memory.acquireFitting(bytes);
-    }
-
-    /** A block with this record only, to be released by the caller. */
-    Block write(BlockPool memory) {
-        Block messages = arrival.messages();
-        StreamId stream = arrival.stream();
-        int header = stampAt(stamps.size());
-        int length = header + messages.end();
-        Block record = acquire(memory, length);
-        long origin = ((long) stream.from() << FROM) | (stream.channel() == Channel.ESSENTIAL ? ESSENTIAL : 0)
-                | Integer.toUnsignedLong(Runs.incarnation(arrival.run()));
-        Envelope.write(record, 0, length, (short) 0, Envelope.ARRIVAL, origin, arrival.number(), messages.messages());
-        record.putInt(NONCE, Runs.nonce(arrival.run()));
-        record.putInt(STAMP_COUNT, stamps.size());
-        for (int i = 0; i < stamps.size(); i++) {
-            stamps.get(i).write(record.bytes(), stampAt(i));
-        }
-        record.copyFrom(messages, 0, header, messages.end());
-        record.load(1, length);
-        return record;
-    }
 
     private static int stampAt(int index) {
         return STAMPS + index * Stamp.BYTES;

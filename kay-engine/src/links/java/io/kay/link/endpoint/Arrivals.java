@@ -1,7 +1,6 @@
 package io.kay.link.endpoint;
 
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -126,12 +125,11 @@ final class Arrivals {
     }
 
     /**
-     * Delivers all messages, and before that appends them to the journal.
+     * Delivers all messages.
      *
      * @return how many of them are no answers
      * @throws MalformedFrameException if a byte is wrong; then it delivers none of them
-     * @throws io.kay.JournalException if the journal cannot keep them; it delivers none either
-     * @throws io.kay.link.stream.UnreadableMessageException if one must wait for another build; nor then
+     * @throws io.kay.link.stream.UnreadableMessageException if one must wait for another build; none is delivered
      */
     int deliver(Arrival arrival, PeerMessages theirs) {
         Step step = registry.steps().of(arrival.messages().trace());
@@ -172,15 +170,14 @@ final class Arrivals {
         if (routing.tracing() != null) {
             outbox.trace(RunningSteps.withoutMark(block.trace()));
         }
-        durability.log().arrive(outbox, adoption.hasKeys(), () -> deliver(arrival));
+        deliver(arrival);
         return block.messages() - answers;
     }
 
     private void deliver(Arrival arrival) {
         if (adoption.hasKeys() && forwarding.concerns(arrival.messages())) {
-            deliverStamped(forwarding.restamp(arrival));
+            deliverStamped(forwarding.withoutStamps(arrival));
         } else {
-            append(new ArrivalRecord(arrival, List.of()));
             publish(arrival.messages());
         }
     }
@@ -188,8 +185,6 @@ final class Arrivals {
     private void deliverStamped(ArrivalRecord stamped) {
         Block block = stamped.arrival().messages();
         try {
-            append(stamped);
-            durability.log().stampsAppended();
             publish(block);
             for (Stamp stamp : stamped.stamps()) {
                 seen.add(stamp);
@@ -236,10 +231,6 @@ final class Arrivals {
             publisher.flush(); // the timer must not overtake the messages before it
             timers.arrived(block, offset);
         }
-    }
-
-    private void append(ArrivalRecord arrival) {
-        durability.log().appendFrame(outbox, arrival::write);
     }
 
     /**

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-import io.kay.door.Durability;
 import io.kay.door.Ingress;
 import io.kay.door.Stamper;
 import io.kay.inbox.BlockPool;
@@ -24,15 +23,13 @@ import io.kay.route.Stamp;
 /**
  * Lets a journaled message by key take effect once, although each replay forwards it again.
  *
- * <p>The forwarding domain journals the message with a {@link Stamp}, and sends it on when that is durable. The next domain
- * journals the stamp together with the message, and drops later ones with that stamp. If it may forward the message too,
- * it gives it a stamp of its own. Any thread.
+ * <p>A journal has such a message with a {@link Stamp}. The next domain stores the stamp together with the message, and
+ * drops later ones with that stamp. Any thread.
  */
 public final class Forwarding {
 
     private final Registry registry;
     private final BlockPool blocks;
-    private final Durability durability;
     private final Stamper stamper;
     private final SuccessorLog successors;
     private final Map<StreamId, SeenStamps> seen = new ConcurrentHashMap<>();
@@ -42,7 +39,6 @@ public final class Forwarding {
     Forwarding(Ingress ingress) {
         this.registry = ingress.routing().registry();
         this.blocks = ingress.routing().blocks();
-        this.durability = ingress.durability();
         this.stamper = ingress.keys().stamper();
         this.successors = new SuccessorLog(ingress.routing().registry(), ingress);
     }
@@ -77,12 +73,11 @@ public final class Forwarding {
         seen.keySet().removeIf(stream -> stream.from() == domain);
     }
 
-    /** Whether any of some adopted messages has a stamp or gets one. */
+    /** Whether any of some adopted messages has a stamp. */
     boolean concerns(Block messages) {
         for (int at = 0; at < messages.end(); at += Envelope.length(messages, at)) {
             int end = at + Envelope.length(messages, at);
-            if (takesStamp(messages, at) && (KeySuffix.stamp(messages.bytes(), end) != null
-                    || durability.log().stamps(KeySuffix.hash(messages.bytes(), end)))) {
+            if (takesStamp(messages, at) && KeySuffix.stamp(messages.bytes(), end) != null) {
                 return true;
             }
         }
@@ -96,11 +91,12 @@ public final class Forwarding {
                 && Envelope.kind(messages, at) != Envelope.FIND; // it has no effect, and no replay repeats it
     }
 
-    /** Copies adopted messages without the duplicates, with the stamps of this domain. The caller releases the block. */
-    ArrivalRecord restamp(Arrival arrival) {
+    /** Copies adopted messages without the duplicates, and without their stamps. The caller releases the block. */
+    ArrivalRecord withoutStamps(Arrival arrival) {
         Block from = arrival.messages();
         SeenStamps delivered = seen(arrival.stream());
-        Block to = ArrivalRecord.acquire(blocks, from.end() + count(from) * Stamp.BYTES);
+        Block to = from.end() > BlockPool.MAX_MESSAGE_BYTES ? blocks.onHeap(from.end())
+                : blocks.acquireFitting(from.end());
         List<Stamp> stamps = new ArrayList<>();
         int end = 0;
         for (int at = 0; at < from.end(); at += Envelope.length(from, at)) {
@@ -113,27 +109,15 @@ public final class Forwarding {
                 stamps.add(theirs);
             }
             to.copyFrom(from, at, end, length);
-            end = takesStamp(from, at) ? stamp(to, end) : end + length;
+            end = takesStamp(from, at) ? removeStamp(to, end) : end + length;
         }
         to.load(from.messages(), end);
         return new ArrivalRecord(new Arrival(arrival.stream(), arrival.run(), arrival.number(), to), stamps);
     }
 
-    /** The count that a frame states is not checked. */
-    private static int count(Block messages) {
-        int count = 0;
-        for (int at = 0; at < messages.end(); at += Envelope.length(messages, at)) {
-            count++;
-        }
-        return count;
-    }
-
-    /** Gives the last message of a block the stamp of this domain or none, and returns where it ends. */
-    private int stamp(Block block, int offset) {
-        int bare = KeySuffix.restamp(block.bytes(), offset + Envelope.length(block, offset), null);
-        long hash = KeySuffix.hash(block.bytes(), bare);
-        Stamp own = durability.log().stamp(hash, bare - offset);
-        int end = KeySuffix.restamp(block.bytes(), bare, own);
+    /** Takes the stamp from the last message of a block, and returns where that ends. */
+    private static int removeStamp(Block block, int offset) {
+        int end = KeySuffix.restamp(block.bytes(), offset + Envelope.length(block, offset), null);
         Envelope.length(block, offset, end - offset);
         return end;
     }

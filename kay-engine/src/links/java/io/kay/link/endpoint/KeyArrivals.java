@@ -72,8 +72,8 @@ final class KeyArrivals {
     }
 
     /**
-     * Checks the key behind a payload. If the message spawns an instance, that gets an id: the journal contains it, so a
-     * replay spawns the instance under the same one. A duplicate gets none, as nobody would free it.
+     * Checks the key behind a payload. If the message spawns an instance, that gets an id.
+     * A duplicate gets none, as nobody would free it.
      *
      * @param from where the payload begins
      * @return where it ends
@@ -92,7 +92,7 @@ final class KeyArrivals {
         if (Envelope.isSpawn(Envelope.kind(block, offset)) && !seen.contains(KeySuffix.stamp(block.bytes(), end))) {
             try (Entry entry = ingress.admit(Policy.LOOKUP)) {
                 long hash = KeySuffix.hash(block.bytes(), end);
-                Envelope.recipient(block, offset, ingress.durability().log().ids(entry.outbox(), named, hash).next());
+                Envelope.recipient(block, offset, entry.outbox().ids().of(named, hash, false).next());
             }
         }
         return key;
@@ -114,7 +114,7 @@ final class KeyArrivals {
                     + ", which cannot get it");
         }
         try (Entry entry = ingress.admit(Policy.LOOKUP)) {
-            Envelope.recipient(block, offset, ingress.durability().log().ids(entry.outbox(), named).next());
+            Envelope.recipient(block, offset, entry.outbox().ids().of(named, false).next());
         }
     }
 

@@ -16,8 +16,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.DomainLostException;
-import io.kay.JournalException;
-import io.kay.door.Capability;
 import io.kay.door.Durability;
 import io.kay.door.Ingress;
 import io.kay.door.outside.AnswerPages;
@@ -49,9 +47,6 @@ public final class LocalEndpoint implements DomainEndpoint {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalEndpoint.class);
 
-    /** How long arrivals wait after the journal refused some. */
-    private static final long RETRY_NANOS = 200_000_000;
-
     private final Registry registry;
     private final BlockPool blocks;
     private final Ingress ingress;
@@ -64,9 +59,6 @@ public final class LocalEndpoint implements DomainEndpoint {
     private final DomainCalls calls;
     private final Durability durability;
     private final LongAdder crossed = new LongAdder();
-    /** Whether the journal refused what arrived last, and since when. Any thread; a late value costs one more try. */
-    private volatile boolean refusing;
-    private volatile long refusedAt;
     /** One for each stream, which arrives on one thread at a time. */
     private final ConcurrentMap<StreamId, Arrivals> arrivals = new ConcurrentHashMap<>();
     /** One for each inbox of messages that leave. Streams see to it that one thread at a time uses each. */
@@ -97,7 +89,7 @@ public final class LocalEndpoint implements DomainEndpoint {
 
     /** Why a cluster must not set this domain back to a snapshot when another has crashed; empty if it may. */
     public Optional<String> obstacleToClusterRecovery() {
-        return ingress.durability().obstacleTo(Capability.CLUSTER_RECOVERY);
+        return ingress.durability().obstacleToClusterRecovery();
     }
 
     /** What the domain remembers of messages that are forwarded by key. */
@@ -184,11 +176,6 @@ public final class LocalEndpoint implements DomainEndpoint {
         return durability.afterCrash(sent, blocks);
     }
 
-    @Override
-    public boolean mayLeave(int to, Block block) {
-        return durability.mayLeave(to, block);
-    }
-
     /** Joins small blocks, as external threads publish each message by itself, and each frame has its cost. */
     @Override
     public @Nullable Block next(int to, Channel channel) {
@@ -215,21 +202,10 @@ public final class LocalEndpoint implements DomainEndpoint {
             ofStream = new Arrivals(arrival.stream(), ingress, forwarding, questions, pages, asks, timers);
             arrivals.put(arrival.stream(), ofStream);
         }
-        try {
-            int calls = ofStream.deliver(arrival, theirs);
-            crossed.add(registry.fronts().contains(arrival.stream().from()) ? 0 : calls);
-            durability.delivered(arrival.messages());
-            refusing = false;
-            return true;
-        } catch (JournalException e) {
-            if (!refusing) {
-                LOG.warn("Messages of other domains wait until the journal of domain {} can keep them: {}", domain(),
-                        e.getMessage());
-            }
-            refusing = true;
-            refusedAt = ingress.time().nanoTime();
-            return false;
-        }
+        int calls = ofStream.deliver(arrival, theirs);
+        crossed.add(registry.fronts().contains(arrival.stream().from()) ? 0 : calls);
+        durability.delivered(arrival.messages());
+        return true;
     }
 
     @Override
@@ -239,8 +215,7 @@ public final class LocalEndpoint implements DomainEndpoint {
 
     @Override
     public boolean hasRoom(Channel channel) {
-        return (channel == Channel.ESSENTIAL || ingress.room().isLeft()) && !ingress.gate().isRefusing()
-                && (!refusing || ingress.time().nanoTime() - refusedAt > RETRY_NANOS);
+        return (channel == Channel.ESSENTIAL || ingress.room().isLeft()) && !ingress.gate().isRefusing();
     }
 
     // For the cluster

@@ -5,17 +5,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import io.kay.ActorSystemStoppedException;
-import io.kay.JournalException;
-import io.kay.door.Entry;
 import io.kay.door.Ingress;
-import io.kay.door.Policy;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
-import io.kay.route.EncodedMessage;
 import io.kay.route.KeyHomes;
 import io.kay.route.Mailbox;
 import io.kay.route.Operation;
@@ -23,69 +16,19 @@ import io.kay.route.Registry;
 import io.kay.route.Successors;
 
 /**
- * Journals which domains have joined after this one, and tells the partitions at that place among their messages; see
- * {@link Successors}. Any thread. Its lock is taken before those of the ingress.
+ * Keeps which domains have joined after this one. In the replay of a journal, it tells the partitions at the recorded
+ * place among their messages; see {@link Successors}. Any thread.
  */
 public final class SuccessorLog {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SuccessorLog.class);
     private static final int DOMAINS = Envelope.size(Envelope.SUCCESSORS);
 
     private final KeyHomes homes;
     private final List<Mailbox> partitions;
     private final Ingress ingress;
-    /** Set before the system is built. */
-    private Order order = new AtOnce();
 
     /** Volatile: a cut reads it without this object's lock. */
     private volatile @Nullable Set<Integer> recorded;
-
-    /** When the partitions learn of domains that have joined. Under the lock of the log. */
-    private interface Order {
-
-        void joined(Set<Integer> later);
-
-        void replayed();
-    }
-
-    /** Without a replay to come, nothing depends on when they learn it. */
-    private final class AtOnce implements Order {
-
-        @Override
-        public void joined(Set<Integer> later) {
-            recorded = later; // for snapshots, as the next start may have a journal
-        }
-
-        @Override
-        public void replayed() {
-            homes.successors().removeLimits();
-        }
-    }
-
-    /** At the place among their messages that the journal records. */
-    private final class AsJournaled implements Order {
-
-        private boolean replayed;
-
-        @Override
-        public void joined(Set<Integer> later) {
-            try (Entry _ = ingress.admit(Policy.ENGINE)) { // so that no cut comes between
-                append(later);
-            } catch (JournalException | ActorSystemStoppedException e) { // a stamp still leads to its domain
-                LOG.debug("The domains {} are journaled at the next change of the cluster", later, e);
-                return;
-            }
-            if (replayed) {
-                announce(later);
-            }
-        }
-
-        @Override
-        public void replayed() {
-            replayed = true;
-            announce(recorded);
-        }
-    }
 
     private record Announcement(Successors successors, int lane, Set<Integer> domains) implements Operation {
 
@@ -104,11 +47,6 @@ public final class SuccessorLog {
         this.homes = registry.homes();
         this.partitions = registry.mailboxes().stream().filter(each -> each.type().keyFormat() != null).toList();
         this.ingress = ingress;
-    }
-
-    /** The system has begun a journal. Before it is built. */
-    public void useJournal() {
-        order = new AsJournaled();
     }
 
     /** The domains in a record of the journal. */
@@ -147,24 +85,7 @@ public final class SuccessorLog {
         if (partitions.isEmpty() || !homes.isShared() || (before != null && before.containsAll(later))) {
             return;
         }
-        order.joined(later);
-    }
-
-    private void append(Set<Integer> domains) {
-        Block record = EncodedMessage.open(new byte[DOMAINS + domains.size() * Integer.BYTES]);
-        int end = DOMAINS;
-        for (int domain : domains) {
-            record.putInt(end, domain);
-            end += Integer.BYTES;
-        }
-        Envelope.write(record, 0, end, (short) 0, Envelope.SUCCESSORS, 0, 0, 0);
-        ingress.keys().lock();
-        try {
-            ingress.durability().log().append(record, end);
-            recorded(domains);
-        } finally {
-            ingress.keys().unlock();
-        }
+        recorded = later;
     }
 
     /** Tells the partitions of some domains, behind the messages by key that were sent to them so far. */
@@ -179,6 +100,6 @@ public final class SuccessorLog {
 
     /** All messages of the journal have been sent again. */
     public synchronized void replayed() {
-        order.replayed();
+        homes.successors().removeLimits();
     }
 }

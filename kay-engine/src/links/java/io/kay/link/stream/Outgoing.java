@@ -117,8 +117,8 @@ public final class Outgoing {
         return ready ? send(by, unsent.removeFirst()) : null;
     }
 
-    private boolean mayLeave(Kept frame) {
-        return frame.departure == null ? endpoint.mayLeave(id.to(), frame.block) : frame.departure.isDue();
+    private static boolean mayLeave(Kept frame) {
+        return frame.departure == null || frame.departure.isDue();
     }
 
     private @Nullable Outbound open(Route by) {

@@ -7,7 +7,6 @@ import io.kay.KayException;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.PanickedException;
-import io.kay.door.Durability;
 import io.kay.inbox.BlockPool;
 import io.kay.panic.PanicCase;
 import io.kay.panic.PanicEvidence;
@@ -28,7 +27,6 @@ public final class PanicRecorder {
     private final Panics panics;
     private final AskExpiry expiry;
     private final BlockPool blocks;
-    private final Durability durability;
     private PanicLog log = PanicLog.NONE;
 
     /** The state of an instance before and after its handler; null if it has no row, or there was no memory to read it. */
@@ -37,9 +35,7 @@ public final class PanicRecorder {
         static final States UNKNOWN = new States(null, null);
     }
 
-    public PanicRecorder(TurnState turn, Panics panics, AskExpiry expiry, BlockPool blocks,
-            Durability durability) {
-        this.durability = durability;
+    public PanicRecorder(TurnState turn, Panics panics, AskExpiry expiry, BlockPool blocks) {
         this.turn = turn;
         this.panics = panics;
         this.expiry = expiry;
@@ -139,7 +135,7 @@ public final class PanicRecorder {
         Completions completions = turn.completions();
         PanicCase recorded = panics.panic(turn.mailbox(), evidence, scope, counters.turns, turn.runner().name(),
                 completions::announce);
-        PanicReport.log(recorded, turn, durability);
+        PanicReport.log(recorded, turn);
         try {
             log.panicked(recorded);
         } catch (OutOfMemoryError e) { // the panic itself must never be lost

@@ -5,8 +5,6 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 import io.kay.Panic;
-import io.kay.door.Capability;
-import io.kay.door.Durability;
 import io.kay.guard.Text;
 import io.kay.guard.UserCode;
 import io.kay.panic.PanicCase;
@@ -27,7 +25,7 @@ final class PanicReport {
 
     private PanicReport() {}
 
-    static void log(PanicCase recorded, TurnState turn, Durability durability) {
+    static void log(PanicCase recorded, TurnState turn) {
         if (recorded.evidence().cause() instanceof ReplayedPanic) {
             return;
         }
@@ -35,7 +33,7 @@ final class PanicReport {
             TurnTrace trace = turn.probe().trace();
             Scope scope = trace == null ? null : trace.resume(trace.current());
             try {
-                write(recorded.panic(), wouldUndo(recorded.evidence(), turn, durability) ? HINT : "");
+                write(recorded.panic(), wouldUndo(recorded.evidence(), turn) ? HINT : "");
             } finally {
                 if (scope != null) {
                     scope.close(null);
@@ -66,8 +64,8 @@ final class PanicReport {
     }
 
     /** The policy helps neither with a failure of the engine nor with an exit. */
-    private static boolean wouldUndo(PanicEvidence evidence, TurnState turn, Durability durability) {
+    private static boolean wouldUndo(PanicEvidence evidence, TurnState turn) {
         return !turn.type().undoes() && evidence.kind() != PanicEvidence.Kind.OTHER
-                && !ExitDetector.isCause(evidence.cause()) && durability.obstacleTo(Capability.UNDO).isEmpty();
+                && !ExitDetector.isCause(evidence.cause());
     }
 }

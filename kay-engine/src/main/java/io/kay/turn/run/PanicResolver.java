@@ -10,18 +10,14 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.JournalException;
 import io.kay.Panic;
 import io.kay.ResumeAction;
-import io.kay.door.Capability;
-import io.kay.door.Durability;
 import io.kay.lifecycle.TimeSource;
 import io.kay.panic.PanicCase;
 import io.kay.panic.Panics;
 import io.kay.reply.Results;
 import io.kay.state.RowView;
 import io.kay.turn.Completions;
-import io.kay.turn.failure.PanicLog;
 
 /** Has panics resolved by the owners of their partitions. Any thread. */
 public final class PanicResolver {
@@ -32,18 +28,15 @@ public final class PanicResolver {
     private final Partitions partitions;
     private final Results results;
     private final TimeSource time;
-    private final Durability durability;
 
     /** To roll back and drop is to undo the handler, and then to skip its message. */
     private record Resolution(ResumeAction action, boolean undoesHandler) {}
 
-    public PanicResolver(Panics panics, Partitions partitions, Results results, TimeSource time,
-            Durability durability) {
+    public PanicResolver(Panics panics, Partitions partitions, Results results, TimeSource time) {
         this.panics = panics;
         this.partitions = partitions;
         this.results = results;
         this.time = time;
-        this.durability = durability;
     }
 
     /** Resolves the panics that a predicate accepts. Completes with their number. */
@@ -53,7 +46,6 @@ public final class PanicResolver {
 
     /** As {@link io.kay.ActorSystem#rollBackAndDrop(Predicate)}. */
     public CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which) {
-        requireRollBackAndDrop();
         return each(which, this::rollBackAndDrop);
     }
 
@@ -90,15 +82,7 @@ public final class PanicResolver {
 
     /** As {@link io.kay.ActorSystem#rollBackAndDrop(long)}. */
     public CompletableFuture<Void> rollBackAndDrop(long panic) {
-        requireRollBackAndDrop();
         return resolve(panics.takeToDrop(panic), new Resolution(ResumeAction.SKIP_MESSAGE, true));
-    }
-
-    private void requireRollBackAndDrop() {
-        durability.obstacleTo(Capability.ROLL_BACK_AND_DROP).ifPresent(obstacle -> {
-            throw new UnsupportedOperationException("A panic cannot be rolled back and dropped; skip or retry its"
-                    + " message, or kill the instance. " + obstacle);
-        });
     }
 
     private CompletableFuture<Void> resolve(PanicCase open, Resolution how) {
@@ -108,13 +92,11 @@ public final class PanicResolver {
         CompletableFuture<Void> done = results.of("panic " + panic + " to be resolved", List.of(open.mailbox()));
         open.mailbox().execute(() -> {
             Completions completions = partition.turn().completions();
-            PanicLog log = partition.panics().log();
             partition.turn().watermark().raiseAll();
             long id = open.panic().id().bits();
             RowView before = partition.turn().watches().before(id);
-            long ticket;
             try {
-                ticket = log.resolving(open, action);
+                partition.panics().log().resolving(open, action);
                 PanicResolution resolution = new PanicResolution(open, partition.turn(), partition.waitlist());
                 if (how.undoesHandler()) {
                     resolution.undoHandler(panics.open());
@@ -130,18 +112,9 @@ public final class PanicResolver {
             resolved(open);
             LOG.info("Panic {} of {} {} is resolved by {}", panic, open.panic().type(), open.panic().id(),
                     how.undoesHandler() ? "rolling back and dropping its message" : action);
-            completions.afterTurn(() -> acknowledge(log, ticket, done));
+            completions.afterTurn(() -> results.release(done, null, null));
         }, done::completeExceptionally);
         return done;
-    }
-
-    private void acknowledge(PanicLog log, long ticket, CompletableFuture<Void> done) {
-        try {
-            log.await(ticket);
-            results.release(done, null, null);
-        } catch (JournalException e) {
-            done.completeExceptionally(e);
-        }
     }
 
     /** Repeats a resolution that the journal contains. Only the owner of its partition, between two turns. */

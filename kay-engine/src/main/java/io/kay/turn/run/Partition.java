@@ -105,11 +105,10 @@ public final class Partition implements Asker {
     private boolean untidy;
     /** Whether a turn has waited for the JIT's preparation. */
     private boolean prepared;
-    /** These spare the turns of other partitions the work for alarms, indexes, timers and the journal's clock. */
+    /** These spare the turns of other partitions the work for alarms, indexes and timers. */
     private final boolean hasAlarms;
     private final boolean hasIndexes;
     private boolean setsTimers;
-    private boolean recorded;
     /** Whether a task that copies runs at the start of a turn, and not between two rows of a broadcast. */
     private boolean betweenMessages;
 
@@ -134,8 +133,7 @@ public final class Partition implements Asker {
                 turn.probe().trace(), routing.refusals());
         this.gate = new OutboxFetcher(mailbox, services.sender());
         this.waitlist = new BirthWaitlist(turn, gate, services.turns(), services.sender(), blocks, time);
-        this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks,
-                durability);
+        this.panics = new PanicRecorder(turn, services.panics(), services.expiry(), blocks);
         this.requests = new Requests(turn, services);
         this.failures = new FailedCalls(turn, panics, waitlist, requests.handles(), services);
         this.firstUse = new FirstUse(turn, routing.registry().messages());
@@ -153,7 +151,7 @@ public final class Partition implements Asker {
         this.firings = new Firings(turn, alarmPass, requests, timers, ownTimers);
         this.loop = new MessageLoop(turn, passes, firings, waitlist, replies, firstUse, services);
         this.uuids = new Uuids(turn, loop, services);
-        this.presence = new Presence(turn, loop, uuids, this::timers, routing.registry().messages(), durability, time);
+        this.presence = new Presence(turn, loop, uuids, this::timers, routing.registry().messages(), time);
         this.admission = new Admission(turn, loop, services);
     }
 
@@ -176,7 +174,7 @@ public final class Partition implements Asker {
 
     /** Sets the dispatcher, which calls the handlers. Called before the first turn. */
     public void begin(Dispatcher dispatcher) {
-        recorded = timers.ticks().isRecorded();
+        boolean recorded = timers.ticks().isRecorded();
         requests.keepFullEntries(recorded);
         if (recorded) {
             firstUse.keepAllBirths();
@@ -304,9 +302,6 @@ public final class Partition implements Asker {
             budget.took(handled, nanos);
         }
         gate.handled(handled, runner.completions());
-        if (recorded && handled > 0 && turn.cause().needsTime(runner)) {
-            timers.ticks().bringTime(mailbox);
-        }
         if (handled == 0 && gate.isUnderWay()) {
             runner.waits();
         }

@@ -14,8 +14,6 @@ import io.kay.Id;
 import io.kay.Message;
 import io.kay.Timer;
 import io.kay.domain.DomainListener.DomainGone;
-import io.kay.door.Capability;
-import io.kay.door.Durability;
 import io.kay.emit.SubscriptionNumbers;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Block;
@@ -54,7 +52,6 @@ public final class Presence {
     private final Uuids uuids;
     private final Supplier<HandlerTimers> timers;
     private final MessageTypes messages;
-    private final Durability durability;
     private final TimeSource time;
     private final boolean listens;
     private final boolean watchesPages;
@@ -67,8 +64,7 @@ public final class Presence {
     private final LinkedHashMap<DomainGone, Long> lately = new LinkedHashMap<>();
 
     Presence(TurnState turn, MessageLoop loop, Uuids uuids, Supplier<HandlerTimers> timers, MessageTypes messages,
-            Durability durability, TimeSource time) {
-        this.durability = durability;
+            TimeSource time) {
         this.turn = turn;
         this.uuids = uuids;
         this.timers = timers;
@@ -152,9 +148,6 @@ public final class Presence {
     /** See {@link io.kay.World#watchPage}. */
     public void watch(Id<?> page) {
         requireTrait(watchesPages, PageWatcher.class, "world.watchPage");
-        durability.obstacleTo(Capability.WATCHED_PAGES).ifPresent(obstacle -> {
-            throw new IllegalStateException(turn.type().name() + " cannot use world.watchPage. " + obstacle);
-        });
         int domain = Id.domain(page.bits());
         if (page.isNone() || page.isAll() || !OtherDomains.isGuest(domain)) {
             throw new IllegalArgumentException(page + " is not in a page; watch the id that a page has sent");

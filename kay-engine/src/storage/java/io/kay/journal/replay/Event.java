@@ -45,10 +45,6 @@ sealed interface Event {
         static Failure without(Call call, int message) {
             return new Failure(call, true, message, 0, List.of(), List.of(), null);
         }
-
-        Failure leaving(List<FieldValue> values) {
-            return new Failure(call, first, message, state, schemas, values, position);
-        }
     }
 
     /**

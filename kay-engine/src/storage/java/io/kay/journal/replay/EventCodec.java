@@ -1,11 +1,9 @@
 package io.kay.journal.replay;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +19,10 @@ import io.kay.journal.replay.Event.Ticked;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.Moment;
-import io.kay.route.EncodedMessage;
 
 /**
  * An {@link Event} as a record of the journal: an envelope of kind {@link Envelope#EVENT}, a byte for its class, then its
- * components in their order, as {@link DataOutputStream} writes them. Lists and arrays begin with their length.
+ * components in their order, as {@link java.io.DataOutputStream} writes them. Lists and arrays begin with their length.
  * The position of a failure is stored as the value of a hidden field, which a reader that does not know it passes over.
  * From journal format 5 on, the record of a tick ends with its grace period, if it has one.
  */
@@ -38,81 +35,6 @@ final class EventCodec {
     private static final String POSITION = "#position";
 
     private EventCodec() {}
-
-    static Block write(Event event) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.write(new byte[BODY]);
-            write(event, out);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Writing to memory", e);
-        }
-        Block record = EncodedMessage.open(bytes.toByteArray());
-        Envelope.write(record, 0, bytes.size(), (short) 0, Envelope.EVENT, 0, 0, 0);
-        return record;
-    }
-
-    private static void write(Event event, DataOutputStream out) throws IOException {
-        switch (event) {
-            case Ticked tick -> {
-                out.writeByte(TICKED);
-                out.writeInt(tick.type());
-                out.writeInt(tick.partition());
-                out.writeInt(tick.partitions());
-                out.writeBoolean(tick.paused());
-                out.writeBoolean(tick.busy());
-                if (tick.graceMillis() > 0) {
-                    out.writeLong(tick.graceMillis());
-                }
-            }
-            case Replied reply -> {
-                out.writeByte(REPLIED);
-                write(reply.call(), out);
-                out.writeInt(reply.ordinal());
-                out.writeBoolean(reply.timedOut());
-            }
-            case Resolved resolved -> {
-                out.writeByte(RESOLVED);
-                write(resolved.failure(), out);
-                out.writeUTF(resolved.action().name());
-            }
-        }
-    }
-
-    private static void write(Failure failure, DataOutputStream out) throws IOException {
-        write(failure.call(), out);
-        out.writeBoolean(failure.first());
-        out.writeInt(failure.message());
-        out.writeInt(failure.state());
-        out.writeInt(failure.schemas().size());
-        for (int schema : failure.schemas()) {
-            out.writeInt(schema);
-        }
-        List<FieldValue> values = new ArrayList<>(failure.left());
-        Position position = failure.position();
-        if (position != null) {
-            values.add(new FieldValue(POSITION, 0,
-                    ByteBuffer.allocate(2 * Integer.BYTES)
-                            .putInt(position.calls())
-                            .putInt(position.partitions())
-                            .array()));
-        }
-        out.writeInt(values.size());
-        for (FieldValue value : values) {
-            out.writeUTF(value.name());
-            out.writeInt(value.shape());
-            out.writeInt(value.bytes().length);
-            out.write(value.bytes());
-        }
-    }
-
-    private static void write(Call call, DataOutputStream out) throws IOException {
-        out.writeInt(call.type());
-        out.writeLong(call.instance());
-        out.writeUTF(call.subject());
-        out.writeLong(call.cause().now());
-        out.writeLong(call.cause().uptime());
-    }
 
     static boolean isResolved(Block record) {
         return record.getByte(BODY) == RESOLVED;

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.door.Ingress;
-import io.kay.durability.JournalLog;
 import io.kay.message.Block;
 import io.kay.message.MessageType;
 import io.kay.message.Moment;
@@ -27,7 +26,7 @@ import io.kay.turn.run.PanicResolver;
 import io.kay.turn.run.Partition;
 import io.kay.turn.run.Partitions;
 
-/** Has the {@linkplain Event events} of a system recorded, and replays those of its journal. The thread that starts it. */
+/** Replays the {@linkplain Event events} of a journal. The thread that starts it. */
 public final class Events {
 
     /** The clock ticks all partitions that are due together. They are replayed together too. */
@@ -40,7 +39,6 @@ public final class Events {
     private final Moment cut;
     /** The present names of message classes, by former ones. */
     private final Map<String, String> renamed = new HashMap<>();
-    private final EventLog log;
     private final Replies replies;
     private final EqualMessages equal = new EqualMessages();
     private final Resolutions resolutions;
@@ -49,7 +47,8 @@ public final class Events {
     /** The first tick of the stage, if that has only ticks. */
     private @Nullable Moment firstTick;
     private final Set<Event.Ticked> ticked = new HashSet<>();
-    private Runnable afterReplay = () -> {};
+    private boolean connected;
+    private boolean resolvedAll;
 
     /**
      * The events of one system.
@@ -60,9 +59,8 @@ public final class Events {
         this.partitions = partitions;
         this.ticks = partitions.timers().ticks();
         this.cut = cut;
-        this.log = new EventLog(ingress, ticks);
-        this.replies = new Replies(log);
-        this.resolutions = new Resolutions(ingress.routing(), panics, resolver, log, equal, cut);
+        this.replies = new Replies();
+        this.resolutions = new Resolutions(ingress.routing(), panics, resolver, equal, cut);
         for (MessageType type : partitions.registry().messages().all()) {
             String name = type.codec().name();
             renamed.put(name, name);
@@ -82,27 +80,15 @@ public final class Events {
         }
     }
 
-    /** Connects clock and partitions, if there is a journal to write or to replay. Before the system is built. */
+    /** Connects clock and partitions, if there is a journal to replay. Before the system is built. */
     public void connect() {
-        ticks.recordBy(log);
-        afterReplay = this::disconnect;
+        ticks.followJournal(true);
+        connected = true;
         for (Partition partition : partitions.all()) {
             Replies.OfPartition itsReplies = replies.of(partition);
             partition.replies().logBy(itsReplies);
             partition.panics().logBy(resolutions.of(partition, itsReplies));
         }
-    }
-
-    /** Has events recorded in a journal, so that clock and partitions stay connected after the replay. */
-    public void beginRecording(JournalLog journal) {
-        log.begin(journal);
-        afterReplay = () -> {};
-    }
-
-    /** Takes that back. Before the first turn. */
-    public void endRecording() {
-        log.end();
-        afterReplay = this::disconnect;
     }
 
     /**
@@ -138,6 +124,11 @@ public final class Events {
     /** Notes a message of the journal, with the payload that this build reads. */
     public void foreseeMessage(Moment moment, MessageType type, Block block, int offset) {
         equal.foresee(moment, type.codec().name(), block, offset);
+    }
+
+    /** Has changes of timers from outside wait until the replay has ended, as its records are older. */
+    void holdTimers() {
+        partitions.timers().outside().holdUntilStart();
     }
 
     /** Called when the actors exist, before the first turn. */
@@ -220,19 +211,28 @@ public final class Events {
 
     /** Ends the replay. Returns whether that gives handlers something to do. */
     public boolean finish() {
-        resolutions.finish();
+        resolvedAll = resolutions.finish();
         boolean released = replies.finish();
-        afterReplay.run();
+        if (connected) {
+            disconnect();
+        }
         return released;
     }
 
+    /** Whether the finished replay has no recorded resolution whose call waits behind an open panic. */
+    boolean hasResolvedAll() {
+        return resolvedAll;
+    }
+
     private void disconnect() {
-        ticks.recordBy(null);
+        ticks.followJournal(false);
         for (Partition partition : partitions.all()) {
             Pace.inTurn(partition, () -> {
                 partition.replies().logBy(null);
-                partition.panics().logBy(PanicLog.NONE);
-                partition.turn().cause().end();
+                if (resolvedAll) { // else both are needed to find the calls that wait
+                    partition.panics().logBy(PanicLog.NONE);
+                    partition.turn().cause().end();
+                }
             });
         }
     }

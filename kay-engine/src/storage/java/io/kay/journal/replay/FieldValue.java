@@ -1,17 +1,9 @@
 package io.kay.journal.replay;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
 import io.kay.state.FieldForm;
-import io.kay.state.FieldKind;
-import io.kay.state.StateBefore;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
 import io.kay.store.InstanceStore;
@@ -24,26 +16,6 @@ import io.kay.store.InstanceStore;
  */
 @SuppressWarnings("ArrayRecordComponent") // passed on, never compared
 record FieldValue(String name, int shape, byte[] bytes) {
-
-    /** The fields of a row that differ from an earlier state, except companions. */
-    static List<FieldValue> changes(InstanceStore store, int row, StateBefore.Image before) {
-        byte[] now = store.layout().copy(store.chunk(row), store.offset(row));
-        Iterator<StateBefore.@Nullable Content> tails = before.contents().iterator();
-        List<FieldValue> changes = new ArrayList<>();
-        for (StateField field : store.layout().fields()) {
-            int from = field.offset();
-            int to = from + field.size();
-            if (field.hasTail()) {
-                if (tails.next() != null) {
-                    changes.add(new FieldValue(field.name(), shape(field),
-                            store.tails().content(store.chunk(row), store.offset(row), field)));
-                }
-            } else if (field.kind() != FieldKind.EXTERNAL && !Arrays.equals(now, from, to, before.row(), from, to)) {
-                changes.add(new FieldValue(field.name(), shape(field), Arrays.copyOfRange(now, from, to)));
-            }
-        }
-        return changes;
-    }
 
     /** A field without a flag and a form keeps the hash that journals of earlier releases have. */
     static int shape(StateField field) {

@@ -97,8 +97,8 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * Prepares the replay of a system's journal, before other threads use the system. Messages from outside wait until it
-     * has {@linkplain #run run}.
+     * Prepares the replay of a system's journal, before other threads use the system. Messages from outside wait until
+     * {@link Ingress#publishAll}.
      *
      * @param streams learn what other domains need not send again; null without a cluster
      * @param forwarding learns which stamps were given and seen; null without a cluster
@@ -123,6 +123,7 @@ public final class JournalReplay implements AutoCloseable {
             ids.exclude(born);
             born.clear();
             ingress.hold();
+            events.holdTimers();
             if (streams != null && forwarding != null) {
                 resume(streams, forwarding);
             }
@@ -168,7 +169,7 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * Sends all journaled messages again, and then those that have waited. The workers run, and the caller is none of them.
+     * Sends all journaled messages again. The workers run, and the caller is none of them.
      *
      * @param pace waits for the workers
      * @throws io.kay.ActorSystemStoppedException if the system is being stopped
@@ -184,6 +185,11 @@ public final class JournalReplay implements AutoCloseable {
         if (forwarding != null) {
             forwarding.successors().replayed();
         }
+    }
+
+    /** Whether the finished replay has no recorded resolution whose call waits behind an open panic. */
+    public boolean hasResolvedAll() {
+        return events.hasResolvedAll();
     }
 
     private void announce(@Nullable Set<Integer> successors) {
@@ -221,7 +227,6 @@ public final class JournalReplay implements AutoCloseable {
         });
         sendBirth();
         endStage(pace);
-        ingress.publishAll();
         pace.awaitOffloaded(0);
         LOG.info("{} messages from the journal were replayed", messages);
     }

@@ -7,12 +7,8 @@ import java.util.Map;
 import java.util.SequencedSet;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import io.kay.ActorSystemStoppedException;
 import io.kay.AskTimeoutException;
-import io.kay.JournalException;
 import io.kay.journal.replay.Event.Replied;
 import io.kay.message.Moment;
 import io.kay.reply.PendingReply;
@@ -21,14 +17,11 @@ import io.kay.route.Outbox;
 import io.kay.turn.run.Partition;
 
 /**
- * Records the replies that depend on how long something took: results of offloaded work, and timeouts. A replay holds
- * each back until it reaches its record. So offloaded work overlaps as it did in the run.
+ * Replays the replies that depend on how long something took: results of offloaded work, and timeouts. It holds each
+ * back until the replay reaches its record. So offloaded work overlaps as it did in the run.
  */
 final class Replies {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
-
-    private final EventLog log;
     /** The timeouts that the replay has yet to ask for, with their number. Under this object's lock, as are the next. */
     private final Map<Replied, Integer> timeouts = new HashMap<>();
     /** The replies that replayed handlers wait for, oldest first. */
@@ -37,10 +30,6 @@ final class Replies {
     private final Map<Call, SequencedSet<Pending>> alike = new HashMap<>();
     /** Volatile: written under the lock, read by the workers without it. */
     private volatile boolean replaying = true;
-
-    Replies(EventLog log) {
-        this.log = log;
-    }
 
     OfPartition of(Partition partition) {
         return new OfPartition(partition);
@@ -216,18 +205,7 @@ final class Replies {
         private void release() {
             held = false;
             if (arrived && !completed) {
-                complete(needsRecord() ? record() : partition.turn().cause().moment());
-            }
-        }
-
-        private Moment record() {
-            try {
-                return log.append(() -> event)
-                        .map(EventLog.Appended::moment)
-                        .orElseGet(partition.turn().cause()::moment);
-            } catch (JournalException | ActorSystemStoppedException e) { // messages are refused too
-                LOG.debug("A replay will bring the reply to {} at its end", reply.what(), e);
-                return partition.turn().cause().newest();
+                complete(partition.turn().cause().moment());
             }
         }
 

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +38,7 @@ import io.kay.turn.run.PanicResolver;
 import io.kay.turn.run.Partition;
 
 /**
- * Records how panics are resolved. A replay does not run their handlers, which might now succeed. It panics in their
+ * Repeats how panics were resolved. A replay does not run their handlers, which might now succeed. It panics in their
  * place and resolves that at the record, so the same messages wait in between.
  */
 final class Resolutions {
@@ -47,7 +46,6 @@ final class Resolutions {
     private final Routing routing;
     private final Panics panics;
     private final PanicResolver resolver;
-    private final EventLog log;
     private final EqualMessages equal;
     private final List<OfPartition> partitions = new ArrayList<>();
     /** The recorded failures that the replay has yet to meet, by {@link Call#anyInstance}. Under this object's lock. */
@@ -68,11 +66,10 @@ final class Resolutions {
 
     private record Due(ResumeAction action, Moment moment) {}
 
-    Resolutions(Routing routing, Panics panics, PanicResolver resolver, EventLog log, EqualMessages equal, Moment cut) {
+    Resolutions(Routing routing, Panics panics, PanicResolver resolver, EqualMessages equal, Moment cut) {
         this.routing = routing;
         this.panics = panics;
         this.resolver = resolver;
-        this.log = log;
         this.equal = equal;
         this.cut = cut;
     }
@@ -181,10 +178,11 @@ final class Resolutions {
         return alike != null && alike.remove(failure);
     }
 
-    void finish() {
+    /** Ends the replay. Returns false if recorded resolutions still wait for their calls. */
+    boolean finish() {
         replaying = false;
         if (!due.isEmpty() && !panics.all().isEmpty()) {
-            return; // their calls wait behind a panic that is still open
+            return false; // their calls wait behind a panic that is still open
         }
         for (OfPartition each : partitions) {
             if (each.intercepts) {
@@ -192,6 +190,7 @@ final class Resolutions {
                         () -> each.turn.dispatchBy(((ReplayDispatcher) each.turn.dispatcher()).handlers()));
             }
         }
+        return true;
     }
 
     /** The panics of one partition. Owner only. */
@@ -224,7 +223,7 @@ final class Resolutions {
 
         @Override
         public void panicked(PanicCase panic) {
-            failures.put(panic, repeated == null ? failure(panic.evidence(), true) : repeated);
+            failures.put(panic, repeated == null ? failure(panic.evidence()) : repeated);
             Failure recorded = repeated;
             repeated = null;
             if (recorded != null && due.containsKey(recorded)) {
@@ -238,8 +237,8 @@ final class Resolutions {
             return Failure.without(call, 0);
         }
 
-        /** What the handler has left may be a whole list, for which the heap need not have room. */
-        private Failure failure(PanicEvidence evidence, boolean withLeft) {
+        /** As much of a failure as is needed to compare it with the recorded ones. */
+        private Failure failure(PanicEvidence evidence) {
             InstanceStore store = turn.store();
             EncodedMessage message = evidence.encoded();
             Call call = Call.of(turn, evidence.instance().bits(),
@@ -250,52 +249,12 @@ final class Resolutions {
                 Replied reply = replies.completing();
                 return Failure.without(call, reply == null ? 0 : Checksums.of(reply));
             }
-            StateBefore.Image before = state.image();
-            boolean first = evidence.kind() != PanicEvidence.Kind.MESSAGE || turn.cause().isFirstCall();
-            long calls = turn.cause().callsSoFar();
-            return new Failure(call, first, message == null ? 0 : Checksums.of(routing, evidence.message()),
-                    Checksums.of(store, row, before),
-                    message == null ? List.of() : Checksums.schemas(store.layout(), message.type().codec()),
-                    withLeft ? FieldValue.changes(store, row, before) : List.of(),
-                    first || calls < 0 || calls > Integer.MAX_VALUE ? null
-                            : new Position((int) calls, turn.type().mailboxes().size()));
+            return new Failure(call, true, message == null ? 0 : Checksums.of(routing, evidence.message()),
+                    Checksums.of(store, row, state.image()), List.of(), List.of(), null);
         }
 
         @Override
-        public long resolving(PanicCase panic, ResumeAction action) {
-            noteRetry(panic, action);
-            if (panic.evidence().cause() instanceof ReplayedPanic) {
-                return 0;
-            }
-            return log.append(() -> resolved(panic, action)).map(this::continueAt).orElse(0L);
-        }
-
-        private Resolved resolved(PanicCase panic, ResumeAction action) {
-            Failure known = panic.isRestored() ? restored(panic)
-                    : Objects.requireNonNullElseGet(failures.get(panic), // null if memory was short
-                            () -> failure(panic.evidence(), action == ResumeAction.SKIP_MESSAGE));
-            return new Resolved(action == ResumeAction.SKIP_MESSAGE ? known : known.leaving(List.of()), action);
-        }
-
-        /** Has the partition go on at the time of a resolution, and returns its ticket. */
-        private long continueAt(EventLog.Appended appended) {
-            if (replaying) { // the rest of the replay must not see the present time
-                return appended.ticket();
-            }
-            if (partition.isPaused() || !turn.hasUnread()) {
-                turn.cause().enter(appended.moment(), turn.runner());
-            } else {
-                turn.cause().follow(appended.moment(), turn.runner());
-            }
-            return appended.ticket();
-        }
-
-        @Override
-        public void await(long ticket) {
-            log.await(ticket);
-        }
-
-        private void noteRetry(PanicCase panic, ResumeAction action) {
+        public void resolving(PanicCase panic, ResumeAction action) {
             if (action == ResumeAction.RETRY_MESSAGE && !deferred.isEmpty()) {
                 retried.add(panic.panic().id().bits());
             }
@@ -399,7 +358,7 @@ final class Resolutions {
                         take(recorded);
                     }
                     turn.cause().enter(resolution.moment(), turn.runner());
-                    noteRetry(open, resolution.action());
+                    resolving(open, resolution.action());
                     resolver.replay(open, resolution.action());
                     return;
                 }

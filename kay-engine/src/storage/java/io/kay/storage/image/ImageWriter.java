@@ -88,9 +88,6 @@ public final class ImageWriter {
             }
         }
         sections.position().write(writer);
-        if (sections.position().afterCut().expected()) { // only a journal's replay needs them
-            sections.times().write(writer);
-        }
         sections.ids().write(writer);
         sections.migrations().write(writer);
         writer.section("replies", out -> replies(out, isLast));

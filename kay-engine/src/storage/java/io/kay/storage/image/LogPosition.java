@@ -1,20 +1,27 @@
 package io.kay.storage.image;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 
-import io.kay.journal.JournalContents;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.kay.remote.Pace;
+import io.kay.storage.file.Disk;
+import io.kay.storage.file.LogFile;
 import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.SnapshotWriter;
 
 /**
- * The number of the file in which the log continues after a snapshot, be it the journal or the commit log. All files
+ * The number of the file in which the log continues after a snapshot. All files
  * before it are obsolete once the snapshot is complete, also those that a process with other settings has left. Only the
  * thread that takes a snapshot, once the system is built.
  */
 public final class LogPosition implements AtCut {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LogPosition.class);
     private static final String SECTION = "journal";
 
     private final SnapshotDirectory directory;
@@ -54,11 +61,6 @@ public final class LogPosition implements AtCut {
         afterCut = new Start(unwritten, false);
     }
 
-    /** Later in the same cut: a journal continues in that file, and removes its earlier ones itself. */
-    public void journalContinuesIn(long file) {
-        afterCut = new Start(file, true);
-    }
-
     /** Where the log goes on after the last cut. */
     public Start afterCut() {
         return afterCut;
@@ -77,8 +79,15 @@ public final class LogPosition implements AtCut {
 
     /** Removes the files that the last snapshot has made obsolete. It must be complete. */
     public void removeObsolete(Pace pace) {
-        if (!afterCut.expected()) {
-            JournalContents.remove(directory, afterCut.file(), pace);
+        Disk disk = directory.disk();
+        try {
+            disk.deleteAll(LogFile.list(disk, directory.path())
+                    .stream()
+                    .filter(file -> SnapshotDirectory.journalNumber(file).getAsLong() < afterCut.file())
+                    .filter(file -> !Files.isDirectory(file))
+                    .toList(), pace);
+        } catch (IOException e) {
+            LOG.warn("Old journal files could not be removed from {}", directory.path(), e);
         }
     }
 }

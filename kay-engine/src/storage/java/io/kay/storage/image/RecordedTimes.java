@@ -40,8 +40,7 @@ public final class RecordedTimes implements AtCut {
     private final JournalContents journal;
     private final ClockJumps jumps;
     private final long started;
-    /** Only the thread that takes a snapshot, as are the next. */
-    private final ByteBuffer taken;
+    /** Only the thread that takes a snapshot, as is the next. */
     private byte[] takenJumps = {};
     private byte[] takenOutages = {};
 
@@ -53,7 +52,6 @@ public final class RecordedTimes implements AtCut {
         this.journal = journal;
         this.jumps = ticks.time().jumps();
         this.started = ticks.time().now();
-        this.taken = ByteBuffer.allocate(Moment.BYTES + partitions.all().size() * (2 * Integer.BYTES + Moment.BYTES));
         ticks.resumed(journal.started().orElse(started));
         ticks.time().observeJumps(false);
         jumps.forget();
@@ -62,20 +60,6 @@ public final class RecordedTimes implements AtCut {
                     .ifPresent(bytes -> ClockChanges.read(ByteBuffer.wrap(bytes), ticks.time()));
             snapshot.section(OUTAGES).ifPresent(bytes -> ticks.outages().restore(ByteBuffer.wrap(bytes)));
         }
-    }
-
-    /** When this system was built. */
-    public long started() {
-        return started;
-    }
-
-    /** Reads the clocks for a record of the journal. Under the lock of the shared outbox. */
-    public Moment now() {
-        Moment now = new Moment(ticks.time().now(), ticks.time().uptime());
-        if (ticks.isRecorded()) {
-            jumps.observe(now);
-        }
-        return now;
     }
 
     /** All stored times are restored: compares the clock with them. A second call changes nothing. */
@@ -143,10 +127,6 @@ public final class RecordedTimes implements AtCut {
 
     @Override
     public void cut(long number) {
-        put(taken.clear(), now());
-        for (Partition each : partitions.all()) {
-            put(taken.putInt(each.type().number()).putInt(each.mailbox().index()), each.turn().cause().newest());
-        }
         takenJumps = jumps.save(ticks.time().uptime());
         takenOutages = ticks.outages().save();
     }
@@ -165,15 +145,7 @@ public final class RecordedTimes implements AtCut {
         }
     }
 
-    void write(SnapshotWriter writer) {
-        writer.section(SECTION, taken.array(), taken.capacity());
-    }
-
     private static Moment get(ByteBuffer in) {
         return new Moment(in.getLong(), in.getLong());
-    }
-
-    private static void put(ByteBuffer out, Moment moment) {
-        out.putLong(moment.now()).putLong(moment.uptime());
     }
 }

@@ -60,14 +60,13 @@ public final class Migrations {
         this.time = time;
     }
 
-    /** Refuses a system with a journal, whose replay would apply earlier calls to instances that are already migrated. */
+    /** Refuses the replay of a journal, which would apply earlier calls to instances that are already migrated. */
     public static void requireNone(Collection<ActorTypeDefinition<?>> types) {
         for (ActorTypeDefinition<?> type : types) {
             List<MigrationMethod> methods = MigrationMethod.of(type);
             if (!methods.isEmpty()) {
-                throw new IllegalArgumentException(type.name() + " has " + methods.getFirst() + ", which does not work"
-                        + " with a journal. Switch the version without it to commits first (kay.storage, builder:"
-                        + " commits), or stop that version in order and turn the journal off");
+                throw new IllegalArgumentException(type.name() + " has " + methods.getFirst() + ", but the directory"
+                        + " has a journal to replay. Start and stop a version without that migration first");
             }
         }
     }

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
 import io.kay.commit.StoredCommits;
@@ -34,14 +32,13 @@ import io.kay.storage.snapshot.SnapshotReader;
  *
  * @param directory locked for this system
  * @param newest the snapshot to restore from, null if there is none
- * @param journalSettings how messages sent from now on are journaled, null if they are not
  * @param start how the journal continues from it
  * @param journal the messages sent since the snapshot
  * @param ids how far ids were assigned
  * @param log what was committed since the snapshot
  */
 public record Persistence(SnapshotSettings settings, SnapshotDirectory directory, @Nullable SnapshotReader newest,
-        @Nullable JournalSettings journalSettings, LogPosition.Start start, JournalContents journal,
+        LogPosition.Start start, JournalContents journal,
         IdFile ids, CommitLogReader log) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshot.class);
@@ -53,11 +50,11 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
      * @throws io.kay.SnapshotException if the directory is in use, the newest snapshot is damaged, or a newer version
      *     of kay has written there
      */
-    public static Persistence open(SnapshotSettings settings, @Nullable JournalSettings journalSettings,
-            Function<Path, SnapshotDirectory> opening, Set<FileChecksum> known) {
+    public static Persistence open(SnapshotSettings settings, Function<Path, SnapshotDirectory> opening, Set<FileChecksum> known) {
         StoredFormats.requireKnown(settings.directory());
         SnapshotDirectory directory = opening.apply(settings.directory());
         CommitLogReader log = null;
+        JournalContents journal = null;
         boolean opened = false;
         try {
             SnapshotReader newest = directory.newest().map(path -> SnapshotReader.open(directory, path)).orElse(null);
@@ -71,13 +68,21 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
             IdFile ids = IdFile.open(directory);
             log = new CommitLogReader(directory, newest == null ? null : newest.path(), start.file());
             CommitSection.read(newest, log);
-            JournalContents journal = JournalContents.read(directory, log.nextFile(), start.expected());
+            journal = JournalContents.read(directory, log.nextFile(), start.expected());
+            Persistence found = new Persistence(settings, directory, newest, start, journal, ids, log);
+            if (newest != null && found.needsReplay()
+                    && settings.verification() != SnapshotSettings.Verification.START) {
+                newest.verify(known); // the snapshot after the replay must not give damaged bytes a new checksum
+            }
             opened = true;
-            return new Persistence(settings, directory, newest, journalSettings, start, journal, ids, log);
+            return found;
         } finally {
             if (!opened) {
                 if (log != null) {
                     log.close();
+                }
+                if (journal != null) {
+                    journal.close();
                 }
                 directory.close();
             }
@@ -100,16 +105,10 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
                 && !StreamsReader.isLast(newest);
     }
 
-    /** Keeps an old journal going until the start of a system with commits, as no commit may precede its replay. */
-    public Persistence continuingJournal() {
-        JournalSettings brief = JournalSettings.of(JournalSync.ALWAYS).fileBytes(1 << 20);
-        return needsReplay() ? new Persistence(settings, directory, newest, brief, start, journal, ids, log) : this;
-    }
-
     /** Tells the operator if there is no state, as a volume that is not mounted looks like a first start. */
     public void warnIfEmpty() {
         if (newest == null && journal.isEmpty()) {
-            LOG.warn("The directory {} contains neither a snapshot nor a journal: the system starts empty. Unless"
+            LOG.warn("The directory {} contains no snapshot: the system starts empty. Unless"
                     + " this is its first start, check kay.snapshot.directory or kay.storage, and whether it is mounted",
                     settings.directory().toAbsolutePath());
         }

@@ -18,7 +18,6 @@ import io.kay.Message;
 import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.Spawning;
-import io.kay.door.Capability;
 import io.kay.door.Input;
 import io.kay.message.Envelope;
 import io.kay.route.EncodedMessage;
@@ -205,9 +204,6 @@ final class LambdaSends implements OpenWork {
         attempt.requireNoSetback();
         while (counted < letters.size()) {
             bytes += letters.get(counted++).length;
-        }
-        if (system.ingress.durability().obstacleTo(Capability.UNDO).isPresent()) {
-            return "the journal has no transactions. Use commits";
         }
         return bytes > MAX_BYTES ? "that has sent more than " + (MAX_BYTES >> 20) + " MiB. Split it" : null;
     }

@@ -47,7 +47,6 @@ import io.kay.route.Sharding;
  *
  * <ul>
  * <li>With commits, each booking goes on, also on another pod. No answer is contradicted.
- * <li>With the journal, the replay makes the bookings again. A rival may then get a seat that was confirmed to another.
  * <li>With snapshots alone, bookings and their instances go back to the last snapshot together. Later bookings are
  *     forgotten.
  * <li>A cluster without commits would lose messages, so a Spring application with a {@code Holdable} or a

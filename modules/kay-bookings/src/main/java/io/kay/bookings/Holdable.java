@@ -32,8 +32,7 @@ import io.kay.bookings.protocol.Participant;
  * }
  * }</pre>
  *
- * <p>If one of them throws, the instance is rolled back and nothing panics. What it has sent is withdrawn, unless the
- * system has a journal.
+ * <p>If one of them throws, the instance is rolled back and nothing panics. What it has sent is withdrawn.
  *
  * <p>The trait brings its own state and handlers, whose names begin with {@code kay}.
  *

@@ -19,10 +19,7 @@ import io.kay.bookings.protocol.Participant.Wanted;
 import io.kay.guard.Invariants;
 import io.kay.redact.HiddenValues;
 
-/**
- * The handlers of {@link Holdable}, for one call. Each sends last, as a system with a journal does not withdraw what a
- * refused call has sent.
- */
+/** The handlers of {@link Holdable}, for one call. */
 final class Participation {
 
     static final int MAX_OPEN_HOLDS = 100_000;

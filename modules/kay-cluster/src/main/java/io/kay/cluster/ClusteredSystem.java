@@ -37,9 +37,8 @@ import io.kay.route.GuestType;
  * }</pre>
  *
  * <p>{@code join} calls its factory for the machine's own domain, and for each one that the machine takes over. A
- * {@code join} or {@code start} that fails frees all ports and locks. Two checks belong to the Spring integration, and
- * are not made here: a host that others can reach is accepted without TLS, and {@link Recovery#CLUSTER} is accepted
- * with a journal.
+ * {@code join} or {@code start} that fails frees all ports and locks. One check belongs to the Spring integration, and
+ * is not made here: a host that others can reach is accepted without TLS.
  *
  * <p>A domain counts as saved only if its last snapshot is complete and the cluster has heard so. If that snapshot
  * fails or is switched off, the domain counts as crashed, and with {@link Recovery#CLUSTER} all domains roll back.

@@ -12,7 +12,7 @@ public enum Recovery {
 
     /**
      * All domains, as with {@link Cluster#rollBack}. Before the first snapshot of the cluster it is {@link #DOMAIN}.
-     * Do not combine it with a journal, as it undoes acknowledged messages. With commits it is refused.
+     * With commits it is refused, as it would undo acknowledged messages.
      */
     CLUSTER;
 

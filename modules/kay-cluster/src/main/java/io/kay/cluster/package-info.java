@@ -58,22 +58,11 @@
  * <p>Machines can switch to commits one by one, and the promise holds between two domains that both have them. After a
  * restore from commits, the meter {@code kay.link.missing} does not count what an older backup lacks.
  *
- * <h2>With the journal</h2>
+ * <h2>A journal that is left</h2>
  *
- * <p>A thread's {@code send} to another domain returns when the message is journaled there, which adds a round trip to
- * the write. If that domain does not run for longer than {@code kay.inbox.max-wait}, {@code send} throws a
- * {@link io.kay.JournalException}, and the message still waits for the domain.
- *
- * <p>A replay passes messages on by key again, and the machine that joined later drops the duplicates. With snapshots
- * alone, such a message takes effect a second time if it is unread in the snapshot. With the journal it can repeat only
- * in these cases:
- *
- * <ul>
- * <li>The replay decides otherwise whether the key has an instance in the failed domain, as when a timer had ended it.
- * <li>The message came just as a machine joined, and overtook or was overtaken because of {@code @Essential} or a
- *     panic.
- * <li>The message is within 56 bytes of 64 MiB.
- * </ul>
+ * <p>A domain that finds a journal replays it at its start, with all that other domains had sent to it, and then takes a
+ * snapshot. Its handlers send their messages again, and recipients in other domains handle them a second time. A message
+ * that the domain had only passed on by its key is recognized as a duplicate.
  *
  * <h2>While versions differ</h2>
  *
@@ -235,16 +224,12 @@
  * <p>The domains of the failed machine go back to a snapshot, while the others keep what they have received from them.
  * So <b>a message between machines can take effect twice, or without its cause</b>.
  *
- * <ul>
- * <li>With snapshots alone, what the domain had received since is lost, and counted in {@code kay.link.missing}. What
- *     it had sent stays in effect. What the snapshot's unread messages and timers cause is sent again.
- * <li>With the journal, the domain handles again what it had received. Its handlers send their messages again, and the
- *     recipients handle them a second time.
- * </ul>
+ * <p>What the domain had received since is lost, and counted in {@code kay.link.missing}. What it had sent stays in
+ * effect. What the snapshot's unread messages and timers cause is sent again. That includes a message that it passes on
+ * by its key.
  *
  * <p>So give a transfer a unique number that comes from outside, and let the recipient ignore numbers that it knows.
- * Even then, a power cut can keep the credit and lose the debit, as a handler's messages do not wait for the journal.
- * Only commits and cluster snapshots keep the machines consistent.
+ * Even then, a crash can keep the credit and lose the debit. Only commits and cluster snapshots keep the machines consistent.
  *
  * <h2>Types while versions differ</h2>
  *

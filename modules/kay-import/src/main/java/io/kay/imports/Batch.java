@@ -40,8 +40,8 @@ import io.kay.message.Block;
  * that were awaited: such a row stays taken and is never confirmed. A row with a key can be tried again, so it is taken
  * only when it is confirmed.
  *
- * <p>It has the failure policy of the system, as {@code undo} would exclude a journal. No message holds an
- * {@link Answer}, which would change what becomes of the handles of all dying instances.
+ * <p>It has the failure policy of the system. No message holds an {@link Answer}, which would change what
+ * becomes of the handles of all dying instances.
  */
 @ActorType(name = Batch.TYPE, partitions = 1)
 abstract class Batch implements Actor<Batch> {

@@ -18,7 +18,7 @@ import io.kay.annotation.Spawn;
 /**
  * The record of one run of a correction. It names no recipient, so an erasure need not reach it.
  *
- * <p>It has the failure policy of the system, as {@code undo} would exclude a journal.
+ * <p>It has the failure policy of the system.
  */
 @ActorType(name = "KayCorrection", partitions = 1)
 @ExpireWhenIdle("365d")

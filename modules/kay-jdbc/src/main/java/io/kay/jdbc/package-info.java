@@ -1,8 +1,8 @@
 /**
  * Keeps commits and snapshots in PostgreSQL, so that a machine needs no disk that survives.
  *
- * <p>All promises of commits hold as long as the database keeps what it has committed. The store needs commits, and
- * excludes the journal. The snapshot settings apply, except for the directory and the number to keep.
+ * <p>All promises of commits hold as long as the database keeps what it has committed. The store needs commits.
+ * The snapshot settings apply, except for the directory and the number to keep.
  *
  * <p>A change waits for its commit. A read leaves at once for half a second after the database has confirmed the claim, and
  * otherwise waits for a {@code select} that does. {@link io.kay.jdbc.JdbcStore#openWithoutLease} has each read wait.

@@ -15,7 +15,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.core.env.Environment;
 
-import io.kay.JournalSettings;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -129,7 +128,7 @@ final class ActorSystemFactory {
         List.copyOf(properties.panic().types().entrySet())
                 .reversed()
                 .forEach(type -> builder.panicScope(type.getKey(), type.getValue()));
-        keep(properties.snapshot(), properties.journal(), directory, builder);
+        keep(properties.snapshot(), directory, builder);
         builder.commits(properties.commits().enabled());
         KayCommitProperties.apply(beanFactory.getBean(Environment.class), builder);
         KayUpgradeProperties.apply(beanFactory.getBean(Environment.class), builder);
@@ -149,16 +148,11 @@ final class ActorSystemFactory {
         }
     }
 
-    private static void keep(KayProperties.Snapshot snapshot, KayProperties.Journal journal, @Nullable Path directory,
-            ActorSystemBuilder builder) {
+    private static void keep(KayProperties.Snapshot snapshot, @Nullable Path directory, ActorSystemBuilder builder) {
         if (directory != null) {
             builder.snapshots(new SnapshotSettings(directory, snapshot.interval(), snapshot.keep(),
                     snapshot.onShutdown(), snapshot.verify(), snapshot.patience(), snapshot.discardTypes(),
                     snapshot.discardMessages()));
-        }
-        if (journal.enabled()) {
-            builder.journal(new JournalSettings(journal.sync(), journal.interval(),
-                    (int) journal.fileSize().toBytes()));
         }
     }
 

@@ -25,10 +25,8 @@ import io.kay.query.QuerySource;
 final class ApplicationChecks implements SmartInitializingSingleton, DisposableBean {
 
     private final CallChecks checks;
-    private final boolean journal;
 
-    ApplicationChecks(BeanFactory beans, boolean journal) {
-        this.journal = journal;
+    ApplicationChecks(BeanFactory beans) {
         // The validator is looked up late, as it may need beans that need actors.
         this.checks = new CallChecks(() -> {
             ActorSystem system = beans.getBeanProvider(ActorSystem.class).getIfUnique();
@@ -63,14 +61,9 @@ final class ApplicationChecks implements SmartInitializingSingleton, DisposableB
     /** Reads the constraints before the workers start, so that none of them has to. */
     @Override
     public void afterSingletonsInstantiated() {
-        if (checks.isEmpty()) {
-            return;
+        if (!checks.isEmpty()) {
+            checks.open();
         }
-        if (journal) { // the engine has refused the constraints that annotations declare, but sees none from XML
-            throw new IllegalStateException("Constraints of Bean Validation would have no effect on the calls of"
-                    + " handlers. Set kay.commits.enabled=true in place of kay.journal.enabled");
-        }
-        checks.open();
     }
 
     @Override

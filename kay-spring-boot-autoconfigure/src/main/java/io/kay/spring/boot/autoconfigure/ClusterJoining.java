@@ -124,11 +124,6 @@ final class ClusterJoining {
             throw new ClusterStartException("kay.cluster.snapshot-interval is set, but this machine keeps no state.",
                     "Set kay.snapshot.directory, or remove kay.cluster.snapshot-interval.");
         }
-        if (cluster.recovery() == Recovery.CLUSTER && properties.journal().enabled()) {
-            throw new ClusterStartException(
-                    "kay.cluster.recovery is cluster, which would undo messages that the journal has acknowledged.",
-                    "Set kay.cluster.recovery to domain, or kay.journal.enabled to false.");
-        }
         if (cluster.recovery() == Recovery.CLUSTER && properties.commits().enabled()) {
             throw new ClusterStartException("kay.cluster.recovery is cluster, which would undo acknowledged commits.",
                     "Set kay.cluster.recovery to domain: with commits, a crash leaves the domains consistent with each"

@@ -113,7 +113,7 @@ final class ClusterLog implements Cluster.Listener {
             case MOVING -> " moves from " + domain.owner() + " to " + domain.target();
             case SAVED -> " waits for a machine; its state is saved";
             case CRASHED ->
-                " waits for a machine; it resumes from its last snapshot, and its journal or commits if any";
+                " waits for a machine; it resumes from its last snapshot, and its commits if any";
             case RESTORING, RECOVERING -> " is being restored by " + domain.target();
             case LOST -> " and its instances are gone for good";
         };

@@ -108,7 +108,7 @@ final class IgnoredSettings implements SmartInitializingSingleton {
             checkOwnSystem(engine.setUp());
         } else if (!engine.setUp().snapshots()) {
             check.requireMemoryIsMeant();
-        } else if (engine.setUp().policy() == FailurePolicy.PANIC && !engine.setUp().journal()) {
+        } else if (engine.setUp().policy() == FailurePolicy.PANIC) {
             requirePanicIsMeant();
         }
     }
@@ -133,7 +133,6 @@ final class IgnoredSettings implements SmartInitializingSingleton {
         refuseIf(isOn(CLUSTER) && !real.cluster(), CLUSTER, bean);
         refuseIf(properties.store().isJdbc() && !real.store(), STORE, bean);
         refuseIf(properties.commits().enabled() && !real.commits(), "kay.commits.enabled", bean);
-        refuseIf(properties.journal().enabled() && !real.journal(), "kay.journal.enabled", bean);
         refuseIf(properties.snapshot().dryRun(), "kay.snapshot.dry-run", bean);
         refuseIf(StartOnCopy.isWanted(environment), StartOnCopy.READ_ONLY, bean);
         refuseIf(properties.snapshot().directory() != null && !real.snapshots(), "kay.snapshot.directory", bean);

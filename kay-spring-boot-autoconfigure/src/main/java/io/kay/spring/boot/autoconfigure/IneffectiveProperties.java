@@ -44,12 +44,7 @@ record IneffectiveProperties(GivenSettings settings, SettingsCheck check) {
             // Such a test may empty the directory, and leave the other settings of production as they are.
             checkMemory(dataSource);
         }
-        checkLog("kay.commits");
-        if (settings.isOn("kay.commits.enabled") && !isSet("kay.journal.enabled")) {
-            advise("kay.journal", "with commits, which have kay.commits.sync. Remove the settings of the journal");
-        } else {
-            checkLog("kay.journal");
-        }
+        checkCommits();
         if (settings.isOn("kay.commits.enabled")
                 && settings.text("kay.snapshot.verify").equalsIgnoreCase("background")) {
             advise("kay.snapshot.verify", "with commits, which verify the snapshot at the start. Remove it");
@@ -88,13 +83,13 @@ record IneffectiveProperties(GivenSettings settings, SettingsCheck check) {
         }
     }
 
-    private void checkLog(String group) {
-        if (settings.isOn(group + ".enabled")) {
-            if (!settings.text(group + ".sync").equalsIgnoreCase("interval")) {
-                advise(group + ".interval", "without " + group + ".sync=interval. Write that, or remove the interval");
+    private void checkCommits() {
+        if (settings.isOn("kay.commits.enabled")) {
+            if (!settings.text("kay.commits.sync").equalsIgnoreCase("interval")) {
+                advise("kay.commits.interval", "without kay.commits.sync=interval. Write that, or remove the interval");
             }
-        } else if (!isSet(group + ".enabled") && !settings.choosesMemory()) {
-            refuse(group, withoutSwitch(group));
+        } else if (!isSet("kay.commits.enabled") && !settings.choosesMemory()) {
+            refuse("kay.commits", withoutSwitch("kay.commits"));
         }
     }
 

@@ -57,8 +57,8 @@ public final class KayAutoConfiguration {
     }
 
     @Bean
-    ApplicationChecks kayApplicationChecks(KayProperties properties, ConfigurableListableBeanFactory beanFactory) {
-        return new ApplicationChecks(beanFactory, properties.journal().enabled());
+    ApplicationChecks kayApplicationChecks(ConfigurableListableBeanFactory beanFactory) {
+        return new ApplicationChecks(beanFactory);
     }
 
     @Bean

@@ -18,7 +18,7 @@ import io.kay.failure.FailurePolicy;
  * What happens when a handler throws.
  *
  * @param policy What happens when a handler throws, in types without the annotation OnFailure: undo, which rolls the
- *     call back, or panic, which pauses. Defaults to undo, or panic with the journal or a scope of panics.
+ *     call back, or panic, which pauses. Defaults to undo, or panic with a scope of panics.
  * @param types Overrides the annotation OnFailure for one type, as in kay.failures.types.Wallet.policy=panic. With
  *     kay.failures.types.Wallet.keep-order=true, no message overtakes a failed one.
  * @param park Message classes that are parked without calling their handlers, such as Report.Render. With @ and an id
@@ -46,9 +46,6 @@ record KayFailureProperties(@Nullable FailurePolicy policy, @DefaultValue Map<St
         builder.park(bound.park());
         if (bound.policy() != null) {
             builder.failurePolicy(bound.policy());
-        } else if (Switches.isOn(environment, "kay.journal.enabled")) {
-            // A test runs without the application's journal, but has to behave as the application does.
-            builder.failurePolicy(FailurePolicy.PANIC);
         }
         if (bound.stuck() != null) {
             builder.stuck(bound.stuck());

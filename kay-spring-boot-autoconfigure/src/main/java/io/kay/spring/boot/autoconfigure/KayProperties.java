@@ -14,8 +14,6 @@ import org.springframework.util.unit.DataSize;
 import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.SnapshotSettings.Verification;
@@ -43,7 +41,6 @@ import io.kay.engine.ActorSystemBuilder;
  * @param panic What happens when a handler throws.
  * @param shutdown Shutdown of the application.
  * @param snapshot State that survives the end of the process.
- * @param journal External messages since the last snapshot.
  * @param maxMessageSize Largest encoded message of an external sender, 1KB to 64MB.
  * @param maxBodySize Largest request body that Spring MVC reads into the heap, 1KB or more. Defaults to 1/32 of the
  *     heap for bodies with messages or addresses, and 1/4 for others.
@@ -57,7 +54,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         @Nullable DataSize memoryLimit, @DefaultValue Inbox inbox,
         @DefaultValue Ask ask, @DefaultValue("1s") Duration slowHandler, @DefaultValue Panic panic,
         @DefaultValue Shutdown shutdown,
-        @DefaultValue Snapshot snapshot, @DefaultValue Journal journal,
+        @DefaultValue Snapshot snapshot,
         @DefaultValue("64MB") DataSize maxMessageSize,
         @Nullable DataSize maxBodySize, @DefaultValue Commits commits,
         @DefaultValue Store store) implements Validator {
@@ -125,23 +122,11 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
                 "must be more than 0, up to 365d");
         ranges.check("commits.enabled", !commits.enabled || snapshot.directory != null || store.isJdbc(),
                 "must be false unless kay.snapshot.directory is set: commits are stored there");
-        ranges.check("journal.enabled", !journal.enabled || !commits.enabled,
-                "must be false while kay.commits.enabled is true: commits replace the journal, and take over what it"
-                        + " contains");
-        ranges.check("journal.enabled", !journal.enabled || snapshot.directory != null || store.isJdbc(),
-                "must be false unless kay.snapshot.directory is set: the journal is stored there");
-        ranges.check("journal.interval",
-                journal.interval.isPositive() && journal.interval.compareTo(Duration.ofHours(1)) <= 0,
-                "must be more than 0, up to 1h");
-        ranges.check("journal.file-size",
-                journal.fileSize.compareTo(DataSize.ofBytes(JournalSettings.MIN_FILE_BYTES)) >= 0
-                        && journal.fileSize.compareTo(DataSize.ofBytes(JournalSettings.MAX_FILE_BYTES)) <= 0,
-                "must be 64KB to 1GB");
     }
 
     private void validateStore(Ranges ranges) {
         ranges.check("commits.enabled", commits.enabled || !store.isJdbc(),
-                "must be true while kay.store.type is jdbc: the database keeps commits, and no journal");
+                "must be true while kay.store.type is jdbc: the database keeps commits");
         ranges.check("store.import-from",
                 store.importFrom == null || (store.isJdbc() && store.exportTo == null && !snapshot.dryRun),
                 "needs kay.store.type=jdbc, and excludes kay.store.export-to and kay.snapshot.dry-run");
@@ -197,7 +182,7 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     /**
      * State that survives the end of the process.
      *
-     * @param directory Directory of the snapshots, commits and journal, for one system at a time. Without it or
+     * @param directory Directory of the snapshots and commits, for one system at a time. Without it or
      *     PostgreSQL, no state survives.
      * @param interval Pause between two snapshots. With 0, one is taken each day if there are commits, and none
      *     otherwise.
@@ -258,22 +243,10 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
     }
 
     /**
-     * External messages since the last snapshot.
-     *
-     * @param enabled Whether to journal the external messages since the last snapshot. Needs kay.snapshot.directory.
-     * @param sync When a message is flushed to disk: before it is acknowledged (always), soon after that (interval), or
-     *     when the operating system decides (off).
-     * @param interval Time between two flushes with sync=interval, up to 1h.
-     * @param fileSize Size of one journal file, 64KB to 1GB. A larger message gets a larger file.
-     */
-    public record Journal(@DefaultValue("false") boolean enabled, @DefaultValue("always") JournalSync sync,
-            @DefaultValue("100ms") Duration interval, @DefaultValue("16MB") DataSize fileSize) {}
-
-    /**
      * Changed state since the last snapshot.
      *
      * @param enabled Whether acknowledgements and answers wait until changed state is durable. Needs
-     *     kay.snapshot.directory or PostgreSQL. Excludes the journal and kay.cluster.recovery=cluster.
+     *     kay.snapshot.directory or PostgreSQL. Excludes kay.cluster.recovery=cluster.
      */
     public record Commits(@DefaultValue("false") boolean enabled) {}
 

@@ -34,6 +34,7 @@ public final class SettingsCheck {
         } else {
             new UnknownProperties(settings, check).find();
         }
+        JournalProperties.find(settings, check);
         StorageDefaults.mistake(settings).ifPresent(check::refuse);
         new DoubtfulValues(settings, check).findInAll();
         new IneffectiveProperties(settings, check).findInAccess();

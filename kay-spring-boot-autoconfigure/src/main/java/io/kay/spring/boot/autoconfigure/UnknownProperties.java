@@ -110,7 +110,8 @@ final class UnknownProperties {
     }
 
     private boolean isKnown(ConfigurationPropertyName name, boolean variable) {
-        return settings.declared().stream().anyMatch(property -> property.covers(name, variable));
+        return settings.declared().stream().anyMatch(property -> property.covers(name, variable))
+                || JournalProperties.has(name.toString());
     }
 
     /** The unset property that a name means but for its separators or its parent, as in spring.kay.storage. */

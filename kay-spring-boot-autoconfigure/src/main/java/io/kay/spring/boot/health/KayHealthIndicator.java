@@ -12,7 +12,6 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 
-import io.kay.JournalStatistics;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.SlowCall;
@@ -132,10 +131,6 @@ public final class KayHealthIndicator extends AbstractHealthIndicator {
         Throwable commits = inspector.commits().map(view -> view.log().problem()).orElse(null);
         if (commits != null) {
             return "Commits cannot be written: " + commits.getMessage();
-        }
-        Throwable journal = kept.journal().map(JournalStatistics::problem).orElse(null);
-        if (journal != null) {
-            return "The journal cannot be written: " + journal.getMessage();
         }
         if (kept.failure().isPresent()) {
             return "The last snapshot failed: " + kept.failure().get().getMessage();

@@ -11,13 +11,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
 
 import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.BaseUnits;
 
-import io.kay.JournalStatistics;
 import io.kay.Snapshot;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.PersistenceView;
@@ -25,7 +23,7 @@ import io.kay.persistence.SnapshotProgress;
 import io.kay.persistence.SnapshotProgress.Phase;
 import io.kay.spring.boot.metrics.MeteredSystems.Total;
 
-/** Meters of the snapshots and the journal of systems. Without a snapshot, the figures of the last one are NaN. */
+/** Meters of the snapshots of systems. Without a snapshot, the figures of the last one are NaN. */
 record PersistenceMeters(Inspector inspector, MeteredSystems systems, MeterRegistry registry) {
 
     void register() {
@@ -43,17 +41,6 @@ record PersistenceMeters(Inspector inspector, MeteredSystems systems, MeterRegis
         Gauge.builder("kay.snapshot.hurried", inspector, _ -> current(SnapshotProgress::hurried).count())
                 .description("Snapshots that go as fast as they can, and may delay calls")
                 .register(registry);
-        if (inspector.persistence().flatMap(PersistenceView::journal).isPresent()) {
-            bytes("kay.journal.bytes", "Bytes of the journal that a restart would read",
-                    view -> journal(view).bytes());
-            counter("kay.journal.records", "Messages written to the journal", view -> journal(view).records());
-            Total syncs = total(view -> journal(view).syncs());
-            Total nanos = total(view -> journal(view).syncTime().toNanos());
-            FunctionTimer.builder("kay.journal.syncs", inspector, _ -> syncs.get(), _ -> nanos.get(),
-                    TimeUnit.NANOSECONDS)
-                    .description("Fsyncs of the journal")
-                    .register(registry);
-        }
     }
 
     /** No tag names a domain, so a domain that moves leaves no series behind. */
@@ -82,10 +69,6 @@ record PersistenceMeters(Inspector inspector, MeteredSystems systems, MeterRegis
 
     private Total total(ToLongFunction<PersistenceView> count) {
         return systems.total(one -> one.persistence().map(count::applyAsLong).orElse(0L));
-    }
-
-    private static JournalStatistics journal(PersistenceView view) {
-        return view.journal().orElseThrow();
     }
 
     private static ToDoubleFunction<PersistenceView> last(ToDoubleFunction<Snapshot> figure) {

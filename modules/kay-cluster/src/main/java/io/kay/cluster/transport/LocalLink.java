@@ -110,7 +110,7 @@ final class LocalLink implements AutoCloseable {
             }
             confirm(exchange);
         }
-        confirm(exchange); // what a journal has kept meanwhile
+        confirm(exchange); // what commits have kept meanwhile
     }
 
     private static void confirm(Exchange exchange) {

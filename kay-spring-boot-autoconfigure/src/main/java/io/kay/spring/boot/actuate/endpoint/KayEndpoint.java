@@ -261,7 +261,7 @@ public class KayEndpoint {
         return panics.dropAll(type, exception);
     }
 
-    /** The snapshots and the journal. */
+    /** The snapshots and the commits. */
     public SnapshotsDescriptor snapshots() {
         return snapshots.all();
     }

@@ -158,7 +158,7 @@ public class KayEndpointJmxExtension implements ApplicationEventPublisherAware {
                 () -> delegate.rollBackAndDropPanics(type, exception));
     }
 
-    /** The snapshots and the journal. */
+    /** The snapshots and the commits. */
     @ReadOperation
     public SnapshotsDescriptor snapshots() {
         return delegate.snapshots();

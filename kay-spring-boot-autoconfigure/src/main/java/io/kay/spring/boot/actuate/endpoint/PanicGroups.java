@@ -12,7 +12,6 @@ import io.kay.Panic;
 import io.kay.ResumeAction;
 import io.kay.guard.Fingerprint;
 import io.kay.guard.Thrown;
-import io.kay.inspect.PersistenceView;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Group;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Member;
 import io.kay.spring.boot.actuate.repair.Grouping;
@@ -22,6 +21,9 @@ import io.kay.spring.boot.actuate.repair.Seen;
 record PanicGroups(GroupOperations domain) {
 
     private static final String RETRY = PanicOperations.name(ResumeAction.RETRY_MESSAGE);
+    private static final List<String> ACTIONS = Stream
+            .concat(Stream.of(PanicOperations.DROP), Stream.of(ResumeAction.values()).map(PanicOperations::name))
+            .toList();
 
     private ActorSystem system() {
         return domain.instances().system();
@@ -30,13 +32,6 @@ record PanicGroups(GroupOperations domain) {
     private static Fingerprint cause(Panic panic) {
         return new Fingerprint("panic", panic.type(), panic.subject(), Thrown.classOf(panic.cause()),
                 Fingerprint.place(panic.cause()));
-    }
-
-    /** A journal cannot record a rollback. */
-    private List<String> actions() {
-        boolean journal = domain.instances().inspector().persistence().flatMap(PersistenceView::journal).isPresent();
-        return Stream.concat(journal ? Stream.empty() : Stream.of(PanicOperations.DROP),
-                Stream.of(ResumeAction.values()).map(PanicOperations::name)).toList();
     }
 
     GroupsDescriptor list(int members, boolean show) {
@@ -50,9 +45,8 @@ record PanicGroups(GroupOperations domain) {
                             panic.id().isNone() || panic.id().isAll() ? null : panic.id().toString(),
                             domain.key(panic.type(), panic.before(), show)));
         }
-        List<String> actions = actions();
         return new GroupsDescriptor(grouping.tallies()
-                .map(tally -> Group.of(domain.domain(), tally, scopes.get(tally.cause()), actions))
+                .map(tally -> Group.of(domain.domain(), tally, scopes.get(tally.cause()), ACTIONS))
                 .sorted(Group.ORDER)
                 .toList(), grouping.notGrouped(), List.of());
     }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -85,23 +84,13 @@ record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting wai
 
     ResolvedDescriptor drop(long number) {
         require(number);
-        waiting.await(dropping(() -> system.rollBackAndDrop(number)));
+        waiting.await(system.rollBackAndDrop(number));
         return new ResolvedDescriptor(number, DROP);
     }
 
     /** With the filters of {@link #resolveAll}. */
     ResolvedPanicsDescriptor dropAll(@Nullable String type, @Nullable String exception) {
-        return new ResolvedPanicsDescriptor(
-                waiting.await(dropping(() -> system.rollBackAndDrop(filter(type, exception)))), DROP);
-    }
-
-    /** A system with a journal refuses, and the client must learn why. */
-    private static <T> CompletableFuture<T> dropping(Supplier<CompletableFuture<T>> call) {
-        try {
-            return call.get();
-        } catch (UnsupportedOperationException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        return new ResolvedPanicsDescriptor(waiting.await(system.rollBackAndDrop(filter(type, exception))), DROP);
     }
 
     private static Predicate<Panic> filter(@Nullable String type, @Nullable String exception) {

@@ -184,7 +184,7 @@ sealed interface Target {
 
     /**
      * {@code GET kay/snapshots}: Lists the snapshots, and shows the {@code progress} of the current one and how
-     * commits or the journal fare.
+     * commits fare.
      *
      * <p>{@code POST kay/snapshots}: Takes a snapshot; a pod takes one of each of its domains. Status 202 means that it
      * continues. {@code action} is ignored.

@@ -60,7 +60,7 @@ final class TimerOperations {
     private static <T> T available(Supplier<T> call) {
         try {
             return call.get();
-        } catch (KayException e) { // the system has stopped, or its journal cannot take the change
+        } catch (KayException e) { // the system has stopped, or its commits cannot be written
             throw KayEndpointException.unavailable(String.valueOf(e.getMessage()));
         }
     }

@@ -42,7 +42,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * <p>Each test method has its own context, so each starts without instances and at the first step. If JUnit runs
  * tests in parallel, classes run side by side, and the methods of one class take turns.
  *
- * <p>It uses no snapshots, journal or commits of the application. Each call of a listener, task or schedule is a step
+ * <p>It uses no snapshots or commits of the application. Each call of a listener, task or schedule is a step
  * on the test's thread, in an order that the seed decides. {@code run()} delivers what was published, and
  * {@code advance} lets the time pass for retries and schedules.
  * <ul>

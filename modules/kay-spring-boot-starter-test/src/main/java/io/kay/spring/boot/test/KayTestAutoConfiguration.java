@@ -50,7 +50,7 @@ public final class KayTestAutoConfiguration {
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
     ActorSystemBuilderCustomizer kayForgetfulCustomizer() {
-        return builder -> builder.snapshots(null).journal(null).commits(false);
+        return builder -> builder.snapshots(null).commits(false);
     }
 
     @Bean

@@ -79,7 +79,7 @@ final class TestState implements BeanFactoryPostProcessor {
         Map<String, Object> values = new HashMap<>();
         if (database) {
             values.put(place, name);
-        } else if (!text(place).isEmpty() || isOn("kay.commits.enabled") || isOn("kay.journal.enabled")) {
+        } else if (!text(place).isEmpty() || isOn("kay.commits.enabled")) {
             values.put(place, folder.resolve("state").toString());
         }
         apply(values);

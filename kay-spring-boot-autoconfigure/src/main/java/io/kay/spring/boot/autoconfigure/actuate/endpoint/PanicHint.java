@@ -57,7 +57,7 @@ final class PanicHint implements PanicListener {
                     + " message up", panic.number(), path, panic.number());
         } else {
             LOG.info("To resolve panic {}: POST {}/panics/{} with {\"action\": \"skip-message\"}, or retry-message, or"
-                    + " kill-instance, or roll-back-and-drop (not with a journal)",
+                    + " kill-instance, or roll-back-and-drop",
                     panic.number(), path, panic.number());
         }
     }

@@ -84,7 +84,6 @@ export interface Snapshots {
     underWay: boolean; failure?: string;
     progress?: { phase: string; doneBytes: number; totalBytes: number; hurried: boolean };
     snapshots: { name: string; time: string; instances: number; messages: number; bytes: number }[];
-    journal?: { records: number; bytes: number; syncs: number; problem?: string };
     commits?: {
         count: number; bytes: number; failures: number; waiting: number; meanPauseMillis: number;
         meanFlushMillis: number; meanWaitMillis: number; problem?: string;

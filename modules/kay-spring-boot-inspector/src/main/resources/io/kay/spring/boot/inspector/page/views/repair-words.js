@@ -31,14 +31,13 @@ function ofPanics(count) {
         // The first place is a retry in each kind of group, as the next group takes the place of a repaired one.
         { action: "retry-message", title: `Retry ${messages}`, style: "primary", done: "Retried",
             effect: `${subject} ${is} handled again, from the state before the handler. What it has done outside kay `
-                + "may happen twice, and with the journal also what it has sent." },
+                + "may happen twice." },
         { action: "roll-back-and-drop", title: `Roll back and drop ${messages}`, style: "",
             done: "Rolled back and dropped",
             effect: `${subject} ${is} lost. If the handler's changes to ${instances} are still there, they are lost too, `
                 + "with all later ones, and what it has sent stays sent." },
         { action: "skip-message", title: `Skip ${messages}`, style: "", done: "Skipped",
-            effect: `${subject} ${is} lost. With the journal, the state of ${instances} stays as the handler left `
-                + "it, which may be half changed." },
+            effect: `${subject} ${is} lost.` },
         { action: "kill-instance", title: `Kill ${instances}`, style: "danger", done: "Killed",
             effect: `${subject} ${is} lost, and so is all the state of ${instances}. Messages that wait there become `
                 + "dead letters." },

@@ -1,4 +1,4 @@
-// Snapshots, and the commits or the journal between them.
+// Snapshots, and the commits between them.
 import { confirm } from "../confirm.js";
 import * as format from "../format.js";
 import { path, post } from "../http.js";
@@ -13,15 +13,15 @@ export function storageView() {
     /** @type {Each<Snapshots>} */
     const live = each("snapshots");
     return [
-        heading("Storage", "snapshots, commits and the journal"),
+        heading("Storage", "snapshots and commits"),
         live.problem?.status === 404 ? card("Snapshots", "", empty(live.problem.message))
-            : loaded(live, domains => [domains.map(problems), database(domains), commits(domains), journal(domains),
-                progress(domains), snapshots(domains)]),
+            : loaded(live, domains => [domains.map(problems), database(domains), commits(domains), progress(domains),
+                snapshots(domains)]),
     ];
 }
 
 /** @param {Domain} domain */
-const problems = domain => [domain.commits?.problem, domain.journal?.problem, domain.failure]
+const problems = domain => [domain.commits?.problem, domain.failure]
     .map(problem => warning(problem && `${format.origin(domain)}: ${problem}`));
 
 /** @param {Domain[]} domains */
@@ -44,16 +44,6 @@ function commits(domains) {
         ["mean pause", row => format.millis(row.meanPauseMillis), "number"],
         ["mean flush", row => format.millis(row.meanFlushMillis), "number"],
         ["mean wait", row => format.millis(row.meanWaitMillis), "number"],
-        ["a restart reads", row => format.bytes(row.bytes), "number"],
-    ]));
-}
-
-/** @param {Domain[]} domains */
-function journal(domains) {
-    const rows = rowsOf(domains, domain => domain.journal ? [domain.journal] : []);
-    return rows.length === 0 ? nothing : card("Journal", "since the start", table("Journal", rows, [
-        ...originColumn(), ["messages", row => format.count(row.records)],
-        ["syncs", row => format.count(row.syncs), "number"],
         ["a restart reads", row => format.bytes(row.bytes), "number"],
     ]));
 }

@@ -55,13 +55,13 @@ class SmallContainerIT {
     @Test
     void aKilledCityGoesOnWithTheSameIdsInsideItsLimits() {
         try (Network network = Network.newNetwork();
-                CityContainer city = CityContainer.small(state, user, network, "--kay.journal.enabled=true")) {
+                CityContainer city = CityContainer.small(state, user, network)) {
             city.start();
             assertThat(city.client().get("/actuator/kay").<List<?>>get("$.workers")).hasSize(1);
             List<String> cars =
                     city.client().get("/actuator/kay/types/Car/instances?limit=100").get("$.instances[*].id");
-            city.takeSnapshot();
             String added = city.client().call("POST", "/api/cars").<List<String>>get("$.ids").getFirst();
+            city.takeSnapshot();
 
             city.kill();
             city.restart();

@@ -244,7 +244,6 @@ class JdbcStoreTests {
         assertRefused(bare, "Set spring.datasource.url");
         assertRefused(bare.withClassLoader(new FilteredClassLoader(JdbcStore.class)), "io.kay:kay-jdbc");
         assertRefused(bare.withPropertyValues("kay.commits.enabled=false"), "must be true while kay.store.type");
-        assertRefused(bare.withPropertyValues("kay.journal.enabled=true"), "commits replace the journal");
         var h2 = bare.withBean("h2", DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:"));
         assertRefused(h2, "needs PostgreSQL, but the DataSource leads to H2");
         var two = h2.withBean("postgres", DataSource.class, JdbcStoreTests::unpooled);

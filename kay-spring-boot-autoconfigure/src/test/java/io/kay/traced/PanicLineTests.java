@@ -3,13 +3,8 @@ package io.kay.traced;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Path;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -22,18 +17,16 @@ import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 @ExtendWith(OutputCaptureExtension.class)
 class PanicLineTests {
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void itNamesThePolicyUnlessAJournalRulesThatOut(boolean journal, @TempDir Path directory, CapturedOutput output) {
+    @Test
+    void itNamesThePolicy(CapturedOutput output) {
         new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(KayAutoConfiguration.class))
-                .withPropertyValues("kay.packages=io.kay.traced", "kay.workers=1", "kay.failures.policy=panic",
-                        "kay.snapshot.directory=" + directory, "kay.journal.enabled=" + journal)
+                .withPropertyValues("kay.packages=io.kay.traced", "kay.workers=1", "kay.failures.policy=panic")
                 .run(context -> {
                     ActorSystem system = context.getBean(ActorSystem.class);
                     system.send(system.spawn(new Relay.Start()), new Relay.Break());
 
                     await().until(() -> output.toString().contains("until this is resolved"));
-                    assertThat(output.toString().contains("kay.failures.policy=undo")).isEqualTo(!journal);
+                    assertThat(output).contains("kay.failures.policy=undo");
                 });
     }
 

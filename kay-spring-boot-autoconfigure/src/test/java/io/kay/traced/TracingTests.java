@@ -125,7 +125,7 @@ class TracingTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kay.journal.enabled=false", "kay.journal.enabled=true", "kay.commits.enabled=true"})
+    @ValueSource(strings = {"kay.commits.enabled=false", "kay.commits.enabled=true"})
     @FromTier(Tier.CI)
     void contextsStayApartAndTheStateOpensWithoutTracing(String mode, @TempDir Path directory) {
         String[] stored = {mode, "kay.snapshot.directory=" + directory};

@@ -24,8 +24,6 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
@@ -37,7 +35,7 @@ import io.kay.spring.boot.autoconfigure.metrics.KayMetricsAutoConfiguration;
 /** Runs applications that together have each feature with a meter. */
 final class MeteredApplications {
 
-    /** Compiled here, so that no other test finds its actor types. A journal excludes one that publishes. */
+    /** Compiled here, so that no other test finds its actor types. */
     private static final String SHOP = """
             package metered;
 
@@ -93,7 +91,7 @@ final class MeteredApplications {
         try (URLClassLoader classes = applications.compile()) {
             Thread.currentThread().setContextClassLoader(classes);
             applications.runCluster(classes.loadClass("metered.Shop"));
-            applications.runJournal(classes.loadClass("metered.Shop$Visit"));
+            applications.runWithStore(classes.loadClass("metered.Shop$Visit"));
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
@@ -133,10 +131,9 @@ final class MeteredApplications {
     }
 
     /** The store's meter is registered without a call of the store, so this needs no PostgreSQL. */
-    private void runJournal(Class<?> type) {
+    private void runWithStore(Class<?> type) {
         try (Engine engine = new ActorSystemBuilder().actorType(type)
-                .snapshots(SnapshotSettings.in(folder.resolve("journal")))
-                .journal(JournalSettings.of(JournalSync.OFF))
+                .snapshots(SnapshotSettings.in(folder.resolve("store")))
                 .build()) {
             new ApplicationContextRunner()
                     .withConfiguration(

@@ -63,7 +63,7 @@ class NamesInPagesTest {
     void findsWrongNamesInSpansAndBlocks() {
         assertThat(unknownNames("""
                 Set `kay.workers=2`, `kay.panic.types.Wallet` and `kay.wrokers=2`. Watch `kay.turns` and `kay.turn`.
-                Below `kay.journal.…`, call `kay.send(id, message)` of `io.kay.test`.
+                Below `kay.commits.…`, call `kay.send(id, message)` of `io.kay.test`.
 
                 ```sh
                 java -jar shop.jar --kay.commits.enabled=true --kay.commit.enabled=true
@@ -101,7 +101,7 @@ class NamesInPagesTest {
         }
     }
 
-    /** A prefix such as {@code kay.journal} counts, too. */
+    /** A prefix such as {@code kay.commits} counts, too. */
     private static boolean exists(String name) {
         return MEMBERS.contains(name)
                 || literals.stream().anyMatch(literal -> (literal + ".").startsWith(name + "."))

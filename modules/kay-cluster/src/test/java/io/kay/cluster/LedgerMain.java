@@ -16,8 +16,6 @@ import com.sun.management.UnixOperatingSystemMXBean;
 
 import io.kay.DomainLostException;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.cluster.Ledger.Content;
 import io.kay.dispatch.ActorTypeDefinitions;
@@ -28,7 +26,6 @@ import io.kay.link.DomainIdentity;
 /** A machine with ledgers and with threads that write into them, as a process of its own. */
 final class LedgerMain implements Commands {
 
-    /** So that the first machine is often killed before it has taken one. */
     private static final Duration SNAPSHOTS = Duration.ofSeconds(5);
     /** Longer than any test. */
     private static final Duration FOREVER = Duration.ofHours(1);
@@ -59,7 +56,7 @@ final class LedgerMain implements Commands {
                 .inboxWait(FOREVER)
                 .actorType(Ledger.class)
                 .snapshots(SnapshotSettings.in(directory.orElseThrow()).interval(SNAPSHOTS))
-                .journal(JournalSettings.of(JournalSync.ALWAYS))
+                .commits(true)
                 .build();
     }
 

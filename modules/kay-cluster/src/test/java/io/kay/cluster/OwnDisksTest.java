@@ -15,8 +15,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
 import io.kay.cluster.StoredCluster.Guest;
@@ -47,7 +45,6 @@ class OwnDisksTest {
                         .inboxWait(PATIENCE)
                         .actorType(Guest.class)
                         .snapshots(SnapshotSettings.in(state.orElseThrow()))
-                        .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES))
                         .build(),
                 acceptLoss);
         joined.start();

@@ -17,13 +17,11 @@ import java.util.stream.Collectors;
 import io.kay.ActorSystem;
 import io.kay.DomainLostException;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 
-/** An application of passbooks with a journal, and a client that remembers what it was acknowledged. One thread. */
+/** An application of passbooks with commits, and a client that remembers what it was acknowledged. One thread. */
 final class Passbooks {
 
     /** Longer than any test. */
@@ -42,7 +40,7 @@ final class Passbooks {
                 .inboxWait(TIMEOUT)
                 .actorType(Passbook.class)
                 .snapshots(SnapshotSettings.in(directory))
-                .journal(JournalSettings.of(JournalSync.ALWAYS).fileBytes(1 << 20));
+                .commits(true);
     }
 
     static ClusteredSystem start(ClusterSettings settings, Path directory, String acceptLoss) {

@@ -43,10 +43,10 @@ class RefusalUpgradesTest {
                 @Spawn void build(Build build) {}
                 @Receive long pass(Pass pass) { %s }
 
-                public static List<String> run(Path directory, boolean journal) {
+                public static List<String> run(Path directory, boolean commits) {
                     try (ActorSystem system = new ActorSystemBuilder().actorType(Gate.class).workers(1)
-                            .snapshots(SnapshotSettings.in(directory).onShutdown(!journal))
-                            .journal(journal ? JournalSettings.of(JournalSync.ALWAYS) : null).start()) {
+                            .snapshots(SnapshotSettings.in(directory).onShutdown(!commits))
+                            .commits(commits).start()) {
                         return IntStream.range(0, 8).mapToObj(request -> system
                                 .ask(new Build("main"), new Pass(request), Duration.ofMinutes(1))
                                 .handle((_, e) -> e instanceof RefusedException refused
@@ -87,7 +87,7 @@ class RefusalUpgradesTest {
         List<String> refused = List.of("Same[text=a]", "Changed[count=1, dropped=b]", "Renamed[count=2]",
                 "Removed[count=3]", "Retyped[count=4]", "Stricter[count=5]", "Unmarked[count=6]", "Grown[count=7]");
         assertThat(run(first, true)).isEqualTo(refused);
-        assertThat(run(first, true)).as("after a replay of the journal").isEqualTo(refused);
+        assertThat(run(first, true)).as("from commits").isEqualTo(refused);
         assertThat(run(first, false)).isEqualTo(refused);
 
         assertThat(run(compile(SECOND), false)).isEqualTo(List.of("Same[text=a]", "Changed[unit=EUR, cents=1]",
@@ -108,12 +108,12 @@ class RefusalUpgradesTest {
         return classes;
     }
 
-    private Object run(Path classes, boolean journal) throws Exception {
+    private Object run(Path classes, boolean commits) throws Exception {
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
             return loader.loadClass("gate.Gate")
                     .getMethod("run", Path.class, boolean.class)
-                    .invoke(null, temp.resolve("state"), journal);
+                    .invoke(null, temp.resolve("state"), commits);
         }
     }
 }

@@ -16,7 +16,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
 
-/** With {@link Recovery#CLUSTER}, no crash makes or destroys money, though there is no journal. */
+/** With {@link Recovery#CLUSTER}, no crash makes or destroys money, though there are no commits. */
 @FromTier(Tier.SOAK)
 @Guards({"links", "storage"})
 class RollbackIT {

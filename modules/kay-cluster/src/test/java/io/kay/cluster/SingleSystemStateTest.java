@@ -25,7 +25,6 @@ import io.kay.cluster.hosting.SingleSystemState;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -37,6 +36,7 @@ import io.kay.storage.start.StateLocation;
 class SingleSystemStateTest {
 
     private static final Path RELEASED = Path.of("src", "test", "resources", "stored", "135ccb18");
+    private static final Path JOURNALS = Path.of("src", "test", "resources", "journals");
     private static final String PASSBOOK = ActorTypeDefinitions.of(Passbook.class).name();
     private static final String LEDGER = ActorTypeDefinitions.of(Ledger.class).name();
     private static final AgreedNumbers NAMES = new AgreedNumbers(Map.of(PASSBOOK, AgreedNumbers.ANY), Map.of());
@@ -52,10 +52,6 @@ class SingleSystemStateTest {
         return new SingleSystemImport(state(root),
                 ClusterSettings.of(machine, List.of("a", "b", "c"), "127.0.0.1", 7400,
                         Discovery.seeds(List.of("127.0.0.1:7401")), root.resolve("raft")));
-    }
-
-    private ActorSystemBuilder withoutLastSnapshot() {
-        return Passbooks.builder(root).snapshots(SnapshotSettings.in(root).onShutdown(false));
     }
 
     private static void label(Path folder, int number, StoredDomain.Other... others) {
@@ -92,6 +88,21 @@ class SingleSystemStateTest {
         books.runAlone(Passbooks.builder(root).domain(domain));
     }
 
+    /** The commit 54462f15 ran one round of {@link Passbooks} as domain 77, and saved no snapshot. */
+    @Test
+    void aJournalAloneGivesTheNumberOfTheFolder() throws IOException {
+        FileTrees.copy(JOURNALS.resolve("no-snapshot"), root);
+
+        state(root).convert("b");
+
+        assertThat(LabelFile.read(root.resolve("domain-77")))
+                .contains(new StoredDomain(77, "b", 0, Map.of(PASSBOOK, 1), Map.of()));
+        try (Engine system = Passbooks.builder(root).domain(77).start()) {
+            assertThat(Passbooks.readAll(system)).flatMap(Passbook.Entries::deposits)
+                    .containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L);
+        }
+    }
+
     @Test
     void theCopiesFromBeforeUpgradesMoveToTheDomainThatWillDeleteThem() throws IOException {
         books.runAlone(Passbooks.builder(root));
@@ -102,15 +113,10 @@ class SingleSystemStateTest {
         assertThat(root.resolve("domain-0/before-upgrade/2026-03-01T10-00-00-of-1")).isDirectory();
     }
 
+    /** The commit 54462f15 ran with ledgers, then with passbooks, and then also with customers but saved no snapshot. */
     @Test
-    void theLabelHasRetiredNumbersAndThoseThatOnlyTheJournalKnows() {
-        new ActorSystemBuilder().workers(1)
-                .actorType(Ledger.class)
-                .snapshots(SnapshotSettings.in(root))
-                .start()
-                .close();
-        books.runAlone(Passbooks.builder(root));
-        books.runAlone(withoutLastSnapshot().actorType(Customer.class));
+    void theLabelHasRetiredNumbersAndThoseThatOnlyTheJournalKnows() throws IOException {
+        FileTrees.copy(JOURNALS.resolve("numbers"), root);
 
         state(root).convert("a");
 

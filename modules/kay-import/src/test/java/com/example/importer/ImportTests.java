@@ -39,8 +39,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.commits.CommitSync;
@@ -365,18 +363,6 @@ class ImportTests {
 
         restartAsAfterACrash(builder -> builder.commits(true));
         kind.census(system).assertEachOnce(ROWS);
-    }
-
-    @Test
-    void aJournalReplaysTheRecordWithItsRows() throws IOException {
-        UnaryOperator<ActorSystemBuilder> journal = builder -> builder.journal(JournalSettings.of(JournalSync.ALWAYS));
-        start(builder -> journal.apply(builder).snapshots(SnapshotSettings.in(folder.resolve("state"))));
-        assertCounts(imports.of(UNKEYED.birth).from(csv(ROWS)), ROWS, 0, 0);
-
-        restartAsAfterACrash(journal);
-
-        assertCounts(imports.of(UNKEYED.birth).from(csv(ROWS)), 0, ROWS, 0);
-        UNKEYED.census(system).assertEachOnce(ROWS);
     }
 
     private void restartAsAfterACrash(UnaryOperator<ActorSystemBuilder> settings) throws IOException {

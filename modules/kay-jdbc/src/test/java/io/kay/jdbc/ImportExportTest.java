@@ -15,8 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
@@ -56,18 +54,15 @@ class ImportExportTest extends StoreFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"snapshot", "journal", "snapshot and journal", "commits"})
+    @ValueSource(strings = {"snapshot", "commits"})
     void aDirectoryGoesIntoTheDatabaseAndBack(String kind) {
         Id<Tally> id;
         long expected;
-        try (Engine before = inSource().commits(kind.equals("commits"))
-                .journal(kind.contains("journal") ? JournalSettings.of(JournalSync.ALWAYS).fileBytes(1 << 20) : null)
-                .start()) {
+        try (Engine before = inSource().commits(kind.equals("commits")).start()) {
             id = fill(before, 5_000).getFirst();
-            if (kind.contains("snapshot")) {
+            if (kind.equals("snapshot")) {
                 before.snapshot().join();
-            }
-            if (!kind.equals("snapshot")) {
+            } else {
                 add(before, id, 10);
             }
             expected = total(before);
@@ -82,6 +77,20 @@ class ImportExportTest extends StoreFixture {
         assertThat(total(closing(tallies().snapshots(SnapshotSettings.in(target())).start())))
                 .isEqualTo(expected + 100)
                 .isEqualTo(total(running));
+    }
+
+    /** The commit 54462f15 began tallies with 1 to 100, took a snapshot or none, and added 10 to the last tally. */
+    @ParameterizedTest
+    @ValueSource(strings = {"alone", "after-snapshot"})
+    void anImportedJournalIsReplayedOnce(String kind) throws IOException {
+        copyToSource(Path.of("src/test/resources/stored/journal", kind));
+
+        assertThat(store().importFrom(source())).isTrue();
+        assertThat(total(start(store()))).isEqualTo(5060);
+        assertThat(total(start(store()))).isEqualTo(5060);
+        store().exportTo(target());
+
+        assertThat(total(closing(tallies().snapshots(SnapshotSettings.in(target())).start()))).isEqualTo(5060);
     }
 
     static List<Path> stored() throws IOException {

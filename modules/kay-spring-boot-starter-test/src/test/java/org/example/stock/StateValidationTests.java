@@ -7,7 +7,6 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,18 +31,14 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.hibernate.validator.constraints.LuhnCheck;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 import io.kay.Actors;
 import io.kay.Alarm;
 import io.kay.Fate;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.RefusedException;
-import io.kay.SnapshotSettings;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
@@ -381,13 +376,9 @@ class StateValidationTests {
     }
 
     @Test
-    void aSystemThatCouldNotUndoOrCheckDoesNotStart(@TempDir Path folder) {
+    void aSystemThatCouldNotUndoDoesNotStart() {
         assertThatThrownBy(() -> new ActorSystemBuilder().actorType(Member.class)
                 .failurePolicy("Member", FailurePolicy.PANIC)
                 .start()).hasMessageContainingAll("Member has a constraint", "remove its policy panic");
-        assertThatThrownBy(() -> new ActorSystemBuilder().actorType(Member.class)
-                .snapshots(SnapshotSettings.in(folder))
-                .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 20))
-                .start()).hasMessageContainingAll("Member", "commits");
     }
 }

@@ -3,7 +3,6 @@ package org.example.tills;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,23 +13,18 @@ import jakarta.validation.constraints.Future;
 import jakarta.validation.constraints.Positive;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 import io.kay.Actors;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.LimitExceededException;
 import io.kay.RefusedException;
-import io.kay.SnapshotSettings;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.plain.Calls;
@@ -164,27 +158,6 @@ class ValidationTests {
         } finally {
             Thread.currentThread().setContextClassLoader(usual);
         }
-    }
-
-    /** Unlike a till, it needs no undo, which the journal would refuse first. */
-    @ActorType
-    static class Tally {
-
-        private long sum;
-
-        public long add(@Positive long amount) {
-            sum += amount;
-            return sum;
-        }
-    }
-
-    @Test
-    void aSystemWithAJournalDoesNotStart(@TempDir Path folder) {
-        assertThatThrownBy(new ActorSystemBuilder().actorType(Tally.class)
-                .snapshots(SnapshotSettings.in(folder))
-                .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 20))
-                .failurePolicy(FailurePolicy.PANIC)::start)
-                .hasMessageContainingAll("add(amount)", "kay.commits.enabled");
     }
 
     @Test

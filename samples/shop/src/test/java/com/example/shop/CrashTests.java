@@ -4,7 +4,6 @@ import static com.example.shop.ShopProcess.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -45,17 +44,15 @@ class CrashTests {
     @AutoClose private final ShopProcess shop;
 
     private final TopUps topUps;
-    private final Path folder;
 
     CrashTests(@TempDir Path folder) {
-        this.folder = folder;
         shop = new ShopProcess(folder);
         topUps = new TopUps(shop);
     }
 
     @Test
     void withCommitsKillsContradictNobody() throws IOException {
-        killUnderLoad(Integer.getInteger("shop.kills", SOAK ? 10 : 2), true);
+        killUnderLoad(Integer.getInteger("shop.kills", SOAK ? 10 : 2));
 
         assertBooksBalance();
         assertNotContradicted(buyers);
@@ -68,32 +65,6 @@ class CrashTests {
         assertThat(shop.get("/actuator/health").get("status").asString()).isEqualTo("UP");
         System.out.printf("Contradicted: none of %d outcomes without a race, none of %d of rivals%n",
                 requests(buyers), requests(rivals));
-    }
-
-    @Test
-    void withTheJournalKillsLoseNoMoneyAndNoStock() throws IOException {
-        // Nor has the journal transactions, so this is the shop whose actors only send messages.
-        shop.replace(withoutEvents("Wallet"), withoutEvents("Payments"), withoutEvents("Mailer"),
-                withoutEvents("Bookkeeping"),
-                withoutEvents("Cart"), withoutEvents("Product"), withoutEvents("Customer"),
-                withoutEvents("ShopController"),
-                withoutEvents("CustomerController"));
-        killUnderLoad(Integer.getInteger("shop.kills", SOAK ? 20 : 2), false);
-
-        assertBooksBalance();
-        assertNotContradicted(buyers);
-        // A replay may decide a race otherwise, so for rivals only the sums hold.
-        int contradicted = rivals.stream().mapToInt(rival -> rival.contradicted().size()).sum();
-        assertBooksBalance(); // also after the repetitions
-        System.out.printf("Contradicted: none of %d outcomes without a race, %d of %d of rivals%n",
-                requests(buyers), contradicted, requests(rivals));
-    }
-
-    /** Events and tasks need commits. */
-    private Path withoutEvents(String name) throws IOException {
-        String source = Files.readString(ChangeOfStyleTests.withMessages(name + ".java"));
-        return Files.writeString(folder.resolve(name + ".java"),
-                source.replaceAll("(@Publishes|@KayListener|@KayTask|world\\.publish)\\(.*", ""));
     }
 
     /** Counts the different keys in the mails of all processes. */
@@ -119,10 +90,10 @@ class CrashTests {
         assertThat(spent(rivals)).isPositive().isEqualTo(CENTS * sold("rare"));
     }
 
-    private void killUnderLoad(int kills, boolean commits) throws IOException {
-        start(0, commits);
+    private void killUnderLoad(int kills) throws IOException {
+        start(0);
         List<CompletableFuture<Void>> clients = IntStream.range(0, 12)
-                .mapToObj(client -> CompletableFuture.runAsync(() -> buy(client, commits), Thread.ofVirtual()::start))
+                .mapToObj(client -> CompletableFuture.runAsync(() -> buy(client), Thread.ofVirtual()::start))
                 .toList();
         try {
             for (int kill = 1; kill <= kills; kill++) {
@@ -130,22 +101,21 @@ class CrashTests {
                 EVENTUALLY.until(() -> visits.get() >= enough || clients.stream().anyMatch(CompletableFuture::isDone));
                 shop.kill();
                 earlierLogs.append(shop.log());
-                start(kill, commits);
+                start(kill);
             }
         } finally {
             open = false;
         }
         clients.forEach(CompletableFuture::join);
-        System.out.printf("%d kills with %s%n", kills, commits ? "commits" : "the journal");
+        System.out.printf("%d kills%n", kills);
     }
 
-    /** Some processes take snapshots under load; a journal of the others is replayed more than once. */
-    private void start(int kills, boolean commits) throws IOException {
-        shop.start("--shop.hold=5s", "--kay.snapshot.interval=" + (kills % 3 == 1 ? "1s" : "1h"),
-                "--kay.commits.enabled=" + commits, "--kay.journal.enabled=" + !commits);
+    /** Some processes take snapshots under load. */
+    private void start(int kills) throws IOException {
+        shop.start("--shop.hold=5s", "--kay.snapshot.interval=" + (kills % 3 == 1 ? "1s" : "1h"));
     }
 
-    private void buy(int client, boolean toppingUp) {
+    private void buy(int client) {
         boolean rival = client % 2 == 0;
         for (int number = 0; open; number++) {
             Shopper customer = new Shopper(shop, "customer-" + client + "-" + number);
@@ -154,9 +124,7 @@ class CrashTests {
                 customer.visit(rival ? offer("rare-" + visits.get() / 20, 8) : offer("pear", 1_000_000));
                 visits.incrementAndGet();
             }
-            if (toppingUp) {
-                topUps.add("saver-" + client, 1 + number);
-            }
+            topUps.add("saver-" + client, 1 + number);
         }
     }
 

@@ -118,9 +118,6 @@ class ActorSystemLifecycleTests {
             snapshot.directory= storage=memory          | or a stop loses all state
             snapshot.interval=0                         | since the last snapshot, and none is taken periodically
             snapshot.interval=5m                        | since the last snapshot, and one is taken every 300 s
-            journal.enabled=true                        | loses no acknowledged message from outside; handlers then
-            journal.enabled=true journal.sync=interval  | of the machine loses the messages of the last 100 ms
-            journal.enabled=true journal.sync=off       | that the operating system has not written
             commits.enabled=true                        | loses nothing that was acknowledged or answered
             """)
     void saysWhatACrashWouldCost(String settings, String cost, @TempDir Path folder, CapturedOutput output) {

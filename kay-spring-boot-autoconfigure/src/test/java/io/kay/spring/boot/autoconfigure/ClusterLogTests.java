@@ -45,7 +45,7 @@ class ClusterLogTests {
         assertThat(ClusterLog.changes(moving, moving.apply(new ClusterEntry.Abort(0, 1)).table()))
                 .containsExactly("domain 0 stays on city-0");
         assertThat(ClusterLog.changes(moving, removed)).containsExactly("city-0 no longer belongs to the cluster",
-                "domain 0 waits for a machine; it resumes from its last snapshot, and its journal or commits if any");
+                "domain 0 waits for a machine; it resumes from its last snapshot, and its commits if any");
         assertThat(ClusterLog.changes(removed, removed)).isEmpty();
     }
 }

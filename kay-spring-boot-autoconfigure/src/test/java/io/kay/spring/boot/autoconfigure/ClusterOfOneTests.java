@@ -68,7 +68,7 @@ class ClusterOfOneTests {
     void anOperatorTakesASnapshotAndRollsBackToIt(@TempDir Path directory) throws Exception {
         String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state"),
-                "kay.journal.enabled=true", "management.endpoint.kay.access=unrestricted"};
+                "management.endpoint.kay.access=unrestricted"};
         Id<Car> undone;
         try (RunningCity city = new RunningCity(properties)) {
             assertThat(act(city, "dance")).contains("action must be snapshot or roll-back");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -21,8 +20,6 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.MapPropertySource;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.city.Car;
 import io.kay.engine.ActorSystemBuilder;
@@ -104,13 +101,21 @@ class IgnoredSettingsTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"kay.commits.enabled=true", "kay.store.type=jdbc", "kay.cluster.enabled=true",
-            "kay.journal.enabled=true kay.commits.enabled=false", "kay.snapshot.dry-run=true kay.commits.enabled=false",
+            "kay.snapshot.dry-run=true kay.commits.enabled=false",
             "kay.snapshot.directory=data kay.commits.enabled=false",
             "kay.failures.policy=panic kay.commits.enabled=false kay.snapshot.directory="})
     void aSystemOfTheApplicationMustDoWhatTheSettingsSay(String settings) {
         String[] all = settings.split(" ");
 
         assertRefused(withOwnSystem(runner(all), builder -> builder), named(all[0]), "own ActorSystem bean");
+    }
+
+    @Test
+    void aJournalIsRefusedWhoeverBuildsTheSystem() {
+        ApplicationContextRunner journal = inMemory("kay.journal.enabled=true");
+
+        assertRefused(journal, "kay writes no journal");
+        assertRefused(withOwnSystem(journal, builder -> builder), "kay writes no journal");
     }
 
     @Test
@@ -132,11 +137,6 @@ class IgnoredSettingsTests {
                 .snapshots(SnapshotSettings.in(folder.resolve("a")))
                 .commits(true)
                 .failurePolicy(FailurePolicy.UNDO))
-                .run(context -> assertThat(context).hasNotFailed());
-        withOwnSystem(runner("kay.commits.enabled=false", "kay.journal.enabled=true"), builder -> builder
-                .snapshots(SnapshotSettings.in(folder.resolve("b")))
-                .journal(
-                        new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), JournalSettings.MIN_FILE_BYTES)))
                 .run(context -> assertThat(context).hasNotFailed());
     }
 

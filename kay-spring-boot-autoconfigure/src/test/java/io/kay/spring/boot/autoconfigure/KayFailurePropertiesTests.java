@@ -72,12 +72,6 @@ class KayFailurePropertiesTests {
     }
 
     @Test
-    void withTheJournalPanicIsTheDefault(@TempDir Path directory) {
-        runner.withPropertyValues("kay.snapshot.directory=" + directory, "kay.journal.enabled=true")
-                .run(context -> assertPanics(withExplodedCar(context), PanicScope.SYSTEM));
-    }
-
-    @Test
     void thePolicyOfOneTypeOverridesThatOfAll() {
         runner.withPropertyValues("kay.failures.policy=undo", "kay.failures.types.Car.policy=panic")
                 .run(context -> assertPanics(withExplodedCar(context), PanicScope.SYSTEM));

@@ -23,8 +23,6 @@ import org.springframework.test.util.ReflectionTestUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
@@ -60,7 +58,6 @@ class KayPropertiesTests {
     @Test
     void defaultsOfWhatIsKeptAreThoseOfTheEngine() {
         SnapshotSettings snapshots = SnapshotSettings.in(Path.of("x"));
-        JournalSettings journal = JournalSettings.of(JournalSync.ALWAYS);
 
         runner.run(context -> {
             KayProperties properties = context.getBean(KayProperties.class);
@@ -69,10 +66,6 @@ class KayPropertiesTests {
             assertThat(properties.snapshot().keep()).isEqualTo(snapshots.keep());
             assertThat(properties.snapshot().onShutdown()).isEqualTo(snapshots.onShutdown());
             assertThat(properties.snapshot().verify()).isEqualTo(snapshots.verification());
-            assertThat(properties.journal().enabled()).isFalse();
-            assertThat(properties.journal().sync()).isEqualTo(journal.sync());
-            assertThat(properties.journal().interval()).isEqualTo(journal.interval());
-            assertThat(properties.journal().fileSize().toBytes()).isEqualTo(journal.fileBytes());
         });
     }
 
@@ -97,8 +90,7 @@ class KayPropertiesTests {
             "ask.timeout,0", "ask.timeout,366d",
             "shutdown.drain-timeout,-1s", "shutdown.drain-timeout,366d", "name,' '", "snapshot.interval,-1s",
             "snapshot.interval,366d", "snapshot.keep,0", "snapshot.max-age,0", "snapshot.max-age,366d",
-            "journal.enabled,true", "commits.enabled,true", "subscriptions.limit,-1", "subscriptions.buffer,0",
-            "journal.interval,0", "journal.interval,61m", "journal.file-size,65535B", "journal.file-size,2GB"})
+            "commits.enabled,true", "subscriptions.limit,-1", "subscriptions.buffer,0"})
     void refusesWhatIsOutOfRange(String property, String value) {
         runner.withPropertyValues("kay." + property + "=" + value)
                 .run(context -> assertThat(context).getFailure()
@@ -112,21 +104,11 @@ class KayPropertiesTests {
             "turn-messages,1", "turn-messages,1048576", "block-size,1KB", "block-size,1MB", "inbox.limit,1KB",
             "inbox.limit,1TB", "inbox.max-wait,0", "inbox.max-wait,365d", "ask.timeout,1ns", "ask.timeout,365d",
             "shutdown.drain-timeout,0", "shutdown.drain-timeout,365d", "snapshot.interval,0", "snapshot.interval,365d",
-            "snapshot.keep,1", "memory-limit,64MB", "snapshot.max-age,1ms", "journal.enabled,false",
-            "journal.interval,1ms",
-            "journal.interval,1h", "journal.file-size,64KB", "journal.file-size,1GB"})
+            "snapshot.keep,1", "memory-limit,64MB", "snapshot.max-age,1ms"})
     @FromTier(Tier.CI)
     void takesTheWholeRange(String property, String value) {
         runner.withPropertyValues("kay.storage=memory", "kay." + property + "=" + value)
                 .run(context -> assertThat(context).hasNotFailed());
-    }
-
-    @Test
-    void commitsExcludeTheJournal() {
-        runner.withPropertyValues("kay.snapshot.directory=x", "kay.commits.enabled=true", "kay.journal.enabled=true")
-                .run(context -> assertThat(context).getFailure()
-                        .rootCause()
-                        .hasMessageContainingAll("journal.enabled", "must be false while kay.commits.enabled is true"));
     }
 
     static List<String> durations() throws Exception {
@@ -195,8 +177,7 @@ class KayPropertiesTests {
                 "kay.commits.interval", "kay.commits.sync", "kay.commits.timeout",
                 "kay.domain", "kay.failures.park", "kay.failures.policy", "kay.failures.stuck",
                 "kay.failures.types",
-                "kay.inbox.limit", "kay.inbox.max-wait", "kay.inbox.total-limit", "kay.journal.enabled",
-                "kay.journal.file-size", "kay.journal.interval", "kay.journal.sync", "kay.max-body-size",
+                "kay.inbox.limit", "kay.inbox.max-wait", "kay.inbox.total-limit", "kay.max-body-size",
                 "kay.max-message-size", "kay.memory-limit", "kay.name", "kay.packages",
                 "kay.panic.health-scope", "kay.panic.scope", "kay.panic.types", "kay.partitions",
                 "kay.problem-details.enabled", "kay.read-only", "kay.reads.lease", "kay.shutdown.drain-timeout",

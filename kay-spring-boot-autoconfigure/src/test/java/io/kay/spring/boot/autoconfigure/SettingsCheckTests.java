@@ -95,7 +95,6 @@ class SettingsCheckTests {
             kay: {snapshot.directory: a, store.jdbc.schema: b}  | while the state is in kay.snapshot.directory
             kay.snapshot: {interval: 1m, keep: 5}        | have no effect while nothing is stored
             spring.datasource.url: jdbc:postgresql:shop  | kay.storage is not set, so nothing is stored
-            kay.journal.sync: always                     | has no effect without kay.journal.enabled
             kay.commits.sync: interval                   | has no effect without kay.commits.enabled
             kay.cluster: {voters: [a], port: 1}          | have no effect without kay.cluster.enabled
             kay.cluster: {enabled: "${ON:}", port: 1}    | has no effect without kay.cluster.enabled
@@ -121,8 +120,7 @@ class SettingsCheckTests {
             kay: {storage: file:a, reads.lease: false}                  | has no effect without PostgreSQL
             kay: {storage: jdbc, snapshot.keep: 5}                      | which keeps one
             kay: {storage: jdbc, commits.interval: 1s}                  | without kay.commits.sync=interval
-            kay.journal: {enabled: true, interval: 1s}                  | without kay.journal.sync=interval
-            kay: {storage: jdbc, journal.sync: always}                  | has no effect with commits
+            kay.journal: {enabled: false, sync: always}                 | kay writes no journal. Remove kay.journal
             kay: {storage: jdbc, snapshot.verify: background}           | which verify the snapshot at the start
             kay.cluster: {enabled: true, insecure: true, ssl-bundle: a} | all connections use TLS
             kay: {cluster.enabled: true, domain: 3}                     | has no effect in a cluster
@@ -141,8 +139,7 @@ class SettingsCheckTests {
             "kay: {base-dir: /a, storage: 'file:${kay.base-dir}/state'}", "kay: {cluster: , test.seed: 4}",
             "{kays.own: 1, kayak: 2, key.storage: 3, management.endpoint.kayak.paddles: 4}",
             "{logging.level.io.kay.storage: debug, management.metrics.enable.kay.storage: false, app.kay.name: a}",
-            "{kay.storage: memory, app.kay.storage: own}", "kay: true", "kay:",
-            "kay.journal: {enabled: false, sync: always}", "kay.journal: {enabled: true, sync: interval, interval: 1s}",
+            "{kay.storage: memory, app.kay.storage: own}", "kay: true", "kay:", "kay.journal:",
             "kay.cluster: {enabled: 'no', port: 1, directory: '${RAFT_DIR}'}", "kay.store.application: shop",
             "kay: {snapshot.directory: a, cluster: {enabled: 'yes', failover: true}}",
             "kay: {storage: memory, store.jdbc.schema: '${S}', snapshot: {directory: '', keep: 3}}",
@@ -155,6 +152,24 @@ class SettingsCheckTests {
         check(yaml);
 
         assertThat(log).doesNotContain("SettingsCheck");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kay.journal.enabled: true", "kay.journal: true", "kay.journal.enabled: ture",
+            "kay: {storage: jdbc, journal.sync: always}", "kay.journal: {interval: 1s, fileSize: 1MB}"})
+    void aJournalIsRefusedWithTheThreeChoices(String yaml) {
+        assertThat(refusal(yaml))
+                .contains("kay writes no journal. Remove kay.journal", " - 1:", "kay.commits.enabled=true",
+                        "kay.commits.sync=interval", "snapshots alone")
+                .doesNotContain("is not a property");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KAY_JOURNAL_ENABLED", "KAY_JOURNAL_FILE_SIZE", "KAY_JOURNAL_FILESIZE"})
+    void aVariableOfTheJournalIsRefused(String variable) {
+        variables(Map.of(variable, "1"));
+
+        assertThat(refusal("")).contains("kay writes no journal", variable).doesNotContain("is not a property");
     }
 
     @Test
@@ -189,7 +204,7 @@ class SettingsCheckTests {
 
     @ParameterizedTest
     @CsvSource({"KAY_SNAPSHOT_DIR,KAY_SNAPSHOT_DIRECTORY", "KAY_WORKER,KAY_WORKERS", "KAY_MEMORY,KAY_MEMORY_LIMIT",
-            "KAY_JOUNRAL_ENABLED,KAY_JOURNAL_ENABLED", "KAY_CLUSTER,KAY_CLUSTER_ENABLED", "KAY_SOTRAGE,KAY_STORAGE",
+            "KAY_COMIMTS_ENABLED,KAY_COMMITS_ENABLED", "KAY_CLUSTER,KAY_CLUSTER_ENABLED", "KAY_SOTRAGE,KAY_STORAGE",
             "KAY_MEMORYLIMT,KAY_MEMORY_LIMIT", "KAY_STORAGE_DIR,KAY_STORAGE", "SPRING_KAY_STORAGE,KAY_STORAGE",
             "MANAGEMENT_ENDPOINT_KAY_WRITEROLE,MANAGEMENT_ENDPOINT_KAY_WRITE_ROLES"})
     void aVariableNearAKnownNameIsRefused(String variable, String nearest) {

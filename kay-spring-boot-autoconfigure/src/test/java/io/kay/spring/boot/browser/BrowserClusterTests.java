@@ -24,10 +24,10 @@ class BrowserClusterTests {
 
     @Test
     @FromTier(Tier.SOAK)
-    void aMachineWithAJournalHasPagesUntilItRestarts(@TempDir Path directory) {
+    void aMachineWithCommitsHasPagesUntilItRestarts(@TempDir Path directory) {
         String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state"),
-                "kay.journal.enabled=true"};
+                "kay.commits.enabled=true"};
         Id<Board> board;
         try (BoardApplication application = new BoardApplication(properties); TestPage page = application.page()) {
             board = application.board;

@@ -14,8 +14,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.city.Car;
 import io.kay.city.Enter;
@@ -37,7 +35,6 @@ class MeteredSystemsTests {
                 .actorType(Car.class)
                 .actorType(Road.class)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 16))
                 .start();
         for (int i = 0; i < cars; i++) {
             system.ask(system.spawn(Enter.at(i)), new Where()).join();
@@ -52,7 +49,6 @@ class MeteredSystemsTests {
             KayMetrics metrics = new KayMetrics(own.inspector());
             metrics.bindTo(registry);
             double handled = value("kay.messages.handled");
-            double records = value("kay.journal.records");
             double bytes = value("kay.snapshot.bytes");
 
             metrics.add(own.inspector());
@@ -69,7 +65,7 @@ class MeteredSystemsTests {
             assertThat(value("kay.instances")).isOne();
             assertThat(value("kay.snapshot.bytes")).isEqualTo(bytes);
             assertThat(value("kay.messages.handled")).isEqualTo(3 * handled);
-            assertThat(value("kay.journal.records")).isPositive().isEqualTo(3 * records);
+            assertThat(value("kay.snapshot.taken")).isEqualTo(2);
         }
     }
 

@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-import io.kay.JournalSettings;
 import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
@@ -30,11 +28,10 @@ import io.kay.storage.file.Disk;
 import io.kay.storage.file.SnapshotDirectory;
 import io.kay.store.ChunkStorage;
 
-/** Domains with chatters and members that restart while links connect them. */
+/** Domains with chatters that restart while links connect them. */
 final class LinkedDomains implements AutoCloseable {
 
     private final Path directory;
-    private final Optional<JournalSettings> journal;
     private final ChunkStorage memory = new ChunkStorage();
     private final List<Links> links = new ArrayList<>();
     private final Engine[] engines;
@@ -45,22 +42,9 @@ final class LinkedDomains implements AutoCloseable {
      * @param machines how many share them
      */
     LinkedDomains(Path directory, int domains, int machines) {
-        this(directory, domains, machines, Optional.empty());
-    }
-
-    /**
-     * Starts new domains.
-     *
-     * @param machines how many share them
-     * @param journal settings of their journals. With one, a domain that stops takes no snapshot, as if it had crashed
-     */
-    LinkedDomains(Path directory, int domains, int machines, Optional<JournalSettings> journal) {
-        this.journal = journal;
         this.directory = directory;
         this.engines = new Engine[domains];
-        MessageTypes messages = new MessageTypes(Stream.of(Chatter.class, Member.class)
-                .flatMap(type -> ActorTypeDefinitions.of(type).handled().stream())
-                .toList());
+        MessageTypes messages = new MessageTypes(ActorTypeDefinitions.of(Chatter.class).handled());
         List<Machine> all = new ArrayList<>();
         for (int i = 0; i < machines; i++) {
             try {
@@ -95,12 +79,10 @@ final class LinkedDomains implements AutoCloseable {
         ActorSystemBuilder builder = new ActorSystemBuilder().name("domain-" + domain)
                 .domain(new DomainIdentity(domain, incarnation, ThreadLocalRandom.current().nextLong(), Map.of()))
                 .actorType(Chatter.class)
-                .actorType(Member.class)
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(5))
                 .inboxWait(Duration.ofMinutes(5)) // senders wait while a domain restarts
-                .snapshots(SnapshotSettings.in(directoryOf(domain)).onShutdown(journal.isEmpty()));
-        journal.ifPresent(builder::journal);
+                .snapshots(SnapshotSettings.in(directoryOf(domain)));
         Engine engine = builder.start();
         IntStream.range(0, engines.length).filter(other -> other != domain).forEach(engine.endpoint()::add);
         engine.endpoint().shareKeys(List.of(IntStream.range(0, engines.length).boxed().toList()));

@@ -88,7 +88,6 @@ class KayCommitsTests {
             assertThat(List.of("count", "written", "bytes", "meanPauseMillis", "meanFlushMillis", "meanWaitMillis"))
                     .allSatisfy(name -> assertThat(view.get("commits").get(name).asDouble()).isPositive());
             assertThat(view.get("commits").hasNonNull("problem")).isFalse();
-            assertThat(view.hasNonNull("journal")).isFalse();
         }
     }
 

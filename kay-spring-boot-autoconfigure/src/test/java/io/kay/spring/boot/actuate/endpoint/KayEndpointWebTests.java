@@ -24,7 +24,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -346,21 +345,6 @@ class KayEndpointWebTests {
             assertThat(panicked.system().isPanicked()).isFalse();
             assertThat(panicked.json("/actuator/auditevents?principal=ada").get("events")).hasSize(3)
                     .allMatch(event -> event.get("data").get("action").asString().equals("roll-back-and-drop"));
-        }
-    }
-
-    @Test
-    void saysWhyAJournalCannotRollBackAndDrop(@TempDir Path directory) throws Exception {
-        try (RunningCity panicked = run("kay.snapshot.directory=" + directory, "kay.journal.enabled=true",
-                "management.endpoint.kay.access=unrestricted")) {
-            panicked.system().send(panicked.system().spawn(Enter.at(0)), new Explode("loudly"));
-            await().until(panicked.system()::isPanicked);
-
-            var refused = panicked.post("/actuator/kay/panics/1", "{\"action\":\"roll-back-and-drop\"}");
-
-            assertThat(refused.statusCode()).isEqualTo(400);
-            assertThat(refused.body()).contains("a journal has no record for that", "kay.commits.enabled=true");
-            assertThat(panicked.system().isPanicked()).isTrue();
         }
     }
 

@@ -42,8 +42,8 @@ class KayPersistenceTests {
     @TempDir Path directory;
 
     private RunningCity run(String... properties) {
-        return new RunningCity(Stream.concat(Stream.of(properties), Stream.of("kay.snapshot.directory=" + directory,
-                "kay.journal.enabled=true", "kay.journal.file-size=64KB")).toArray(String[]::new));
+        return new RunningCity(Stream.concat(Stream.of(properties), Stream.of("kay.snapshot.directory=" + directory))
+                .toArray(String[]::new));
     }
 
     @Test
@@ -53,7 +53,7 @@ class KayPersistenceTests {
         try (RunningCity city = run()) {
             car = city.system().spawn(Enter.at(7));
         }
-        try (RunningCity city = run("kay.snapshot.on-shutdown=false")) {
+        try (RunningCity city = run("kay.snapshot.on-shutdown=false", "kay.commits.enabled=true")) {
             assertThat(output).containsPattern("started, resumed from snapshot \\S+-1 with 1 instance");
             city.system().send(car, new Drive(3));
         }
@@ -73,7 +73,6 @@ class KayPersistenceTests {
             JsonNode all = city.json("/actuator/kay/snapshots");
             assertThat(all.get("directory").asString()).isEqualTo(directory.toString());
             assertThat(all.get("taken").asLong()).isEqualTo(1);
-            assertThat(all.get("journal").get("records").asLong()).isEqualTo(2);
             String name = all.get("snapshots").get(0).get("name").asString();
             assertThat(posted.body()).contains(name);
             JsonNode one = city.json("/actuator/kay/snapshots/" + name);
@@ -135,7 +134,7 @@ class KayPersistenceTests {
     }
 
     @Test
-    void metersTellOfSnapshotsAndTheJournal() throws Exception {
+    void metersTellOfSnapshots() throws Exception {
         try (RunningCity city = run("kay.snapshot.on-shutdown=false")) {
             MeterRegistry registry = new SimpleMeterRegistry();
             new KayMetrics(city.context().getBean(Inspector.class)).bindTo(registry);
@@ -151,9 +150,6 @@ class KayPersistenceTests {
             assertThat(value(registry, "kay.snapshot.pause")).isPositive();
             assertThat(value(registry, "kay.snapshot.duration")).isPositive();
             assertThat(value(registry, "kay.snapshot.age")).isNotNegative();
-            assertThat(value(registry, "kay.journal.records")).isEqualTo(1);
-            assertThat(value(registry, "kay.journal.bytes")).isPositive();
-            assertThat(registry.get("kay.journal.syncs").functionTimer().count()).isPositive();
             assertThat(registry.getMeters()).allSatisfy(meter -> assertThat(meter.getId().getDescription())
                     .isNotBlank());
         }

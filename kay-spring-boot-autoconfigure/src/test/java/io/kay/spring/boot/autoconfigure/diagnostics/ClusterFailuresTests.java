@@ -168,13 +168,6 @@ class ClusterFailuresTests {
     }
 
     @Test
-    void aRollbackWouldBreakThePromiseOfTheJournal() {
-        fails(runner.withPropertyValues("kay.cluster.snapshot-interval=1m", "kay.cluster.recovery=cluster",
-                "kay.snapshot.directory=" + directory.resolve("state"), "kay.journal.enabled=true"),
-                "would undo messages", "Set kay.cluster.recovery to domain");
-    }
-
-    @Test
     void aRollbackWouldBreakThePromiseOfCommits() {
         fails(runner.withPropertyValues("kay.cluster.snapshot-interval=1m", "kay.cluster.recovery=cluster",
                 "kay.snapshot.directory=" + directory.resolve("state"), "kay.commits.enabled=true"),

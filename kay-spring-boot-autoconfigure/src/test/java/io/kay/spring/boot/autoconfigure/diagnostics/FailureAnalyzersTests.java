@@ -27,8 +27,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 import io.kay.Actors;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.city.Road;
 import io.kay.engine.ActorSystemBuilder;
@@ -384,14 +382,9 @@ class FailureAnalyzersTests {
 
     @Test
     void aDamagedJournal(@TempDir Path directory, CapturedOutput output) throws Exception {
-        try (Engine system = new ActorSystemBuilder().actorType(Road.class)
-                .snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.ALWAYS))
-                .start()) {
-            assertThat(system.journal()).isPresent();
-        }
         Path journal = directory.resolve("journal-1");
-        byte[] bytes = Files.readAllBytes(journal);
+        byte[] bytes = Files.readAllBytes(
+                Path.of("../modules/kay-jdbc/src/test/resources/stored/journal/alone/journal-1"));
         bytes[40]++;
         Files.write(journal, bytes);
         fail(Empty.class, "--kay.packages=io.kay.city", "--kay.snapshot.directory=" + directory);
@@ -413,7 +406,7 @@ class FailureAnalyzersTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"kay.commits, true, enabled", "kay.journal, true, enabled", "kay.store, jdbc, type",
+    @CsvSource({"kay.commits, true, enabled", "kay.store, jdbc, type",
             "kay.snapshot, state, directory"})
     void aValueForAGroup(String group, String value, String meant, CapturedOutput output) {
         fail(Empty.class, "--kay.packages=io.kay.city", "--" + group + "=" + value);

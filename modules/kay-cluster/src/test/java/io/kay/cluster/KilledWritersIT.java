@@ -25,12 +25,12 @@ import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 
 /**
- * Machines that are killed while threads of all of them write into ledgers of all of them. Their journals write to the disk
+ * Machines that are killed while threads of all of them write into ledgers of all of them. They commit to the disk
  * before they confirm, so each entry whose {@code send} has returned is in its ledger once, whichever machine has failed.
  */
 @FromTier(Tier.SOAK)
 @Guards({"links", "storage"})
-class JournalFailureIT {
+class KilledWritersIT {
 
     private static final int ROUNDS = Tier.count(1, 1, 5);
     private static final Duration PATIENCE = Duration.ofMinutes(3);

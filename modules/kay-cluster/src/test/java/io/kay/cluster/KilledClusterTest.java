@@ -24,6 +24,7 @@ import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
 
 /**
@@ -45,6 +46,7 @@ import io.kay.fixtures.Tier;
  * </ol>
  */
 @FromTier(Tier.CI)
+@Guards({"links", "storage"})
 class KilledClusterTest {
 
     private static final Path KILLED = Path.of("src", "test", "resources", "journals", "killed-cluster");
@@ -54,11 +56,14 @@ class KilledClusterTest {
 
     @TempDir private Path directory;
 
-    private ClusteredSystem join(String machine, int port, int voterPort, boolean commits, boolean lastSnapshot) {
-        ClusterSettings settings = ClusterSettings.of(machine, List.of("a"), "127.0.0.1", port,
+    private ClusterSettings settings(String machine, int port, int voterPort) {
+        return ClusterSettings.of(machine, List.of("a"), "127.0.0.1", port,
                 Discovery.seeds(List.of("127.0.0.1:" + (voterPort + 1))), directory.resolve("raft"));
+    }
+
+    private ClusteredSystem join(ClusterSettings settings, boolean commits, boolean lastSnapshot) {
         return ClusteredSystem.join(settings, List.of(ActorTypeDefinitions.of(Waiter.class)), List.of(),
-                Optional.of(directory.resolve(machine)), Duration.ofSeconds(1),
+                Optional.of(directory.resolve(settings.machine())), Duration.ofSeconds(1),
                 (identity, state) -> new ActorSystemBuilder().domain(identity)
                         .workers(1)
                         .askTimeout(PATIENCE)
@@ -75,15 +80,15 @@ class KilledClusterTest {
         FileTrees.copy(KILLED, directory);
         int port = FreePorts.two();
         // The journal of a is gone before b runs, so the snapshot after its replay must keep the tips for b.
-        try (ClusteredSystem a = join("a", port, port, commits, false)) {
+        try (ClusteredSystem a = join(settings("a", port, port), commits, false)) {
             a.start();
         }
 
         for (long paid : List.of(PAID, PAID + 7)) {
             port = FreePorts.two();
-            try (ClusteredSystem a = join("a", port, port, commits, true)) {
+            try (ClusteredSystem a = join(settings("a", port, port), commits, true)) {
                 a.start();
-                try (ClusteredSystem b = join("b", FreePorts.two(), port, commits, true)) {
+                try (ClusteredSystem b = join(settings("b", FreePorts.two(), port), commits, true)) {
                     b.start();
                     assertWaiters(a.system(), paid);
                     assertWaiters(b.system(), paid);
@@ -92,6 +97,23 @@ class KilledClusterTest {
                     assertWaiters(b.system(), paid + 7);
                 }
             }
+        }
+    }
+
+    @ParameterizedTest(name = "commits: {0}")
+    @ValueSource(booleans = {true, false})
+    @FromTier(Tier.SOAK)
+    void aMachineThatTakesADomainOverReplaysItsJournal(boolean commits) throws IOException {
+        FileTrees.copy(KILLED, directory);
+        Files.move(directory.resolve("b/domain-1"), directory.resolve("a/domain-1")); // as on shared storage
+        int port = FreePorts.two();
+
+        try (ClusteredSystem a = join(settings("a", port, port).failover(true), commits, true)) {
+            a.start();
+            a.cluster().drain("b");
+            await().atMost(PATIENCE).until(() -> a.systems().size() == 2);
+
+            assertWaiters(a.system(), PAID);
         }
     }
 

@@ -40,7 +40,7 @@ class StartWarningTests {
     void anEmptyDirectory(CapturedOutput output, @TempDir Path directory) {
         ApplicationContextRunner kept = runner.withUserConfiguration(City.class)
                 .withPropertyValues("kay.snapshot.directory=" + directory);
-        kept.run(_ -> assertThat(warnings(output)).contains(directory + " contains neither a snapshot nor a journal",
+        kept.run(_ -> assertThat(warnings(output)).contains(directory + " contains no snapshot",
                 "kay.snapshot.directory"));
 
         int before = warnings(output).length();

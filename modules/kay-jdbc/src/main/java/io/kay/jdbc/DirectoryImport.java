@@ -59,7 +59,7 @@ final class DirectoryImport {
         try {
             sql.update("set local idle_in_transaction_session_timeout = '" + secondsToVerify(directories) + "s'");
             for (Path directory : directories) {
-                locked.add(Persistence.open(SnapshotSettings.in(directory), null, SnapshotDirectory::open, Set.of()));
+                locked.add(Persistence.open(SnapshotSettings.in(directory), SnapshotDirectory::open, Set.of()));
                 locked.getLast().log().close();
             }
             for (Persistence found : locked) {

@@ -2,7 +2,6 @@ package io.kay.alarms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,16 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Fate;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.alarms.Sleeper.Call;
 import io.kay.alarms.Sleeper.InRows;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 
-/** A real process with a journal ends during or after the handler of an alarm. */
+/** A real process with commits ends during or after the handler of an alarm. */
 @Timeout(120)
 @FromTier(Tier.CI)
 class AlarmCrashTest {
@@ -45,7 +44,8 @@ class AlarmCrashTest {
             return Fate.LIVE;
         })
                 .snapshots(SnapshotSettings.in(directory.resolve("state")))
-                .journal(JournalSettings.of(JournalSync.ALWAYS))
+                .commits(true)
+                .failurePolicy(FailurePolicy.PANIC)
                 .start();
     }
 
@@ -53,7 +53,7 @@ class AlarmCrashTest {
         private Child() {}
 
         /** Arguments: the directory, and how to end. */
-        public static void main(String[] args) throws IOException {
+        public static void main(String[] args) {
             List<String> calls = new CopyOnWriteArrayList<>();
             Semaphore fired = new Semaphore(0);
             Engine system =
@@ -65,7 +65,6 @@ class AlarmCrashTest {
                 fired.acquireUninterruptibly();
             }
             system.ask(id, new Sleeper.Calls()).join();
-            Files.write(Path.of(args[0], "calls"), calls);
             Runtime.getRuntime().halt(0);
         }
     }
@@ -81,16 +80,27 @@ class AlarmCrashTest {
         } finally {
             child.destroyForcibly();
         }
-        try (Engine system = start(directory, replayed, () -> {
-        })) {
+        return callsAfterRestart();
+    }
+
+    private long callsAfterRestart() {
+        try (Engine system = start(directory, replayed, () -> {})) {
             return system.collect(system.all(InRows.class), new Sleeper.Calls(), Collectors.summingLong(n -> n)).join();
         }
     }
 
     @Test
-    void aReplayFiresEachAlarmWhereAndWhenItFired() throws Exception {
+    void noAlarmFiresAgainAfterAKill() throws Exception {
         assertThat(restartAfter("halt")).isEqualTo(11);
-        assertThat(replayed).isEqualTo(Files.readAllLines(directory.resolve("calls")));
+        assertThat(replayed).isEmpty();
+    }
+
+    @Test
+    void aStoredJournalFiresEachAlarmWhereAndWhenItFired() {
+        List<String> calls = KilledJournals.unpack("alarms-halt", directory.resolve("state"));
+
+        assertThat(callsAfterRestart()).isEqualTo(11);
+        assertThat(replayed).isEqualTo(calls);
     }
 
     @Test

@@ -33,7 +33,6 @@ final class AlarmOracle implements Sleeper.Script {
     record Expected(Instant once, Instant beat, Instant active, Instant busy, long calls) {}
 
     private final long seed;
-    private final boolean setsThePast;
     private final SplittableRandom failures;
     private final List<String> violations = new ArrayList<>();
     private final Map<Long, Expected> instances = new TreeMap<>();
@@ -42,12 +41,10 @@ final class AlarmOracle implements Sleeper.Script {
     /** The last call of each instance that has panicked. */
     private final Map<Long, Call> failed = new TreeMap<>();
     private double failureRate;
-    private boolean replaying;
     /** Until when outages may hold idle expiry back. */
     private Instant graceUntil = UNSET;
 
-    AlarmOracle(long seed, boolean setsThePast) {
-        this.setsThePast = setsThePast;
+    AlarmOracle(long seed) {
         this.seed = seed;
         this.failures = new SplittableRandom(seed);
     }
@@ -56,21 +53,12 @@ final class AlarmOracle implements Sleeper.Script {
         failureRate = probability;
     }
 
-    /** In a replay handlers act as before, but none throws. The account stays, so the replay must arrive at it. */
-    void replaying(boolean value) {
-        replaying = value;
-    }
-
     @Override
     public Fate run(Call call, Sleeper self, World world) {
         long id = self.self().bits();
         Instant now = world.now();
         SplittableRandom random = new SplittableRandom(seed + 1009 * id + self.calls());
         Fate fate = call != Call.BIRTH && random.nextInt(6) == 0 ? Fate.DIE : Fate.LIVE;
-        if (replaying) {
-            act(self, new Expected(UNSET, UNSET, now, now, self.calls()), now, random);
-            return fate;
-        }
         Expected before = call == Call.BIRTH ? new Expected(UNSET, UNSET, now, now, 0) : instances.get(id);
         if (before == null || panicked.containsKey(id) || !isDue(call, before, now)) {
             violations.add(call + " is called at " + now + " on " + before + ", paused: " + panicked.containsKey(id));
@@ -119,7 +107,7 @@ final class AlarmOracle implements Sleeper.Script {
 
     /** Few instances have an alarm, or the bounds of their neighbours would hide a fault of the index. */
     private Expected act(Sleeper self, Expected begun, Instant now, SplittableRandom random) {
-        Duration delay = Duration.ofMillis(random.nextInt(setsThePast ? -5_000 : 1, 40_000));
+        Duration delay = Duration.ofMillis(random.nextInt(-5_000, 40_000));
         Instant once = begun.once;
         Instant beat = begun.beat;
         switch (random.nextInt(begun.calls == 1 ? 100 : 6)) {

@@ -13,8 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
@@ -33,15 +31,13 @@ import io.kay.storage.file.FastDisk;
 
 /**
  * One seeded run of sleepers, on one thread. Time passes, panics are resolved, and snapshots are taken in the midst of
- * ticks. The system stops or crashes, with or without a journal, or,
+ * ticks. The system stops or crashes, or,
  * as a domain that another one sends to, moves between two machines.
  */
 final class AlarmRun {
     static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
     private static final int MOST_STEPS = 100_000;
-    private static final JournalSettings JOURNAL =
-            JournalSettings.of(JournalSync.ALWAYS).fileBytes(JournalSettings.MIN_FILE_BYTES);
 
     private final Path directory;
     private final long seed;
@@ -51,7 +47,6 @@ final class AlarmRun {
     private final AlarmOracle oracle;
     private final boolean columns;
     private final boolean clustered;
-    private final boolean journaled;
     private final double failureRate;
     private final int partitions;
     private final PanicScope scope;
@@ -69,10 +64,8 @@ final class AlarmRun {
         startNanos = simulation.time();
         columns = random.nextBoolean();
         clustered = random.nextInt(3) == 0;
-        journaled = !clustered && random.nextInt(3) == 0;
-        failureRate = random.nextInt(3) * (journaled ? 0 : 0.02); // around a panic, a replay may see other times
-        // A tick that a snapshot has cut begins again, and would meet an alarm that its handlers set into the past.
-        oracle = new AlarmOracle(seed, !journaled);
+        failureRate = random.nextInt(3) * 0.02;
+        oracle = new AlarmOracle(seed);
         scope = random.nextInt(3) == 0 ? PanicScope.TYPE : PanicScope.INSTANCE;
         partitions = random.nextInt(1, 3);
         engine = start();
@@ -114,8 +107,7 @@ final class AlarmRun {
     private Engine start() {
         crashes = !clustered && random.nextBoolean();
         return ReplicaCheck
-                .start(FastDisk.use(builder(0).snapshots(SnapshotSettings.in(directory).onShutdown(!crashes)))
-                        .journal(journaled ? JOURNAL : null), seed);
+                .start(FastDisk.use(builder(0).snapshots(SnapshotSettings.in(directory).onShutdown(!crashes))), seed);
     }
 
     private void play() {
@@ -200,20 +192,13 @@ final class AlarmRun {
     }
 
     private void restart() {
-        boolean replays = journaled && crashes;
-        if (replays) {
-            spawn(1); // a start waits for unread messages only if the journal has records
-            settle(); // or the replay would get further than the oracle
-        }
         boolean onlyDowntime = !crashes && engine.panics().isEmpty();
         Instant stopped = now();
         engine.stop(Duration.ZERO);
-        saved = crashes && !replays ? saved : oracle.snapshot();
+        saved = crashes ? saved : oracle.snapshot();
         oracle.restore(saved);
         pass(30_000);
-        oracle.replaying(replays);
         engine = start();
-        oracle.replaying(false);
         oracle.outage(onlyDowntime ? Duration.between(stopped, now()) : Sleeper.IDLE_TIME, now());
         if (clustered) {
             simulation.network().resume(random.nextInt(2), engine.endpoint(), engine.streams());

@@ -27,8 +27,6 @@ import io.kay.Alarm;
 import io.kay.Answer;
 import io.kay.Fate;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.LongMap;
 import io.kay.Message;
 import io.kay.PanicScope;
@@ -51,6 +49,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
@@ -429,7 +428,7 @@ class IdleWorkTest {
     }
 
     @Test
-    void offloadedWorkKeepsItsInstanceInTheRunAndInTheReplay() {
+    void offloadedWorkKeepsItsInstance() {
         Charge.BANK.drainPermits();
         Charge.HANDLED.set(0);
         try (Engine system = charges()) {
@@ -440,17 +439,24 @@ class IdleWorkTest {
             Awaitility.await().until(() -> system.actors(Charge.class).count() == 0);
         }
         assertThat(Charge.HANDLED).hasValue(1);
+    }
+
+    @Test
+    void soItDoesInTheReplayOfAJournal() {
+        KilledJournals.unpack("charges", directory);
+        Charge.BANK.drainPermits();
+        Charge.BANK.release();
+        Charge.HANDLED.set(0);
 
         try (Engine _ = charges()) { // the work ends at once, and its result is held back until its record
-            Awaitility.await().until(() -> Charge.HANDLED.get() == 2);
+            Awaitility.await().until(() -> Charge.HANDLED.get() == 1);
         }
     }
 
     private Engine charges() {
         return FastDisk.use(new ActorSystemBuilder().actorType(Charge.class)
                 .partitions(1)
-                .snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES))).start();
+                .snapshots(SnapshotSettings.in(directory).onShutdown(false))).start();
     }
 
     @ParameterizedTest

@@ -17,14 +17,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Actor;
 import io.kay.Id;
 import io.kay.InboxFullException;
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Message;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
@@ -40,6 +39,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.MachineClock;
@@ -53,7 +53,7 @@ import io.kay.storage.file.SnapshotDirectory;
 class OutageTest {
 
     enum Stored {
-        SNAPSHOT, JOURNAL, COMMITS
+        SNAPSHOT, COMMITS
     }
 
     @ActorType
@@ -96,7 +96,6 @@ class OutageTest {
     @TempDir private Path directory;
     private Stored stored = Stored.SNAPSHOT;
     private PanicScope scope = PanicScope.SYSTEM;
-    private JournalSync sync = JournalSync.OFF;
     private volatile boolean diskFails;
     private Engine system;
     private Id<Cart> cart;
@@ -111,9 +110,7 @@ class OutageTest {
                 .inboxWait(ZERO)
                 .panicScope(scope)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(stored == Stored.SNAPSHOT))
-                .commits(stored == Stored.COMMITS)
-                .journal(stored != Stored.JOURNAL ? null
-                        : JournalSettings.of(sync).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                .commits(stored == Stored.COMMITS);
         Disk disk = new Disk() {
             @Override
             public void before(Call call) throws IOException {
@@ -256,20 +253,19 @@ class OutageTest {
         assertExpiresBetween(148, 152);
     }
 
-    @Test
-    void aReplayKeepsWhatTheRunKeptAndEndsWhatItEnded() {
-        begin(Stored.JOURNAL);
-        panicFor(ofSeconds(100));
-        resume();
-        pass(ofSeconds(90));
-        restart(ZERO);
-        pass(ZERO);
-        assertThat(carts()).isOne();
+    /** A cart was idle for 490 seconds, 100 of them in a panic. The second journal goes on for four more minutes. */
+    @ParameterizedTest
+    @CsvSource({"cart-1, 1", "cart-2, 0"})
+    void aStoredJournalKeepsWhatItsRunKeptAndEndsWhatItEnded(String journal, long carts) {
+        long ended = Long.parseLong(KilledJournals.unpack(journal, directory).getFirst());
+        ClockProbe.skip(simulation, Duration.ofNanos(ended - simulation.time()));
+        Report.FIXED.set(true);
 
-        pass(ofMinutes(4));
-        assertThat(carts()).isZero();
-        restart(ofHours(1));
+        start();
         pass(ZERO);
+
+        assertThat(carts()).isEqualTo(carts);
+        pass(ofMinutes(4));
         assertThat(carts()).isZero();
     }
 
@@ -294,19 +290,6 @@ class OutageTest {
         }
         var _ = system.resume(_ -> true, ResumeAction.KILL_INSTANCE);
         assertExpiresBetween(98, 102);
-    }
-
-    @Test
-    @FromTier(Tier.SOAK)
-    void aJournalThatCannotBeWrittenIsAnOutage() {
-        sync = JournalSync.ALWAYS;
-        begin(Stored.JOURNAL);
-        diskFails = true;
-        assertThatThrownBy(() -> system.spawn(new Report.Begin())).isInstanceOf(JournalException.class);
-        pass(ofSeconds(100));
-        diskFails = false;
-        var _ = system.snapshot(); // ends the refusal
-        assertExpiresBetween(98, 103);
     }
 
     @Test

@@ -23,8 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import io.kay.Actor;
 import io.kay.Alarm;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Message;
 import io.kay.Question;
 import io.kay.SnapshotSettings;
@@ -39,6 +37,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.MachineClock;
@@ -53,7 +52,7 @@ class WrongClockTest {
 
     /** What the next start finds. */
     enum Stored {
-        SNAPSHOT, COMMITS, JOURNAL
+        SNAPSHOT, COMMITS
     }
 
     @ActorType
@@ -151,9 +150,7 @@ class WrongClockTest {
                 .partitions(1)
                 .turnMessages(1)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(stored == Stored.SNAPSHOT))
-                .commits(stored == Stored.COMMITS)
-                .journal(stored != Stored.JOURNAL ? null
-                        : JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                .commits(stored == Stored.COMMITS);
         system = FastDisk.use(builder).start();
     }
 
@@ -376,26 +373,17 @@ class WrongClockTest {
         assertThat(state()).containsEntry("paid", 2L);
     }
 
+    /** In its run the clock was a year ahead for six minutes, in which two baskets were used and three payments made. */
     @Test
-    void aReplayDecidesAsTheRunDid() {
-        begin(Stored.JOURNAL);
-        use("first");
-        wrongForSeconds(YEAR);
-        pay("first");
-        pass(ofMinutes(4));
-        use("second");
-        pass(ofMinutes(2));
-        pay("first");
-        clock.wrongBy(ZERO);
-        pass(ofSeconds(25));
-        pay("second");
-        Map<String, Object> before = state();
-        assertThat(before).containsEntry("paid", 3L);
+    void aStoredJournalDecidesAsItsRunDid() {
+        List<String> noted = KilledJournals.unpack("wrong-clock", directory);
+        ClockProbe.skip(simulation, Duration.ofNanos(Long.parseLong(noted.get(0)) - simulation.time()));
+        till = Id.parse(noted.get(1));
 
-        restart(ZERO, ZERO);
+        start();
         pass(ZERO);
 
-        assertThat(state()).isEqualTo(before);
+        assertThat(state()).containsEntry("paid", 3L).hasToString(noted.get(2));
         assertThat(baskets()).isOne();
     }
 

@@ -19,8 +19,6 @@ import java.util.stream.Collectors;
 import io.kay.ActorSystem;
 import io.kay.AnswerPage;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 
@@ -68,7 +66,7 @@ final class Child {
                 .actorType(Account.class)
                 .actorType(Loan.class)
                 .snapshots(SnapshotSettings.in(Path.of(args[0])).interval(SNAPSHOT_INTERVAL))
-                .journal(JournalSettings.of(JournalSync.ALWAYS).fileBytes(256 << 10))
+                .commits(true)
                 .start();
         Child child = new Child(system, Long.parseLong(args[1]), Long.parseLong(args[2]));
         child.awaitAllMoney();

@@ -24,8 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import io.kay.CommitStatistics;
 import io.kay.Id;
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KayException;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
@@ -33,6 +31,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.Simulation;
 import io.kay.storage.file.Copies;
@@ -50,7 +49,7 @@ class CommittedDirectoryTest {
     private int generation;
 
     enum Way {
-        SNAPSHOTS, JOURNAL, COMMITS
+        SNAPSHOTS, COMMITS
     }
 
     /** Fails all calls of one kind, and never waits. */
@@ -99,7 +98,6 @@ class CommittedDirectoryTest {
                 .actorType(Account.class)
                 .actorType(Loan.class)
                 .snapshots(SnapshotSettings.in(directory()))
-                .journal(way == Way.JOURNAL ? JournalSettings.of(JournalSync.ALWAYS).fileBytes(64 << 10) : null)
                 .commits(way == Way.COMMITS));
         DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
         return builder;
@@ -118,7 +116,6 @@ class CommittedDirectoryTest {
                 Files.copy(entry, to);
             }
         }
-        // The journal's own thread may add a file meanwhile, and a listing could then have a gap.
         for (int number = 50; number > 0; number--) {
             String name = SnapshotDirectory.journal(number);
             if (Files.exists(from.resolve(name))) {
@@ -155,9 +152,9 @@ class CommittedDirectoryTest {
         }
     }
 
-    /** An account whose note 1 is only in the log or journal of a killed system. */
-    private Id<Account> killedAfterOneNote(Way way) throws IOException {
-        try (Engine system = builder(way).start()) {
+    /** An account whose note 1 is only in the log of a killed system. */
+    private Id<Account> killedAfterOneNote() throws IOException {
+        try (Engine system = builder(Way.COMMITS).start()) {
             Id<Account> account = system.spawn(new Account.Open(0, 0));
             system.ask(account, new Account.Confirm(1)).join();
             kill();
@@ -189,10 +186,9 @@ class CommittedDirectoryTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"JOURNAL", "COMMITS"})
-    void whatIsSentBeforeTheStartIsDurable(Way before) throws IOException {
-        Id<Account> account = killedAfterOneNote(before);
+    @Test
+    void whatIsSentBeforeTheStartIsDurable() throws IOException {
+        Id<Account> account = killedAfterOneNote();
         try (Engine system = builder(Way.COMMITS).build()) {
             system.send(account, new Account.Note(2));
             kill();
@@ -201,7 +197,6 @@ class CommittedDirectoryTest {
             system.send(account, new Account.Note(3));
             system.start();
             system.send(account, new Account.Note(4));
-            assertThat(system.journal()).isEmpty();
             kill();
         }
         assertThat(notesAfterRestart(account)).isEqualTo("1,2,3,4");
@@ -210,7 +205,7 @@ class CommittedDirectoryTest {
     @ParameterizedTest
     @EnumSource
     void aDirectorySwitchesInBothDirectionsAfterKillsAndStops(Way other) throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.COMMITS);
+        Id<Account> account = killedAfterOneNote();
         StringBuilder expected = new StringBuilder("1");
         List<Way> ways = List.of(other, other, Way.COMMITS, other, Way.COMMITS, other, Way.COMMITS);
         for (int i = 0; i < ways.size(); i++) {
@@ -231,7 +226,7 @@ class CommittedDirectoryTest {
     @ParameterizedTest
     @EnumSource(names = {"WRITE", "FORCE"})
     void aFailingDiskRefusesNewWorkAndTheSystemRecoversByItself(Disk.Call call) throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.COMMITS);
+        Id<Account> account = killedAfterOneNote();
         try (Engine system = builder(Way.COMMITS).askTimeout(Duration.ofMinutes(5)).start()) {
             disk.failing = call;
             CompletableFuture<Long> held = system.ask(account, new Account.Confirm(2));
@@ -254,7 +249,7 @@ class CommittedDirectoryTest {
 
     @Test
     void aLogThatIsRemovedOrTruncatedInUseIsReplacedByASnapshot() throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.COMMITS);
+        Id<Account> account = killedAfterOneNote();
         try (Engine system = builder(Way.COMMITS).start()) {
             Files.delete(logFiles().getFirst());
             system.ask(account, new Account.Confirm(2)).join();
@@ -267,7 +262,7 @@ class CommittedDirectoryTest {
 
     @Test
     void commitsDoNotDependOnASnapshotThatFails() throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.COMMITS);
+        Id<Account> account = killedAfterOneNote();
         try (Engine system = builder(Way.COMMITS).start()) {
             disk.failing = Disk.Call.MOVE;
             system.send(account, new Account.Note(2));
@@ -281,7 +276,7 @@ class CommittedDirectoryTest {
 
     @Test
     void aStartWhoseSnapshotFailsLosesNothingOfAJournal() throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.JOURNAL);
+        Id<Account> account = Id.parse(KilledJournals.unpack("one-note", directory()).getFirst());
         for (int start = 0; start < 2; start++) {
             try (Engine system = builder(Way.COMMITS).build()) {
                 disk.failing = Disk.Call.MOVE;
@@ -312,7 +307,7 @@ class CommittedDirectoryTest {
 
     @Test
     void aFullMemoryRefusesNewWorkAndLosesNothing() throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.COMMITS);
+        Id<Account> account = killedAfterOneNote();
         AtomicLong paid = new AtomicLong();
         try (Engine system = builder(Way.COMMITS).chunkBytes(4096).memoryLimit(2 << 20).inboxTotal(2 << 20).build()) {
             assertThatThrownBy(() -> {
@@ -336,7 +331,7 @@ class CommittedDirectoryTest {
 
     @Test
     void aMissingLogIsRefusedUntilItIsGivenUp() throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.COMMITS);
+        Id<Account> account = killedAfterOneNote();
         Disk.REAL.deleteAll(logFiles());
         Path consent = SnapshotDirectory.snapshots(directory()).getLast().resolve("without-log");
         for (Way way : Way.values()) {
@@ -348,14 +343,14 @@ class CommittedDirectoryTest {
 
     @Test
     void aLogWithoutItsSnapshotIsRefused() throws IOException {
-        killedAfterOneNote(Way.COMMITS);
+        killedAfterOneNote();
         Disk.REAL.deleteTree(SnapshotDirectory.snapshots(directory()).getLast());
         assertThatThrownBy(builder(Way.COMMITS)::start).hasMessageContaining("continues a snapshot");
     }
 
     @Test
     void aDryRunAppliesTheLogAndLeavesIt() throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.COMMITS);
+        Id<Account> account = killedAfterOneNote();
         List<Path> files = logFiles();
         assertThat(builder(Way.COMMITS).dryRun()).anyMatch(line -> line.contains("commits after the snapshot"));
         assertThat(logFiles()).isEqualTo(files);
@@ -375,7 +370,7 @@ class CommittedDirectoryTest {
 
     @Test
     void aFenceThatThrowsEndsAllAcknowledgementsAndSnapshots() throws IOException {
-        Id<Account> account = killedAfterOneNote(Way.COMMITS);
+        Id<Account> account = killedAfterOneNote();
         try (Engine system = builder(Way.COMMITS).start()) {
             Objects.requireNonNull(system.snapshots().orElseThrow().committer()).fence(() -> {
                 throw new SnapshotException("deposed");
@@ -398,8 +393,7 @@ class CommittedDirectoryTest {
     }
 
     @Test
-    void commitsNeedADirectoryAndExcludeTheJournal() {
+    void commitsNeedADirectory() {
         assertThatThrownBy(builder(Way.COMMITS).snapshots(null)::build).hasMessageContaining("kay.snapshot.directory");
-        assertThatThrownBy(builder(Way.JOURNAL).commits(true)::build).hasMessageContaining("Switch the journal off");
     }
 }

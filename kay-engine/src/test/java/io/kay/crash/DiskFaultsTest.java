@@ -17,8 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
@@ -30,7 +28,7 @@ import io.kay.storage.file.Copies;
 import io.kay.storage.file.FaultyDisk;
 
 /**
- * Every call to the file system fails once, one after the other: while the system starts, writes its journal, takes
+ * Every call to the file system fails once, one after the other: while the system starts, commits, takes
  * snapshots, and stops. It continues each time, and a restart has everything that was acknowledged.
  *
  * <p>The soak tier lets each call fail; the others a share that changes with the commit.
@@ -40,7 +38,6 @@ class DiskFaultsTest {
 
     private static final String SYSTEM = "faults";
     private static final int ACCOUNTS = 2;
-    /** Two of them fill a journal file. */
     private static final String TEXT = "x".repeat(25_000);
     private static final int NOTES = 4;
     private static final int LOANS = 200;
@@ -170,7 +167,7 @@ class DiskFaultsTest {
                 .actorType(Account.class)
                 .actorType(Loan.class)
                 .snapshots(SnapshotSettings.in(directory))
-                .journal(JournalSettings.of(JournalSync.ALWAYS).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                .commits(true);
         disk.use(builder);
         return builder.start();
     }
@@ -197,7 +194,7 @@ class DiskFaultsTest {
                     assertThat(life.accounts).as("refused but at the start: %s", e).isEmpty();
                     assertThat(e).hasMessageContaining("fails on purpose");
                     assertThat(Thread.getAllStackTraces().keySet()).as("threads of a system that did not start")
-                            .noneMatch(thread -> thread.getName().equals(SYSTEM + "-journal"));
+                            .noneMatch(thread -> thread.getName().startsWith(SYSTEM + "-"));
                 }
                 life.requireKept(life.directory);
             } catch (RuntimeException | AssertionError e) {

@@ -4,35 +4,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
-import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
+import io.kay.commits.CommitException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Copies;
 import io.kay.storage.file.SmallDisk;
 
-/** A system whose journal has the disk to itself, and fills it. */
+/** A system whose commits have the disk to themselves, and fill it. */
 @FromTier(Tier.CI)
 class SmallDiskTest {
 
     private static final int KIBIBYTES = 3 << 10;
-    private static final int FILE_BYTES = 256 << 10;
 
     @TempDir Path root;
 
@@ -43,20 +40,9 @@ class SmallDiskTest {
                 .actorType(Account.class)
                 .actorType(Loan.class)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.ALWAYS).fileBytes(FILE_BYTES))
+                .commits(true)
+                .commitTimeout(Duration.ofSeconds(2))
                 .start();
-    }
-
-    /** Sends until that is refused. */
-    private static void fill(Engine system, Id<Account> account, List<Long> taken) {
-        assertThatThrownBy(() -> {
-            while (true) {
-                long number = taken.size() + 1L;
-                system.send(account, new Account.Note(number));
-                taken.add(number);
-            }
-        }).isInstanceOf(JournalException.class)
-                .hasMessageContaining("The message was not sent; make room on the disk");
     }
 
     private static String expected(Id<Account> account, List<Long> notes) {
@@ -67,39 +53,32 @@ class SmallDiskTest {
         return system.collect(system.all(Account.class), new Account.Tell(), Collectors.joining("|")).join();
     }
 
-    /** The snapshot that would have made room needed a new journal file first, and so did a restart. */
+    /** The disk is filled by another file, so that the next commit fails whatever room the log has set aside. */
     @Test
-    void aJournalThatFilledTheDiskIsFreedByASnapshotAndByARestart() throws Exception {
-        Path first = Files.createDirectory(root.resolve("first"));
-        Path second = Files.createDirectory(root.resolve("second"));
+    void aFullDiskRefusesMessagesAndLosesNoneThatWasAcknowledged() throws Exception {
         List<Long> taken = new ArrayList<>();
-        try (SmallDisk disk = SmallDisk.mount(first, KIBIBYTES);
-                SmallDisk other = SmallDisk.mount(second, KIBIBYTES);
-                Engine system = start(disk.path())) {
+        try (SmallDisk disk = SmallDisk.mount(Files.createDirectory(root.resolve("disk")), KIBIBYTES);
+                Engine system = start(disk.path().resolve("state"))) {
             Id<Account> account = system.spawn(new Account.Open(0, 0));
-            fill(system, account, taken);
+            Path other = disk.path().resolve("other");
+            assertThatThrownBy(() -> Files.write(other, new byte[KIBIBYTES << 10])).isInstanceOf(IOException.class);
 
-            Copies.copy(disk.path(), other.path()); // as the process leaves it that is killed now
-            try (Engine next = start(other.path())) {
+            assertThatThrownBy(() -> {
+                for (long number = 1;; number++) {
+                    system.send(account, new Account.Note(number));
+                    taken.add(number);
+                }
+            }).isInstanceOf(CommitException.class);
+
+            CrashImage.copy(disk.path().resolve("state"), root.resolve("killed"));
+            try (Engine next = start(root.resolve("killed"))) {
                 assertThat(tell(next, account)).isEqualTo(expected(account, taken));
-                next.snapshot().get(1, TimeUnit.MINUTES);
-                next.send(account, new Account.Note(-1));
             }
-
-            system.snapshot().get(1, TimeUnit.MINUTES);
-            system.send(account, new Account.Note(taken.size() + 1L));
-            taken.add(taken.size() + 1L);
-            assertThat(system.journal().orElseThrow().problem()).isNull();
-            for (int round = 0; round < 3; round++) {
-                fill(system, account, taken);
-                system.snapshot().get(1, TimeUnit.MINUTES);
-                await().pollInSameThread().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> {
-                    system.send(account, new Account.Note(taken.size() + 1L));
-                    taken.add(taken.size() + 1L);
-                    return true;
-                });
-            }
-            assertThat(tell(system, account)).isEqualTo(expected(account, taken));
+            Files.delete(other);
+            taken.add(taken.size() + 1L); // it was sent, though not acknowledged
+            await().atMost(Duration.ofMinutes(1))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(tell(system, account)).isEqualTo(expected(account, taken)));
         }
     }
 }

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.commit.Commits;
 import io.kay.door.Durability;
-import io.kay.door.InputLog;
 import io.kay.door.OutputGate;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -51,23 +50,20 @@ class OneChoiceTest {
     private static String fileOf(JavaClass type) {
         return type.getEnclosingClass().map(OneChoiceTest::fileOf).orElse(type.getSimpleName());
     }
-
-    /** {@code Restore} begins the journal of the one that it is given. */
     @Test
     void onlyTheAssemblyNamesAnImplementation() {
         noClasses().that()
                 .resideOutsideOfPackage("io.kay.durability")
                 .and()
-                .haveNameNotMatching("io\\.kay\\.engine\\.(Assembly|Restore)")
+                .haveNameNotMatching("io\\.kay\\.engine\\.Assembly")
                 .should()
                 .dependOnClassesThat(implement(Durability.class))
                 .check(CLASSES);
     }
 
-    @ParameterizedTest
-    @CsvSource({"io.kay.engine.Settings, commits", "io.kay.storage.start.Persistence, journalSettings"})
-    void onlyTheAssemblyReadsTheSettingsThatChoose(String owner, String member) {
-        Set<String> readers = usersOf(owner, member);
+    @Test
+    void onlyTheAssemblyReadsTheSettingThatChooses() {
+        Set<String> readers = usersOf("io.kay.engine.Settings", "commits");
         readers.remove("ActorSystemBuilder"); // it makes them
 
         assertThat(readers).containsExactly("Assembly");
@@ -75,9 +71,8 @@ class OneChoiceTest {
 
     /** A new one needs a reason here: it must be a question about one input or output, not about the mode. */
     @Test
-    void theChosenObjectAndItsPartsAnswerOnlyTheseQuestionsByYesOrNo() {
-        List<String> questions = Stream.of(Durability.class, InputLog.class)
-                .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+    void theChosenObjectAnswersOnlyTheseQuestionsByYesOrNo() {
+        List<String> questions = Arrays.stream(Durability.class.getDeclaredMethods())
                 .filter(method -> method.getReturnType() == boolean.class)
                 .map(method -> method.getName())
                 .toList();
@@ -94,15 +89,11 @@ class OneChoiceTest {
     @CsvSource(delimiter = '|', textBlock = """
             # The inlined path of a send
             io.kay.door.Durability | allowsPlainSend  | Ingress
-            io.kay.door.InputLog   | NONE             | Durability Ingress
             # Whether one output passes the gate
             io.kay.door.Durability | commitForAnswer  | Results
             io.kay.door.Durability | commitForPages   | GatedInbox Feeds
             io.kay.door.Durability | commitForWork    | BlockingTasks
             io.kay.door.Durability | maySpinForAnswer | AnswerWait
-            # Whether one change of a timer has a record, which the thread that makes it decides too
-            io.kay.door.InputLog   | recordsCaller    | Entry OutsideTimers
-            io.kay.door.Entry      | isJournaled      | OutsideTimers TimerHandle
             # Whether handlers see recorded time, as they do in each mode while a journal is replayed
             io.kay.timer.Ticks     | isRecorded       | HandlerTimers Partition PartitionTime RecordedTimes Timers Uuids
             # Where instances live, which is a question of routing
@@ -110,22 +101,5 @@ class OneChoiceTest {
             """)
     void aNarrowerQuestionIsAskedByNoOthers(String owner, String member, String askers) {
         assertThat(usersOf(owner, member)).isNotEmpty().isSubsetOf(askers.split(" "));
-    }
-
-    /** A default method that it inherits would let an output pass that commits hold back. */
-    @Test
-    void theHandoverFromAJournalPassesOnAllThatCommitsDecideOutsideACluster() {
-        List<String> ofFrames = List.of("onFrameDue", "depart", "afterCrash", "forwardedAsker", "questionReturned",
-                "delivered", "mayConfirm");
-
-        assertThat(declaredBy(JournalToCommits.class))
-                .containsAll(declaredBy(Committed.class).filter(name -> !ofFrames.contains(name)).toList())
-                .containsAll(declaredBy(CommittedAtIntervals.class).toList());
-    }
-
-    private static Stream<String> declaredBy(Class<?> implementation) {
-        return Arrays.stream(implementation.getMethods())
-                .filter(method -> method.getDeclaringClass() == implementation)
-                .map(method -> method.getName());
     }
 }

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,9 +29,6 @@ import java.util.stream.IntStream;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.InboxFullException;
-import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.PanicScope;
 import io.kay.Question;
@@ -90,7 +86,6 @@ final class FailedCalls {
             }));
             case "the message is too large" ->
                 with(t -> catchThrowable(() -> t.home.send(new Till.OpenPaid(OTHER), huge())));
-            case "the journal has no room, or has failed before" -> journal(false);
             case "commits fail at present" -> commitsFail(false);
             case "the system was stopped before the call" -> stopped(false);
             case "a panic had paused the recipient before the call" -> {
@@ -132,8 +127,7 @@ final class FailedCalls {
             case "a later message with the question's handle failed" ->
                 fromBoth((t, from) -> failure(from.ask(t.key, new Till.PayAndPassOn(OTHER))));
             case "the message was sent, but its commit was not confirmed" -> commitsFail(true);
-            case "the message was sent, but the journal or another machine did not confirm it" -> {
-                journal(true);
+            case "the message was sent, but another machine did not confirm it" -> {
                 unconfirmed((from, till) -> from.send(till, PAY));
                 unconfirmed((from, till) -> from.together(() -> {
                     from.send(till, PAY);
@@ -265,43 +259,20 @@ final class FailedCalls {
         });
     }
 
-    private ActorSystemBuilder journaled() {
+    private ActorSystemBuilder committing() {
         return Tills.builder(PanicScope.TYPE)
                 .snapshots(SnapshotSettings.in(directory.resolve("system-" + failures.size())))
-                .journal(JournalSettings.of(JournalSync.ALWAYS).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                .commits(true)
+                .failurePolicy(FailurePolicy.PANIC);
     }
 
     private void stopped(boolean afterCall) {
-        Engine system = journaled().build();
+        Engine system = committing().build();
         CompletableFuture<?> birth = system.trySpawn(afterCall ? new Till.OpenPaid(NAME) : new Till.Open(NAME));
         system.close();
         Throwable thrown = afterCall ? failure(birth) : catchThrowable(() -> system.send(new Till.Open(NAME), PAY));
-        try (Engine next = journaled().start()) {
+        try (Engine next = committing().start()) {
             note(thrown, next);
-        }
-    }
-
-    /** The first message that the disk fails to flush is sent, and breaks the journal. */
-    private void journal(boolean first) {
-        AtomicBoolean failing = new AtomicBoolean();
-        Disk disk = new Disk() {
-            @Override
-            public void force(MemorySegment mapped) throws IOException {
-                if (failing.getAndSet(false)) {
-                    throw new IOException("The disk fails on purpose");
-                }
-                super.force(mapped);
-            }
-        };
-        ActorSystemBuilder builder = journaled();
-        DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
-        try (Engine system = builder.start()) {
-            Id<Till> till = get(system.findOrSpawn(new Till.Open(NAME)));
-            failing.set(true);
-            if (!first) {
-                assertThatThrownBy(() -> system.send(till, new Till.Payments())).isInstanceOf(JournalException.class);
-            }
-            note(catchThrowable(() -> system.send(till, PAY)), system);
         }
     }
 
@@ -316,7 +287,7 @@ final class FailedCalls {
                 }
             }
         };
-        ActorSystemBuilder builder = journaled().journal(null).commits(true);
+        ActorSystemBuilder builder = committing();
         DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
         try (Engine system = builder.start()) {
             Id<Till> till = get(system.findOrSpawn(new Till.Open(NAME)));
@@ -335,7 +306,7 @@ final class FailedCalls {
     /** The domains are connected only after the sender has given up. */
     private void unconfirmed(BiConsumer<ActorSystem, Id<Till>> call) {
         Engine home = Tills.builder(PanicScope.TYPE).domain(new DomainIdentity(1, 1, 1, Map.of())).start();
-        Engine far = journaled().domain(new DomainIdentity(2, 1, 2, Map.of())).start();
+        Engine far = committing().domain(new DomainIdentity(2, 1, 2, Map.of())).start();
         far.endpoint().add(1);
         Id<Till> till = get(home.findOrSpawn(new Till.Open(NAME)));
         Throwable thrown = catchThrowable(() -> call.accept(far, till));

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
 import io.kay.InboxFullException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Panic;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Counter.Add;
@@ -40,7 +38,7 @@ class FullMemoryTest {
                 .inboxWait(Duration.ofMillis(10))
                 .askTimeout(Duration.ofMinutes(1))
                 .snapshots(SnapshotSettings.in(directory))
-                .journal(JournalSettings.of(JournalSync.OFF))
+                .commits(true)
                 .start();
     }
 

@@ -24,8 +24,6 @@ import io.kay.ActorSystemStoppedException;
 import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.InboxFullException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Message;
 import io.kay.MessageTooLargeException;
 import io.kay.Question;
@@ -202,22 +200,26 @@ class SendBatchTest {
     }
 
     @Test
-    void aJournalKeepsAllWithOneWriteToDisk(@TempDir Path directory) {
+    void commitsKeepAllWithoutOneForEach(@TempDir Path directory) {
         try (Engine system = kept(directory).start()) {
             Id<Counter> counter = system.spawn(new Counter.Start(0));
-            long before = system.journal().orElseThrow().syncs();
+            long before = commits(system);
 
             system.sendAll(numbers(100), _ -> counter, number -> new Counter.Add(number));
 
-            assertThat(system.journal().orElseThrow().syncs()).isEqualTo(before + 1);
+            assertThat(commits(system) - before).isBetween(1L, 10L);
         }
         try (Engine next = kept(directory).start()) {
             assertThat(total(next)).isEqualTo(5050);
         }
     }
 
+    private static long commits(Engine system) {
+        return system.snapshots().orElseThrow().commits().orElseThrow().commits();
+    }
+
     private ActorSystemBuilder kept(Path directory) {
         return builder().snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.ALWAYS));
+                .commits(true);
     }
 }

@@ -22,8 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import io.kay.ActorSystem;
 import io.kay.DeadLetter;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.RefusedException;
 import io.kay.ResumeAction;
@@ -47,12 +45,12 @@ class ErasureTest {
     @TempDir Path directory;
 
     enum Way {
-        SNAPSHOTS, JOURNAL, COMMITS
+        SNAPSHOTS, COMMITS
     }
 
     /** Chunks are small, so that most are full: only those are linked from one snapshot to the next. */
     static ActorSystemBuilder builder(Way way, SnapshotSettings settings) {
-        ActorSystemBuilder builder = new ActorSystemBuilder().name("clinic")
+        return new ActorSystemBuilder().name("clinic")
                 .actorType(Patient.class)
                 .actorType(Sample.class)
                 .workers(1)
@@ -60,9 +58,6 @@ class ErasureTest {
                 .askTimeout(Duration.ofMinutes(1))
                 .snapshots(settings)
                 .commits(way == Way.COMMITS);
-        return way == Way.JOURNAL
-                ? builder.journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES))
-                : builder;
     }
 
     private Engine start(Way way) {

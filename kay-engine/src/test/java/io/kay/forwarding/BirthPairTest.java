@@ -105,7 +105,7 @@ class BirthPairTest {
         for (int seed = 0; seed < 6; seed++) {
             try (Ledgers cluster = new Ledgers(seed, directory.resolve("run-" + seed))) {
                 for (int domain = 0; domain < 3; domain++) {
-                    cluster.grow(build(seed < 3 ? cluster.builder(domain, 1) : cluster.withoutJournal(domain, 1)));
+                    cluster.grow(build(seed < 3 ? cluster.builder(domain, 1) : cluster.withoutCommits(domain, 1)));
                     cluster.send(domain, engine -> engine.send(new Open("sum"), new Add(0)));
                     cluster.settle();
                 }
@@ -140,11 +140,11 @@ class BirthPairTest {
     @Test
     void unreadPairsOfASnapshotStayPairs() {
         try (Ledgers cluster = new Ledgers(1, directory)) {
-            cluster.grow(build(cluster.withoutJournal(0, 1)));
+            cluster.grow(build(cluster.withoutCommits(0, 1)));
             askMany(cluster.get(0));
             cluster.get(0).snapshot().join();
             cluster.crash(0);
-            cluster.resume(build(cluster.withoutJournal(0, 2)));
+            cluster.resume(build(cluster.withoutCommits(0, 2)));
 
             assertThat(cluster.get(0).actors(Tab.class).count()).isLessThan(200);
             List<CompletableFuture<List<Integer>>> seen = new ArrayList<>();

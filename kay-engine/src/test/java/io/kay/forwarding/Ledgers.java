@@ -14,8 +14,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
@@ -25,7 +23,7 @@ import io.kay.link.DomainIdentity;
 import io.kay.simulation.Simulation;
 import io.kay.storage.file.FastDisk;
 
-/** A simulated cluster of ledgers with journals, one domain on each machine. One thread. */
+/** A simulated cluster of ledgers with commits, one domain on each machine. One thread. */
 final class Ledgers implements AutoCloseable {
 
     private static final long MOST_STEPS = 2_000_000;
@@ -65,10 +63,10 @@ final class Ledgers implements AutoCloseable {
 
     /** Its system takes no snapshot when it stops. */
     ActorSystemBuilder builder(int domain, int incarnation) {
-        return withoutJournal(domain, incarnation).journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16));
+        return withoutCommits(domain, incarnation).commits(true);
     }
 
-    ActorSystemBuilder withoutJournal(int domain, int incarnation) {
+    ActorSystemBuilder withoutCommits(int domain, int incarnation) {
         return FastDisk.use(simulation.drive(new ActorSystemBuilder())
                 .name("ledgers-" + domain)
                 .domain(new DomainIdentity(domain, incarnation, random.nextLong(), Map.of()))

@@ -81,11 +81,11 @@ class OperationsByKeyTest {
     void theFailureOfAReplyReachesItsKeyAfterARestart(@TempDir Path directory) {
         try (Ledgers cluster = new Ledgers(1, directory)) {
             SnapshotSettings atShutdown = SnapshotSettings.in(directory);
-            cluster.grow(cluster.withoutJournal(0, 1).snapshots(atShutdown).actorType(Tab.class).build());
+            cluster.grow(cluster.withoutCommits(0, 1).snapshots(atShutdown).actorType(Tab.class).build());
             cluster.get(0).send(SUM, new Treat("ann", How.ASK_BRIEFLY));
             cluster.settle();
             cluster.get(0).close();
-            cluster.resume(cluster.withoutJournal(0, 1).snapshots(atShutdown).actorType(Tab.class).build());
+            cluster.resume(cluster.withoutCommits(0, 1).snapshots(atShutdown).actorType(Tab.class).build());
             cluster.settle();
             var sum = cluster.get(0).ask(key("sum"), new Count());
             cluster.settle();

@@ -31,8 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.AskTimeoutException;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
@@ -61,7 +59,7 @@ class DurationParametersTest {
     /** What kay measured or was told before; nobody gives these to kay. */
     private static final Set<String> FOR_USERS =
             Set.of("io.kay", "io.kay.engine", "io.kay.inspect", "io.kay.reactive", "io.kay.test");
-    private static final Set<String> RESULTS = Set.of("io.kay.SlowCall", "io.kay.Snapshot", "io.kay.JournalStatistics",
+    private static final Set<String> RESULTS = Set.of("io.kay.SlowCall", "io.kay.Snapshot",
             "io.kay.NamedTimer$Pending", "io.kay.CommitStatistics", "io.kay.GateStatistics",
             "io.kay.inspect.FlowView", "io.kay.inspect.HandlersView", "io.kay.inspect.HandlersView$Handler",
             "io.kay.inspect.DueView$Group", "io.kay.inspect.RatePoint$Rates",
@@ -128,10 +126,6 @@ class DurationParametersTest {
                 time -> SnapshotSettings.in(Path.of("none")).patience(time));
         CALLS.put("io.kay.SnapshotSettings.interval",
                 time -> SnapshotSettings.in(Path.of("none")).interval(time));
-        CALLS.put("io.kay.JournalSettings.<init>",
-                time -> new JournalSettings(JournalSync.INTERVAL, time, 1 << 20));
-        CALLS.put("io.kay.JournalSettings.interval",
-                time -> JournalSettings.of(JournalSync.INTERVAL).interval(time));
         CALLS.put("io.kay.inspect.Inspector.statistics",
                 time -> SYSTEM.inspector().statistics("Clerk", "count", 1, time).handle((_, _) -> 0).join());
         CALLS.put("io.kay.inspect.Inspector.top", time -> SYSTEM.inspector()

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Actors;
 import io.kay.Fate;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.RefusedException;
 import io.kay.SnapshotSettings;
 import io.kay.World;
@@ -134,18 +132,6 @@ class WatchedPagesTest {
         halls.of(1).enter(page.watcher(1), false);
 
         await().until(() -> halls.of(1).visitors() == 0);
-    }
-
-    @Test
-    void aSystemWithAJournalRefusesToWatch(@TempDir Path other) {
-        try (Engine journaled = new ActorSystemBuilder().actorType(Hall.class)
-                .snapshots(SnapshotSettings.in(other))
-                .journal(JournalSettings.of(JournalSync.ALWAYS))
-                .start()) {
-            assertThatThrownBy(journaled.actors(Hall.class).of(1)::watchItself)
-                    .hasStackTraceContaining("Hall cannot use world.watchPage")
-                    .hasStackTraceContaining("kay.commits.enabled=true");
-        }
     }
 
     @Test

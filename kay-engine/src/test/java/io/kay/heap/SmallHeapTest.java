@@ -24,8 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
@@ -70,7 +68,7 @@ class SmallHeapTest {
     @TempDir private Path directory;
 
     enum Way {
-        SNAPSHOTS, JOURNAL, COMMITS
+        SNAPSHOTS, COMMITS
     }
 
     enum End {
@@ -83,8 +81,7 @@ class SmallHeapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"SNAPSHOTS, STOP, SYSTEM", "SNAPSHOTS, KILL, INSTANCE", "JOURNAL, STOP, SYSTEM",
-            "JOURNAL, KILL, SYSTEM",
+    @CsvSource({"SNAPSHOTS, STOP, SYSTEM", "SNAPSHOTS, KILL, INSTANCE",
             "COMMITS, STOP, INSTANCE", "COMMITS, KILL, SYSTEM"})
     void aFullDefaultInboxRestartsWithHalfItsSizeAsHeap(Way way, End end, PanicScope scope) throws Exception {
         var _ = run(128, Step.FILL_INBOX, way, end, scope);
@@ -129,10 +126,10 @@ class SmallHeapTest {
     }
 
     @Test
-    void aJournalWithManyBirthsIsReplayed() throws Exception {
-        var _ = run(32, Step.SPAWN, Way.JOURNAL, End.KILL, PanicScope.SYSTEM);
+    void commitsWithManyBirthsAreApplied() throws Exception {
+        var _ = run(32, Step.SPAWN, Way.COMMITS, End.KILL, PanicScope.SYSTEM);
 
-        assertThat(run(32, Step.COUNT_SPAWNED, Way.JOURNAL, End.KILL, PanicScope.SYSTEM)).isEqualTo("" + MOTES);
+        assertThat(run(32, Step.COUNT_SPAWNED, Way.COMMITS, End.KILL, PanicScope.SYSTEM)).isEqualTo("" + MOTES);
     }
 
     @Test
@@ -180,7 +177,6 @@ class SmallHeapTest {
                 .inboxLimit(1L << 30) // the letters alone take the default, and the rest of their blocks counts too
                 .inboxTotal(2L << 30)
                 .snapshots(SnapshotSettings.in(directory).patience(PATIENCE))
-                .journal(way == Way.JOURNAL ? JournalSettings.of(JournalSync.OFF) : null)
                 .commits(way == Way.COMMITS);
     }
 

@@ -5,78 +5,57 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.JournalException;
-import io.kay.JournalSync;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.LogFile;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** Files that are not as they were written. */
 class DamagedJournalTest {
-
-    private static final int RECORDS = 60;
     private static final int RANDOM_FLIPS = Tier.count(200, 200, 1_000);
     private static final int TRUNCATIONS = 100;
     private static final long SEED = Seeds.first();
-
-    @TempDir Path written;
     @TempDir Path damaged;
 
     private final Random random = new Random(SEED);
     private List<String> texts = List.of();
 
-    @BeforeEach
-    void makeTexts() {
-        texts = IntStream.range(0, RECORDS).mapToObj(i -> i + "x".repeat(random.nextInt(4000))).toList();
+    /** Each record of these journals is a text. */
+    private void unpack(String journal) {
+        texts = KilledJournals.unpack("texts-" + journal, damaged);
     }
 
-    /** Leaves the files as they are when the process is killed. */
-    private void writeAndKill(JournalSync sync) throws IOException {
-        try (Journal journal = Journals.begin(written, sync)) {
-            for (String text : texts) {
-                journal.await(Journals.append(journal, text));
-            }
-            copy();
+    private List<String> read() {
+        List<String> found = new ArrayList<>();
+        try (JournalContents contents = JournalContents.read(Disk.REAL, damaged, 1, false)) {
+            contents.forEach((_, _, bytes, offset, length) -> found.add(
+                    new String(bytes.asSlice(offset, length).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8)));
         }
-    }
-
-    private void writeAndClose(JournalSync sync) throws IOException {
-        try (Journal journal = Journals.begin(written, sync)) {
-            for (String text : texts) {
-                journal.await(Journals.append(journal, text));
-            }
-        }
-        copy();
-    }
-
-    private void copy() throws IOException {
-        for (Path file : LogFile.list(Disk.REAL, written)) {
-            Files.copy(file, damaged.resolve(file.getFileName()));
-        }
+        return found;
     }
 
     /** What is found, null if it is refused. */
     private @Nullable List<String> found() {
         try {
-            return Journals.read(damaged);
+            return read();
         } catch (JournalException e) {
             assertThat(e).hasMessageContaining(damaged.toString());
             return null;
@@ -93,10 +72,10 @@ class DamagedJournalTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @ValueSource(strings = {"always", "interval", "off"})
     @FromTier(Tier.CI)
-    void aFlippedByteInAClosedJournalIsRefusedOrHarmless(JournalSync sync) throws IOException {
-        writeAndClose(sync);
+    void aFlippedByteInAClosedJournalIsRefusedOrHarmless(String sync) throws IOException {
+        unpack("closed-" + sync);
 
         for (int i = 0; i < RANDOM_FLIPS; i++) {
             flipOneAndCheck(texts.size());
@@ -104,14 +83,14 @@ class DamagedJournalTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @ValueSource(strings = {"always", "interval", "off"})
     @FromTier(Tier.CI)
-    void aFlippedByteInTheJournalOfAKilledProcessCostsAtMostTheLastRecord(JournalSync sync) throws IOException {
-        writeAndKill(sync);
+    void aFlippedByteInTheJournalOfAKilledProcessCostsAtMostTheLastRecord(String sync) throws IOException {
+        unpack("killed-" + sync);
 
         for (int i = 0; i < RANDOM_FLIPS; i++) {
             // With intervals, what came behind the last time that reached the disk has no proof.
-            flipOneAndCheck(sync == JournalSync.INTERVAL ? 0 : texts.size() - 1);
+            flipOneAndCheck(sync.equals("interval") ? 0 : texts.size() - 1);
         }
     }
 
@@ -134,9 +113,9 @@ class DamagedJournalTest {
 
     @Test
     void everyByteOfAHeaderIsChecked() throws IOException {
-        writeAndKill(JournalSync.ALWAYS);
+        unpack("killed-always");
         Path first = damaged.resolve("journal-1");
-        int header = JournalFormat.headerBytes(Journals.TABLES.encode());
+        int header = (int) JournalRecords.in(damaged).getFirst().from();
 
         for (int offset = 0; offset < header; offset++) {
             int with = 1 + random.nextInt(255);
@@ -149,7 +128,7 @@ class DamagedJournalTest {
 
     @Test
     void aFileTruncatedAnywhereIsRefused() throws IOException {
-        writeAndClose(JournalSync.ALWAYS);
+        unpack("closed-always");
         List<Path> files = LogFile.list(Disk.REAL, damaged);
 
         for (int i = 0; i < TRUNCATIONS; i++) {
@@ -166,10 +145,11 @@ class DamagedJournalTest {
     }
 
     @Test
-    void aTornLastRecordIsDroppedWhereverItIsTornAndTheJournalGoesOnBehindTheOneBefore() throws IOException {
-        writeAndKill(JournalSync.ALWAYS);
-        Path last = damaged.resolve(lastWithRecords());
-        int start = startOfLastRecord(last);
+    void aTornLastRecordIsDroppedWhereverItIsTorn() throws IOException {
+        unpack("killed-always");
+        JournalRecords.Extent record = JournalRecords.in(damaged).getLast();
+        Path last = damaged.resolve(record.file());
+        int start = (int) record.from();
         byte[] whole = Files.readAllBytes(last);
         int end = start + JournalFormat.recordBytes(texts.getLast().length());
 
@@ -178,53 +158,26 @@ class DamagedJournalTest {
             Arrays.fill(bytes, torn, end, (byte) 0);
             Files.write(last, bytes);
 
-            assertThat(found()).as("Torn at %d, seed %d", torn, SEED).isEqualTo(texts.subList(0, RECORDS - 1));
+            assertThat(found()).as("Torn at %d, seed %d", torn, SEED).isEqualTo(texts.subList(0, texts.size() - 1));
         }
-        try (Journal journal = Journals.begin(damaged, JournalSync.ALWAYS)) {
-            journal.await(Journals.append(journal, "behind"));
-        }
-
-        List<String> expected = new ArrayList<>(texts.subList(0, RECORDS - 1));
-        expected.add("behind");
-        assertThat(found()).isEqualTo(expected);
-    }
-
-    private String lastWithRecords() {
-        try (JournalContents contents = JournalContents.read(Disk.REAL, damaged, 1, false)) {
-            return SnapshotDirectory.journal(contents.ends().lastKey());
-        }
-    }
-
-    private int startOfLastRecord(Path file) {
-        int[] start = new int[1];
-        try (JournalContents contents = JournalContents.read(Disk.REAL, damaged, 1, false)) {
-            contents.forEach((_, _, _, offset, _) -> start[0] = (int) offset - JournalFormat.RECORD_HEADER);
-        }
-        assertThat(file).exists();
-        return start[0];
     }
 
     @Test
     void aPageThatNeverReachedTheDiskIsNotTakenForTheEnd() throws IOException {
-        writeAndKill(JournalSync.ALWAYS);
+        unpack("killed-always");
         Path first = damaged.resolve("journal-1");
         byte[] bytes = Files.readAllBytes(first);
         Arrays.fill(bytes, 8192, 12288, (byte) 0);
         Files.write(first, bytes);
 
-        assertThatThrownBy(() -> Journals.read(damaged)).isInstanceOf(JournalException.class)
+        assertThatThrownBy(this::read).isInstanceOf(JournalException.class)
                 .hasMessageMatching(".*journal-1 is damaged: there is no valid record at byte \\d+,.*"
                         + "move all journal files away, which loses the messages sent since the last snapshot");
     }
 
     @Test
     void whatTheMachineNeverBroughtToTheDiskIsDroppedThoughMoreOfItIsThere() throws IOException {
-        try (Journal journal = Journals.begin(written, JournalSync.ALWAYS)) {
-            journal.await(Journals.append(journal, "kept"));
-            Journals.append(journal, "x".repeat(5000));
-            Journals.append(journal, "behind it");
-            copy();
-        }
+        unpack("unforced"); // "kept" was acknowledged, 5,000 bytes and a further record were not
         Path first = damaged.resolve("journal-1");
         byte[] bytes = Files.readAllBytes(first);
         Arrays.fill(bytes, 4096, 4200, (byte) 0);

@@ -12,6 +12,9 @@ import io.kay.storage.file.SnapshotDirectory;
 /** Where the records of journal files lie, for tests that damage them. */
 public final class JournalRecords {
 
+    /** A mark, and the record that names the next file. */
+    private static final int TAIL_BYTES = JournalFormat.RECORD_HEADER + JournalFormat.MARK_BODY + JournalFormat.RECORD_HEADER + JournalFormat.FIRST_BODY;
+
     private JournalRecords() {}
 
     /**
@@ -39,7 +42,7 @@ public final class JournalRecords {
                 reader.forEach((_, _, _, body, length) -> {
                     long from = body - JournalFormat.RECORD_HEADER;
                     records.add(new Extent(name, from,
-                            from + JournalFormat.recordBytes(length) + JournalFormat.TAIL_BYTES));
+                            from + JournalFormat.recordBytes(length) + TAIL_BYTES));
                 });
             }
         }

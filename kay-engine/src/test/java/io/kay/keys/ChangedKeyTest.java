@@ -4,16 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,15 +17,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.keys.Seats.Equivalent;
 import io.kay.keys.Seats.First;
@@ -44,7 +40,6 @@ import io.kay.route.KeySchema;
 import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 import io.kay.state.StateLayout;
-import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 
@@ -63,7 +58,7 @@ class ChangedKeyTest {
                 .actorType(version)
                 .discardFields(Set.of("Seat.code"))
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                .failurePolicy(FailurePolicy.PANIC);
     }
 
     private static Place place(int number) {
@@ -105,21 +100,16 @@ class ChangedKeyTest {
 
     /** Later versions of kay must read these texts. */
     @Test
-    void snapshotAndJournalListTheKeyInAFixedForm() throws IOException {
+    void aSnapshotListsTheKeyInAFixedForm() {
         String schema = "spot.hall|place.hall text 0, spot.line|spot.row|place.line|place.row number 0,"
                 + " spot.number|place.number number 0";
         String snapshot;
         try (Engine system = builder(Equivalent.class, 1).start()) {
             snapshot = system.snapshot().join().name();
-            system.send(new KeyAddress<>(Equivalent.class, spot(1)), new Pokable.Poke());
         }
 
         assertThat(SnapshotReader.open(directory.resolve(snapshot)).manifest().messageTypes()).last()
                 .isEqualTo(new Manifest.MessageEntry((short) 3, "key of Seat", schema));
-        try (Stream<Path> files = Files.list(directory)) {
-            assertThat(files.filter(file -> SnapshotDirectory.journalNumber(file).isPresent())).anySatisfy(
-                    file -> assertThat(file).content(StandardCharsets.ISO_8859_1).contains("key of Seat", schema));
-        }
         assertThat(KeySchema.parse(schema)).isEqualTo(KeySchema.of(ActorTypeDefinitions.of(Equivalent.class)));
         StateLayout others = new StateLayout(
                 List.of(StateField.of("key.a", FieldKind.UUID, 8), StateField.text("key.b", 24, 2)), 32);
@@ -166,13 +156,13 @@ class ChangedKeyTest {
     @ParameterizedTest
     @ValueSource(strings = {"journal", "snapshot"})
     void aStoredMessageByKeyNeedsAKeyThatMeansTheSame(String file) {
-        List<Long> ids = store(builder(First.class, 1));
-        try (Engine system = builder(First.class, 1).start()) {
-            if (file.equals("snapshot")) {
+        if (file.equals("journal")) {
+            KilledJournals.unpack("seats-by-key", directory);
+        } else {
+            List<Long> ids = store(builder(First.class, 1));
+            try (Engine system = builder(First.class, 1).start()) {
                 system.send(new Id<Pokable>(ids.getFirst()), new Pokable.Jam());
-            }
-            system.send(new KeyAddress<>(First.class, place(2)), new Pokable.Poke());
-            if (file.equals("snapshot")) {
+                system.send(new KeyAddress<>(First.class, place(2)), new Pokable.Poke());
                 system.snapshot().join();
             }
         }
@@ -192,10 +182,7 @@ class ChangedKeyTest {
 
     @Test
     void birthsInAJournalWithoutASnapshotRefuseMorePartitions() {
-        List<Long> ids;
-        try (Engine system = builder(First.class, 2).start()) {
-            ids = spawn(system);
-        }
+        List<Long> ids = KilledJournals.unpack("seats-born", directory).stream().map(Long::valueOf).toList();
 
         assertRefused(builder(First.class, 4), "fewer than its 4 partitions", "kay.partitions");
 

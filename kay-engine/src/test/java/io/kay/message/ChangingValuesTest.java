@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.lang.foreign.MemorySegment;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
 import java.util.AbstractMap;
@@ -25,16 +24,12 @@ import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.AnswerPage;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
-import io.kay.SnapshotSettings;
 import io.kay.World;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
@@ -162,20 +157,6 @@ class ChangingValuesTest {
 
         send(way, changing(3));
         assertWhole(paid(2).getLast());
-    }
-
-    @Test
-    void theJournalHasThemAsTheyWereIterated(@TempDir Path directory) {
-        ActorSystemBuilder builder = builder().snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
-        try (Engine first = builder.start()) {
-            first.send(new Till.Open("one"), changing(3));
-            paid(1).clear();
-        }
-
-        try (Engine _ = builder.start()) {
-            assertWhole(paid(1).getFirst());
-        }
     }
 
     @ParameterizedTest

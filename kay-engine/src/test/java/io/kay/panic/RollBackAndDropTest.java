@@ -22,8 +22,6 @@ import io.kay.Actor;
 import io.kay.Alarm;
 import io.kay.Answer;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.LongList;
 import io.kay.Message;
 import io.kay.Panic;
@@ -137,11 +135,6 @@ class RollBackAndDropTest {
         start(ActorTestKit.of(Order.class).failurePolicy(FailurePolicy.PANIC), settings);
     }
 
-    private Consumer<ActorSystemBuilder> journal() {
-        return system -> system.snapshots(SnapshotSettings.in(directory))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
-    }
-
     @AfterEach
     void stop() {
         kit.close();
@@ -245,17 +238,6 @@ class RollBackAndDropTest {
         kit = ActorTestKit.of(Order.class).failurePolicy(FailurePolicy.PANIC).settings(snapshots).inOrder();
 
         assertPayments(5L);
-    }
-
-    @Test
-    void aJournalRefusesItAndThePanicStays() {
-        start(journal());
-        send(new Order.Pay(-1));
-
-        assertThatThrownBy(() -> kit.system().rollBackAndDrop(1)).isInstanceOf(UnsupportedOperationException.class)
-                .hasMessageContaining("kay.commits.enabled");
-        assertThatThrownBy(kit::rollBackAndDrop).isInstanceOf(UnsupportedOperationException.class);
-        assertThat(kit.panics()).hasSize(1);
     }
 
     @Test

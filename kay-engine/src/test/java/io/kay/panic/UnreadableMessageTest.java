@@ -3,7 +3,6 @@ package io.kay.panic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,8 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.DeadLetter;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
@@ -27,8 +24,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
-import io.kay.journal.JournalRecords;
 import io.kay.panic.Fussy.Add;
 import io.kay.panic.Fussy.Checked;
 import io.kay.panic.Fussy.Sum;
@@ -61,7 +58,6 @@ class UnreadableMessageTest {
                 .actorType(Fussy.class)
                 .deadLetters(dead::add)
                 .snapshots(SnapshotSettings.in(where))
-                .journal(JournalSettings.of(JournalSync.OFF))
                 .start();
     }
 
@@ -162,15 +158,9 @@ class UnreadableMessageTest {
 
     /** The journal is read before the system has begun: there is nobody yet who could panic. */
     @Test
-    void aStrictVersionReadsTheJournal() throws Exception {
-        start(PanicScope.SYSTEM);
-        Id<Fussy> one = spawn();
-        panicOn(one);
-        Path crashed = Files.createDirectories(directory.resolve("crashed"));
-        for (Path journal : JournalRecords.files(directory.resolve("state"))) {
-            Files.copy(journal, crashed.resolve(journal.getFileName()));
-        }
-        system.close();
+    void aStrictVersionReadsTheJournal() {
+        Path crashed = directory.resolve("crashed");
+        Id<Fussy> one = Id.parse(KilledJournals.unpack("fussy", crashed).getFirst());
 
         start(PanicScope.INSTANCE, crashed);
 

@@ -21,8 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actor;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
@@ -45,6 +43,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator;
@@ -267,23 +266,8 @@ class StoredParkingTest {
     }
 
     @Test
-    void aJournalIsRefused() {
-        JournalSettings journal = JournalSettings.of(JournalSync.INTERVAL);
-        assertThatThrownBy(builder(First.class, false).park(Set.of("Ring")).journal(journal)::start)
-                .hasMessageContainingAll("kay.failures.park", "kay.commits.enabled");
-        parkRingAndStamp(false);
-        assertThatThrownBy(builder(First.class, false).journal(journal)::start)
-                .hasMessageContaining("the snapshot contains parked messages");
-    }
-
-    @Test
     void commitsTakeOverAJournalAndSetItsMessagesAside() {
-        try (Engine kay = builder(First.class, false).snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.OFF))
-                .start()) {
-            kay.findOrSpawn(new First.Open("a")).join();
-            kay.send(TILL, new First.Ring(5, "fails"));
-        }
+        KilledJournals.unpack("failing-ring", directory);
 
         for (Set<String> entries : List.of(Set.of("Ring"), Set.<String>of())) {
             try (Engine kay = builder(First.class, true).park(entries).start()) {

@@ -18,8 +18,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Fate;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
@@ -121,10 +119,9 @@ class OpenPanicsTest {
     }
 
     @Test
-    void itStaysOpenWithoutCommitsAndAJournalKeepsItsResolution() {
+    void itStaysOpenWithoutCommitsAndASnapshotKeepsItsResolution() {
         Panic panic = panic();
-        station.settings =
-                builder -> builder.commits(false).journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16));
+        station.settings = builder -> builder.commits(false);
         station.crash();
         assertOpen(panic, new Carry(4));
         station.system.snapshot().join();
@@ -132,11 +129,11 @@ class OpenPanicsTest {
         assertOpen(panic, new Carry(4));
 
         station.system.resume(panic.number(), ResumeAction.RETRY_MESSAGE).join();
-        station.crash();
         station.settle();
-
-        assertThat(station.system.panics()).isEmpty();
         assertThat(station.handled).containsExactly(4, 5);
+        station.system.snapshot().join();
+        station.crash();
+        assertThat(station.system.panics()).isEmpty();
     }
 
     @Test

@@ -15,15 +15,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Copies;
 import io.kay.storage.file.FastDisk;
 
 /** Compares random runs with a plain map, also over restarts and over a crash. */
@@ -83,8 +81,6 @@ class KeyedRunsTest {
         assertThat(run.register().violations()).as(run.toString()).isEmpty();
         FastDisk.forget(own);
     }
-
-    /** Nobody dies, so that it does not matter in which order the messages of different threads are replayed. */
     @Test
     void acknowledgedBirthsKeepTheirIdsOverACrash() {
         RESTARTS.forEachInTwoLanes(this::crash);
@@ -95,7 +91,7 @@ class KeyedRunsTest {
         Path own = directory.resolve("crash-" + seed);
         Path left = directory.resolve("left-" + seed);
         Map<String, Register.Entry> before;
-        try (Engine system = journaled(run, own)) {
+        try (Engine system = committing(run, own)) {
             run.work(system, THREADS);
             CompletableFuture<?> snapshot =
                     seed % 2 == 0 ? system.snapshot() : CompletableFuture.completedFuture(0);
@@ -103,11 +99,11 @@ class KeyedRunsTest {
             snapshot.join();
             awaitEqual(run, system);
             before = run.register().twins();
-            Copies.copy(own, left);
+            CrashImage.copy(own, left);
         }
 
         KeyedRun after = new KeyedRun(seed, false);
-        try (Engine system = journaled(after, left)) {
+        try (Engine system = committing(after, left)) {
             awaitThat(after, () -> after.found(system).equals(before));
         }
         FastDisk.forget(own);
@@ -127,10 +123,10 @@ class KeyedRunsTest {
                 .until(condition);
     }
 
-    private static Engine journaled(KeyedRun run, Path where) {
+    private static Engine committing(KeyedRun run, Path where) {
         return FastDisk.use(run.builder())
                 .snapshots(SnapshotSettings.in(where))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES))
+                .commits(true)
                 .start();
     }
 }

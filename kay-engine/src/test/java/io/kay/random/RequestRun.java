@@ -10,8 +10,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.kay.Id;
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
@@ -31,8 +29,8 @@ import io.kay.simulation.Simulation;
 import io.kay.storage.file.FastDisk;
 
 /**
- * One seed: threads and handlers ask and repeat requests, in a single system or on up to three machines, with or without a
- * journal. Meanwhile handlers panic, and domains take snapshots, crash, stop and move. One thread.
+ * One seed: threads and handlers ask and repeat requests, in a single system or on up to three machines, with or without
+ * commits. Meanwhile handlers panic, and domains take snapshots, crash, stop and move. One thread.
  */
 final class RequestRun {
 
@@ -46,7 +44,7 @@ final class RequestRun {
     private final List<Domain> domains = new ArrayList<>();
     private final List<Id<Cashier>> cashiers = new ArrayList<>();
     private final int machines;
-    private final boolean journaled;
+    private final boolean commits;
     private final boolean crashes;
 
     private final class Domain {
@@ -79,9 +77,7 @@ final class RequestRun {
             if (machines > 1) {
                 builder.domain(new DomainIdentity(number, incarnation, random.nextLong(), Map.of()));
             }
-            if (journaled) {
-                builder.journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16));
-            }
+            builder.commits(commits);
             return ReplicaCheck.build(builder, seed);
         }
 
@@ -127,7 +123,7 @@ final class RequestRun {
 
         private RequestOracle.Ask begin(Request request) {
             RequestOracle.Ask ask = oracle.begin(request, number, false);
-            if (request.torn && !journaled) { // the record may have outlived its handle
+            if (request.torn && !commits) { // the record may have outlived its handle
                 ask.excuse();
             }
             return ask;
@@ -179,7 +175,7 @@ final class RequestRun {
         this.random = new SplittableRandom(seed);
         this.simulation = Simulation.seeded(seed);
         this.machines = random.nextInt(1, 4);
-        this.journaled = random.nextBoolean();
+        this.commits = random.nextBoolean();
         this.crashes = random.nextInt(3) > 0;
         simulation.faults().delay(random.nextInt(2) * 0.05).reorder(random.nextInt(2) * 0.1);
         simulation.network().faults().disconnect(random.nextInt(2) * 0.1).cut(random.nextInt(2) * 0.01);

@@ -10,8 +10,6 @@ import io.kay.Actor;
 import io.kay.ActorSystem;
 import io.kay.Alarm;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.LongList;
@@ -25,6 +23,7 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.failure.FailurePolicy;
 
 /** Writes down all that it handles, with the time. So two equal logs mean the same order and the same clock. */
 @ActorType
@@ -57,7 +56,7 @@ public abstract class Desk implements Actor<Desk> {
                 .actorType(Visit.class)
                 .askTimeout(Duration.ofMinutes(2))
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                .failurePolicy(FailurePolicy.PANIC);
     }
 
     static List<Line> lines(ActorSystem system, int number) {

@@ -1,7 +1,6 @@
 package io.kay.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,9 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actor;
 import io.kay.Alarm;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
-import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Question;
@@ -38,6 +33,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 
 /** {@code World.newUuid()} across restarts. Without a last snapshot, a stop leaves the directory as a crash does. */
@@ -143,8 +139,7 @@ class UuidsTest {
                 .askTimeout(Duration.ofMinutes(2))
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                 .commits(durability.equals("commits"));
-        started.add((durability.equals("journal") ? builder.journal(JournalSettings.of(JournalSync.OFF)) : builder)
-                .start());
+        started.add(builder.start());
         return started.getLast();
     }
 
@@ -152,33 +147,17 @@ class UuidsTest {
         return system.ask(new Booth.Open(booth), new Booth.Read()).join();
     }
 
-    private static List<Ticket> pass(Engine system) {
-        system.send(new Booth.Open(1), new Booth.Pass(2));
-        await().until(() -> tickets(system, 1).stream().anyMatch(ticket -> ticket.purpose() == -1));
-        await().until(() -> system.find(new KeyAddress<>(Booth.class, 2L)).join().isPresent()
-                && tickets(system, 2).size() == 5);
-        return tickets(system, 2);
-    }
-
     @Test
     @FromTier(Tier.CI)
     void aReplayRepeatsThoseOfBirthsMessagesQuestionsBroadcastsAlarmsAndChains() {
-        Engine system = restart("journal");
-        system.snapshot().join();
-        pass(system);
-        IntStream.range(0, 200).forEach(i -> system.send(new Booth.Open(1 + i % 2), new Booth.Draw(3, "n" + i % 5)));
-        system.send(system.all(Booth.class), new Booth.Draw(4, ""));
-        UUID answered = system.ask(new Booth.Open(1), new Booth.Ask()).join();
-        List<Ticket> before = new ArrayList<>(tickets(system, 1));
-        before.addAll(tickets(system, 2));
+        List<String> before = KilledJournals.unpack("uuids", directory);
 
-        for (int crash = 0; crash < 2; crash++) {
-            Engine replayed = restart("journal");
-            List<Ticket> after = new ArrayList<>(tickets(replayed, 1));
-            after.addAll(tickets(replayed, 2));
-            assertThat(after).isEqualTo(before);
-        }
-        assertThat(before).map(Ticket::id).hasSize(412).contains(answered).doesNotHaveDuplicates().allSatisfy(id -> {
+        Engine replayed = restart("snapshots");
+
+        List<Ticket> after = new ArrayList<>(tickets(replayed, 1));
+        after.addAll(tickets(replayed, 2));
+        assertThat(after).map(Ticket::toString).isEqualTo(before);
+        assertThat(after).map(Ticket::id).hasSize(412).doesNotHaveDuplicates().allSatisfy(id -> {
             assertThat(id.version()).isEqualTo(4);
             assertThat(id.variant()).isEqualTo(2);
         });
@@ -187,14 +166,16 @@ class UuidsTest {
     @Test
     @FromTier(Tier.CI)
     void messagesThatSwapPlacesInAReplayKeepTheirOwn() {
-        List<Ticket> before = pass(restart("journal"));
+        List<String> before = KilledJournals.unpack("uuids-passed", directory);
         SWITCHES.put("swap", true);
 
-        assertThat(tickets(restart("journal"), 2)).isNotEqualTo(before).containsExactlyInAnyOrderElementsOf(before);
+        assertThat(tickets(restart("snapshots"), 2)).map(Ticket::toString)
+                .isNotEqualTo(before)
+                .containsExactlyInAnyOrderElementsOf(before);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"journal", "commits", "snapshots"})
+    @ValueSource(strings = {"commits", "snapshots"})
     @FromTier(Tier.CI)
     void noneComesAgainAfterARestart(String durability) {
         List<UUID> all = new ArrayList<>();
@@ -212,17 +193,10 @@ class UuidsTest {
 
     @Test
     void workThatASnapshotInterruptsGetsNoneThatItHadBefore() throws InterruptedException {
-        Engine system = restart("journal");
-        SWITCHES.put("spin", true);
-        drawing = new CountDownLatch(50);
-        system.send(new Booth.Open(1), new Booth.Spin());
-        drawing.await();
-        system.snapshot().join();
-        SWITCHES.remove("spin");
-        system.close();
+        KilledJournals.unpack("uuids-interrupted", directory);
         drawing = new CountDownLatch(1);
 
-        Engine restarted = restart("journal");
+        Engine restarted = restart("snapshots");
         drawing.await();
 
         assertThat(tickets(restarted, 1)).map(Ticket::id).doesNotHaveDuplicates();

@@ -7,19 +7,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.requests.Sales.Ledger;
 import io.kay.requests.Sales.Order;
+import io.kay.simulation.ClockProbe;
 
 /** Tombstones from before and after the last snapshot outlast a killed process. */
 @FromTier(Tier.CI)
@@ -29,14 +28,13 @@ class KilledOrdersTest {
 
     @TempDir private Path directory;
 
-    private static ActorSystem start(Path directory, boolean commits) {
-        return new ActorSystemBuilder().actorType(Order.class)
+    private static ActorSystem start(ActorSystemBuilder builder, Path directory) {
+        return builder.actorType(Order.class)
                 .actorType(Ledger.class)
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(1))
                 .snapshots(SnapshotSettings.in(directory))
-                .commits(commits)
-                .journal(commits ? null : JournalSettings.of(JournalSync.ALWAYS))
+                .commits(true)
                 .start();
     }
 
@@ -44,9 +42,9 @@ class KilledOrdersTest {
         return system.ask(new Order.Open("order " + request % 15), new Order.Pay("pay " + request, request)).join();
     }
 
-    /** The process that is killed. Arguments: the directory, and whether it has commits or a journal. */
+    /** The process that is killed. Its argument is the directory. */
     public static void main(String[] args) throws InterruptedException {
-        ActorSystem system = start(Path.of(args[0]), Boolean.parseBoolean(args[1]));
+        ActorSystem system = start(new ActorSystemBuilder(), Path.of(args[0]));
         for (int request = 0; request < ORDERS; request++) {
             pay(system, request);
             pay(system, request / 2);
@@ -58,19 +56,29 @@ class KilledOrdersTest {
         new CountDownLatch(1).await();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void eachRetryGetsItsAnswerAndPaysNothing(boolean commits) throws Exception {
+    @Test
+    void eachRetryGetsItsAnswerAndPaysNothing() throws Exception {
         Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), getClass().getName(),
-                directory.toString(), Boolean.toString(commits)).redirectErrorStream(true).start();
+                directory.toString()).redirectErrorStream(true).start();
         try (BufferedReader lines = child.inputReader()) {
             assertThat(lines.lines().anyMatch("paid"::equals)).isTrue();
         } finally {
             child.destroyForcibly().waitFor();
         }
 
-        try (ActorSystem system = start(directory, commits)) {
+        retryAll(new ActorSystemBuilder());
+    }
+
+    @Test
+    void soItDoesAfterAStoredJournalOfThatProcess() {
+        KilledJournals.unpack("orders", directory);
+
+        retryAll(ClockProbe.at(KilledJournals.WRITTEN).drive(new ActorSystemBuilder()));
+    }
+
+    private void retryAll(ActorSystemBuilder builder) {
+        try (ActorSystem system = start(builder, directory)) {
             for (int request = 0; request < ORDERS; request++) {
                 assertThat(pay(system, request)).isEqualTo("paid " + request);
             }

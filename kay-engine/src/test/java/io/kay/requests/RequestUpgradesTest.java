@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 
@@ -17,8 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.Actor;
 import io.kay.ActorSystem;
 import io.kay.Fate;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Question;
@@ -33,6 +32,7 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 
 /** A start is refused if the retry of a remembered request would take effect again, unless a setting allows that. */
@@ -170,33 +170,30 @@ class RequestUpgradesTest {
         @Spawn
         void open(Open open) {}
     }
-
-    /** With a journal it takes no snapshot, so the next start replays everything. */
-    private ActorSystemBuilder builder(Class<?> version, boolean journal) {
+    private ActorSystemBuilder builder(Class<?> version) {
         return new ActorSystemBuilder().actorType(version)
                 .discardFields(Set.of("Desk.requests"))
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(1))
-                .snapshots(SnapshotSettings.in(directory).onShutdown(!journal))
-                .journal(journal ? JournalSettings.of(JournalSync.ALWAYS) : null);
+                .snapshots(SnapshotSettings.in(directory));
     }
 
-    private void store(boolean journal, List<Message<Before>> messages) {
-        try (ActorSystem system = builder(Before.class, journal).start()) {
+    private void store( List<Message<Before>> messages) {
+        try (ActorSystem system = builder(Before.class).start()) {
             messages.forEach(message -> system.send(new Before.Open("desk"), message));
             system.stop(Duration.ofMinutes(1)); // close() would store unread what is not handled yet
         }
     }
 
     private void storeAll(boolean dies) {
-        store(false, List.of(new Before.Removed(1), new Before.Removed(2), new Before.Added(3), new Before.Moved(4, 5),
+        store(List.of(new Before.Removed(1), new Before.Removed(2), new Before.Added(3), new Before.Moved(4, 5),
                 new Before.Retyped(6), new Before.Longer(7), new Before.Renamed(8), new Before.Grown(9),
                 dies ? new Before.Close() : new Before.Added(3)));
     }
 
-    private List<String> warnings(Class<?> version, boolean journal) {
+    private List<String> warnings(Class<?> version) {
         try (CapturedLog log = new CapturedLog()) {
-            builder(version, journal).start().close();
+            builder(version).start().close();
             return log.warnings();
         }
     }
@@ -211,17 +208,17 @@ class RequestUpgradesTest {
                 ".*1 requests .*Longer, whose keep was PT1H and is now PT2H.*",
                 ".*1 requests .*Renamed, which it no longer handles.*@Formerly.*");
 
-        assertThatThrownBy(builder(After.class, false).discardFields(Set.of())::start)
+        assertThatThrownBy(builder(After.class).discardFields(Set.of())::start)
                 .hasMessageContaining("kay.snapshot.discard-fields=Desk.requests");
-        List<String> dryRun = builder(After.class, false).dryRun();
-        List<String> warnings = warnings(After.class, false);
+        List<String> dryRun = builder(After.class).dryRun();
+        List<String> warnings = warnings(After.class);
 
         assertThat(expected).allSatisfy(pattern -> {
             assertThat(dryRun).anyMatch(line -> line.matches(pattern));
             assertThat(warnings).anyMatch(line -> line.matches(pattern));
         });
         assertThat(warnings).noneMatch(line -> line.contains("Grown") || line.contains("Unrelated"));
-        assertThat(warnings(After.class, false)).isEmpty();
+        assertThat(warnings(After.class)).isEmpty();
     }
 
     @ParameterizedTest
@@ -229,7 +226,7 @@ class RequestUpgradesTest {
     void aChangedQuestionGetsItsConvertedAnswerAndAnUnknownOneIsNotHandled(boolean dies) {
         storeAll(dies);
 
-        try (ActorSystem system = builder(After.class, false).start()) {
+        try (ActorSystem system = builder(After.class).start()) {
             After.Open desk = new After.Open("desk");
             assertThat(system.ask(desk, new After.Grown(List.of("new"), 9)).join()).isOne();
             assertThatThrownBy(system.ask(desk, new After.Unrelated(8))::join).cause()
@@ -243,54 +240,51 @@ class RequestUpgradesTest {
     void removingTheLastRequestIdNeedsTheSetting(boolean dies) {
         storeAll(dies);
 
-        assertThatThrownBy(builder(Without.class, false).discardFields(Set.of())::start)
+        assertThatThrownBy(builder(Without.class).discardFields(Set.of())::start)
                 .hasMessageContainingAll("@RequestId", "kay.snapshot.discard-fields=Desk.requests");
-        assertThat(warnings(Without.class, false)).anyMatch(line -> line.contains("it remembers are forgotten"));
+        assertThat(warnings(Without.class)).anyMatch(line -> line.contains("it remembers are forgotten"));
     }
 
     @Test
     void removingATypeWithOnlyDeadInstancesNeedsItsSetting() {
         storeAll(true);
 
-        assertThatThrownBy(builder(Clerk.class, false)::start)
+        assertThatThrownBy(builder(Clerk.class)::start)
                 .hasMessageContainingAll("Desk (request ids)", "kay.snapshot.discard-types=Desk");
-        assertThat(builder(Clerk.class, false).snapshots(SnapshotSettings.in(directory).discardTypes(Set.of("Desk")))
+        assertThat(builder(Clerk.class).snapshots(SnapshotSettings.in(directory).discardTypes(Set.of("Desk")))
                 .dryRun()).anyMatch(line -> line.contains("dead instances are forgotten"));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void removingOneRequestIdIsRefusedOnlyIfItsRequestsAreRemembered(boolean dies) {
-        store(false, List.of(new Before.Grown(1)));
-        assertThat(builder(After.class, false).discardFields(Set.of()).dryRun())
+        store(List.of(new Before.Grown(1)));
+        assertThat(builder(After.class).discardFields(Set.of()).dryRun())
                 .noneMatch(line -> line.contains("Removed"));
-        store(false, List.of(new Before.Removed(2), dies ? new Before.Close() : new Before.Added(3)));
+        store(List.of(new Before.Removed(2), dies ? new Before.Close() : new Before.Added(3)));
 
-        assertThatThrownBy(builder(After.class, false).discardFields(Set.of())::start).hasMessageContainingAll(
+        assertThatThrownBy(builder(After.class).discardFields(Set.of())::start).hasMessageContainingAll(
                 "1 requests", "Removed, which has no @RequestId", "kay.snapshot.discard-fields=Desk.requests");
 
-        builder(After.class, false).start().close();
-        assertThat(builder(After.class, false).discardFields(Set.of()).actorType(Clerk.class).dryRun())
+        builder(After.class).start().close();
+        assertThat(builder(After.class).discardFields(Set.of()).actorType(Clerk.class).dryRun())
                 .as("a later release is not asked again")
                 .noneMatch(line -> line.contains("Removed"));
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void aJournalIsNotReplayedUnderAnotherRule(int change) {
-        Message<Before> message =
-                List.<Message<Before>>of(new Before.Removed(1), new Before.Moved(1, 2), new Before.Added(1))
-                        .get(change);
-        store(true, List.of(message, message));
+    @ValueSource(classes = {Before.Removed.class, Before.Moved.class, Before.Added.class})
+    void aJournalIsNotReplayedUnderAnotherRule(Class<?> message) {
+        KilledJournals.unpack("request-" + message.getSimpleName().toLowerCase(Locale.ROOT), directory);
 
-        assertThatThrownBy(builder(After.class, true)::start).isInstanceOf(SnapshotException.class)
-                .hasMessageContainingAll(message.getClass().getName(), "@RequestId", "Start the version that wrote");
+        assertThatThrownBy(builder(After.class)::start).isInstanceOf(SnapshotException.class)
+                .hasMessageContainingAll(message.getName(), "@RequestId", "Start the version that wrote");
     }
 
     @Test
     void aJournalWithAnotherKeepIsReplayedWithAWarning() {
-        store(true, List.of(new Before.Longer(1), new Before.Grown(2)));
+        KilledJournals.unpack("request-longer", directory);
 
-        assertThat(warnings(After.class, true)).anyMatch(line -> line.contains("keep was PT1H and is now PT2H"));
+        assertThat(warnings(After.class)).anyMatch(line -> line.contains("keep was PT1H and is now PT2H"));
     }
 }

@@ -17,14 +17,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.Answer;
 import io.kay.Fate;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.KilledJournals;
+import io.kay.simulation.ClockProbe;
 
 class StoredRequestsTest {
 
@@ -32,17 +32,20 @@ class StoredRequestsTest {
 
     @TempDir private Path directory;
 
-    /** With a journal it takes no snapshot, so the next start replays everything. */
-    private Engine start(boolean journal) {
+    /** With commits it takes no last snapshot, so the next start applies them. */
+    private Engine start(boolean commits) {
+        return builder(commits).start();
+    }
+
+    private ActorSystemBuilder builder(boolean commits) {
         return new ActorSystemBuilder().actorType(Purse.class)
                 .actorType(Clerk.class)
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(1))
                 .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(PanicScope.TYPE)
-                .snapshots(SnapshotSettings.in(directory).onShutdown(!journal))
-                .journal(journal ? JournalSettings.of(JournalSync.ALWAYS) : null)
-                .start();
+                .snapshots(SnapshotSettings.in(directory).onShutdown(!commits))
+                .commits(commits);
     }
 
     /** The answer of the purse leaves after what it has sent to the clerk. */
@@ -51,26 +54,40 @@ class StoredRequestsTest {
         return system.ask(clerk, new Clerk.Held()).join();
     }
 
+    @Test
+    void aRepetitionWaitsForTheSameAnswerAfterAStoredJournal() {
+        Id<Clerk> clerk = Id.parse(KilledJournals.unpack("request-waits", directory).getFirst());
+
+        try (Engine system = ClockProbe.at(KilledJournals.WRITTEN).drive(builder(true)).start()) {
+            CompletableFuture<Long> again = system.ask(ANN, new Purse.Order(1, clerk, Fate.LIVE));
+            assertThat(held(system, clerk)).hasSize(1);
+            assertThat(again).isNotDone();
+            system.send(clerk, new Clerk.Grant(0, 7));
+            assertThat(again.join()).isEqualTo(7);
+            assertThat(system.ask(ANN, new Purse.Balance()).join()).isOne();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRepetitionWaitsForTheSameAnswerAfterARestart(boolean journal) {
+    void aRepetitionWaitsForTheSameAnswerAfterARestart(boolean commits) {
         Id<Clerk> clerk;
         List<Answer<Long>> handles;
-        try (Engine system = start(journal)) {
+        try (Engine system = start(commits)) {
             clerk = system.spawn(new Clerk.Hire());
             system.send(clerk, new Clerk.Found("ann"));
             system.ask(clerk, new Clerk.Held()).join();
             var _ = system.ask(ANN, new Purse.Order(1, clerk, Fate.LIVE));
             handles = held(system, clerk);
         }
-        try (Engine system = start(journal)) {
+        try (Engine system = start(commits)) {
             CompletableFuture<Long> again = system.ask(ANN, new Purse.Order(1, clerk, Fate.LIVE));
             assertThat(held(system, clerk)).hasSize(1).isEqualTo(handles);
             assertThat(again).isNotDone();
             system.send(clerk, new Clerk.Grant(0, 7));
             assertThat(again.join()).isEqualTo(7);
         }
-        try (Engine system = start(journal)) {
+        try (Engine system = start(commits)) {
             assertThat(system.ask(ANN, new Purse.Order(1, clerk, Fate.LIVE)).join()).isEqualTo(7);
             assertThat(system.ask(ANN, new Purse.Balance()).join()).isOne();
         }

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
-import io.kay.lifecycle.Outputs;
 
 class OtherDomainsTest {
 
-    private final OtherDomains others = new OtherDomains(GuestIncarnations.of(1), GuestIncarnations.DOMAINS - 1, true,
-            new Outputs());
+    private final OtherDomains others = new OtherDomains(GuestIncarnations.of(1), GuestIncarnations.DOMAINS - 1, true);
 
     /** The id of an instance in the first page of a domain. */
     private static long page(int domain) {

@@ -22,8 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
@@ -73,7 +71,7 @@ class HighMachineNumbersTest {
                 .actorType(Meter.class)
                 .workers(2)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(lastSnapshot))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                .commits(true);
     }
 
     private static void awaitTotals(ActorSystem system, Integer... expected) {
@@ -108,7 +106,7 @@ class HighMachineNumbersTest {
             assertThat(Id.domain(added.bits())).isEqualTo(machine);
             awaitTotals(system, 1025, 635, 1324, 50_004);
         }
-        try (Engine system = builder(machine, true).start()) { // replays the journals of both builds
+        try (Engine system = builder(machine, true).start()) { // applies the commits
             awaitTotals(system, 1025, 635, 1324, 50_004);
 
             system.send(flat, new AskParent()); // a handler asks, and spawns with the answer

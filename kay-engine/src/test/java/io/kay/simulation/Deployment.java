@@ -122,7 +122,7 @@ interface Deployment extends AutoCloseable {
     }
 
     /**
-     * One system on the real disk, which a journal needs. It may have threads: only then does one call of a dispatcher
+     * One system on the real disk. It may have threads: only then does one call of a dispatcher
      * cover many rows.
      */
     final class Single implements Deployment {

@@ -18,8 +18,6 @@ import java.util.stream.Collectors;
 import io.kay.AskTimeoutException;
 import io.kay.Id;
 import io.kay.InspectionException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Panic;
@@ -51,7 +49,7 @@ final class IndexRun {
     private static final int ALL_FIELDS = -1;
 
     enum Storage {
-        NONE, SNAPSHOTS, COMMITS, JOURNAL
+        NONE, SNAPSHOTS, COMMITS
     }
 
     /** What a seed does besides its program. The divisors are coprime, so a few seeds in a row meet each choice. */
@@ -59,12 +57,12 @@ final class IndexRun {
 
         static Plan of(long seed) {
             Storage storage =
-                    List.of(Storage.NONE, Storage.COMMITS, Storage.SNAPSHOTS, Storage.JOURNAL, Storage.COMMITS)
+                    List.of(Storage.NONE, Storage.COMMITS, Storage.SNAPSHOTS, Storage.SNAPSHOTS, Storage.COMMITS)
                             .get(Math.floorMod(seed, 5));
             boolean threads = Math.floorMod(seed, 7) % 4 == 2;
             return new Plan(storage, threads,
-                    threads || storage == Storage.JOURNAL ? 1 : 1 + Math.floorMod(seed, 11) % 3,
-                    Math.floorMod(seed, 2) == 1, Math.floorMod(seed, 3) == 1 && storage != Storage.JOURNAL,
+                    threads ? 1 : 1 + Math.floorMod(seed, 11) % 3,
+                    Math.floorMod(seed, 2) == 1, Math.floorMod(seed, 3) == 1,
                     Math.floorMod(seed, 13) % 4 == 3);
         }
     }
@@ -107,8 +105,8 @@ final class IndexRun {
         // With threads, an alarm could pause the type in the middle of a comparison.
         scope = !plan.threads && random.nextInt(4) == 0 ? PanicScope.TYPE : PanicScope.INSTANCE;
         litter = random.nextInt(40) == 0 ? CROWD : random.nextInt(3) == 0 ? 200 : 30;
-        deployment = plan.threads || plan.storage == Storage.JOURNAL
-                ? new Deployment.Single(plan.threads ? null : Simulation.seeded(seed), directory, this::application)
+        deployment = plan.threads
+                ? new Deployment.Single(null,  directory, this::application)
                 : new Deployment.Cluster(seed, directory, plan.domains, this::application);
         oracle = new IndexOracle(random.split(), deployment, tally);
     }
@@ -136,9 +134,6 @@ final class IndexRun {
     private ActorSystemBuilder application(ActorSystemBuilder builder) {
         if (plan.storage == Storage.NONE) {
             builder.snapshots(null);
-        }
-        if (plan.storage == Storage.JOURNAL) {
-            builder.journal(JournalSettings.of(JournalSync.ALWAYS).fileBytes(JournalSettings.MIN_FILE_BYTES));
         }
         return AllocationProbe.observing(builder, _ -> refuseIfStarving())
                 .commits(plan.storage == Storage.COMMITS)
@@ -330,11 +325,11 @@ final class IndexRun {
     }
 
     private void resolve(Engine system, Panic panic) {
-        resolutions.add(switch (random.nextInt(plan.storage == Storage.JOURNAL ? 4 : 6)) {
+        resolutions.add(switch (random.nextInt(6)) {
             case 0 -> system.resume(panic.number(), ResumeAction.SKIP_MESSAGE);
             case 1 -> system.resume(panic.number(), ResumeAction.KILL_INSTANCE);
             case 2, 3 -> system.resume(panic.number(), ResumeAction.RETRY_MESSAGE);
-            default -> system.rollBackAndDrop(panic.number()); // a journal has no record for it
+            default -> system.rollBackAndDrop(panic.number());
         });
     }
 
@@ -352,8 +347,6 @@ final class IndexRun {
         boolean upgrades = build + 1 < builds.size() && random.nextBoolean();
         // A domain of a cluster must not forget what it has told others.
         boolean crash = random.nextBoolean() && (plan.domains == 1 || plan.storage == Storage.COMMITS);
-        // An upgrade may refuse a journal that has resolved panics.
-        crash &= !upgrades || plan.storage != Storage.JOURNAL;
         for (Engine ended : upgrades ? deployment.systems() : List.of(system)) {
             deployment.end(ended, crash);
         }

@@ -34,14 +34,9 @@ class PlantedIndexFaultsTest {
     private static final int SEEDS = 40;
     private static final Predicate<Plan> IN_MEMORY = plan -> plan.storage() == Storage.NONE && !plan.threads();
     private static final Predicate<Plan> PANICS = IN_MEMORY.and(plan -> !plan.undoes());
-    /** Only with a journal does a failed call keep its changes until its panic is resolved. */
-    private static final Predicate<Plan> JOURNAL = plan -> plan.storage() == Storage.JOURNAL && !plan.threads();
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
-
-        NO_MARK_IN_A_ROLLBACK(JOURNAL, "turn.run.PanicResolution", "touchForRollback",
-                "store.IndexFaults#touchWithoutMark"),
         NO_MARK_IN_A_BROADCAST(IN_MEMORY, "store.TailStore", "markWritten", "store.IndexFaults#markUnlessInBroadcast"),
         NO_MARK_FOR_A_LIST(IN_MEMORY, "state.Tails", "beforeTailWrite", ""),
         CHANGED_ROW_STAYS_IN_THE_TREE(IN_MEMORY, "store.RowsInOrder#update", "remove", ""),

@@ -25,12 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.journal.JournalRecords;
@@ -74,7 +73,7 @@ class DirectoryFuzzTest {
      * @param sent since
      * @param records of these in the journal
      */
-    private record Scenario(String name, Path directory, boolean journaling, List<Id<Account>> accounts,
+    private record Scenario(String name, Path directory, List<Id<Account>> accounts,
             Map<Integer, List<Long>> before, List<Sent> sent, List<JournalRecords.Extent> records) {
 
         /** The expected state if only this number of messages since the snapshot is left. */
@@ -113,22 +112,35 @@ class DirectoryFuzzTest {
         }
     }
 
-    private static ActorSystemBuilder builder(Path directory, boolean journaling) {
-        ActorSystemBuilder builder =
-                FastDisk.use(Bank.builder(directory, new Account.Teller()).workers(1).chunkBytes(4096));
-        return journaling ? builder.journal(
-                JournalSettings.of(JournalSync.ALWAYS).fileBytes(JournalSettings.MIN_FILE_BYTES)) : builder;
+    private static ActorSystemBuilder builder(Path directory) {
+        return FastDisk.use(Bank.builder(directory, new Account.Teller()).workers(1).chunkBytes(4096));
     }
 
-    private Scenario scenario(String name, boolean journaling, int snapshots, boolean killed, Random random)
-            throws IOException {
-        Path live = root.resolve("live-" + name);
+    /** A directory that ends with a journal. Each noted line is an account, or a payment before or since the snapshot. */
+    private Scenario stored(String name) throws IOException {
         Path left = root.resolve("left-" + name);
         List<Id<Account>> accounts = new ArrayList<>();
         Map<Integer, List<Long>> before = new TreeMap<>();
         List<Sent> sent = new ArrayList<>();
+        for (String line : KilledJournals.unpack("bank-" + name, left)) {
+            String[] words = line.split(" ", -1);
+            switch (words[0]) {
+                case "account" -> accounts.add(Id.parse(words[1]));
+                case "sent" -> sent.add(new Sent(Integer.parseInt(words[1]), Long.parseLong(words[2])));
+                default -> before.computeIfAbsent(Integer.valueOf(words[1]), _ -> new ArrayList<>())
+                        .add(Long.valueOf(words[2]));
+            }
+        }
+        return new Scenario(name, left, accounts, before, sent, JournalRecords.in(left));
+    }
+
+    private Scenario snapshotsAlone(Random random) throws IOException {
+        Path left = root.resolve("left-snapshots");
+        List<Id<Account>> accounts = new ArrayList<>();
+        Map<Integer, List<Long>> before = new TreeMap<>();
+        List<Sent> sent = new ArrayList<>();
         for (int run = 0; run < 2; run++) {
-            try (Engine system = builder(live, journaling).start()) {
+            try (Engine system = builder(left).start()) {
                 int grown = ACCOUNTS / 2;
                 for (int i = 0; i < grown; i++) {
                     long amount = random.nextInt(1000);
@@ -141,25 +153,16 @@ class DirectoryFuzzTest {
                         system.send(accounts.get(pay.account), new Pay(pay.amount));
                         sent.add(pay);
                     }
-                    if (2 * run + part < snapshots || !journaling) {
-                        for (int i = 0; i < accounts.size(); i++) {
-                            Bank.payments(system, accounts.get(i));
-                        }
-                        system.snapshot().join();
-                        sent.forEach(
-                                pay -> before.computeIfAbsent(pay.account, _ -> new ArrayList<>()).add(pay.amount));
-                        sent.clear();
+                    for (Id<Account> account : accounts) {
+                        Bank.payments(system, account);
                     }
-                }
-                if (run == 1 && killed) {
-                    Copies.copy(live, left);
+                    system.snapshot().join();
+                    sent.forEach(pay -> before.computeIfAbsent(pay.account, _ -> new ArrayList<>()).add(pay.amount));
+                    sent.clear();
                 }
             }
         }
-        if (!killed) {
-            Copies.copy(live, left);
-        }
-        return new Scenario(name, left, journaling, accounts, before, sent, JournalRecords.in(left));
+        return new Scenario("snapshots", left, accounts, before, sent, List.of());
     }
 
     private static List<Path> files(Path directory) throws IOException {
@@ -246,7 +249,7 @@ class DirectoryFuzzTest {
     private static @Nullable Map<Id<Account>, List<Long>> start(Scenario scenario, Path directory) {
         Engine started;
         try {
-            started = builder(directory, scenario.journaling).start();
+            started = builder(directory).start();
         } catch (SnapshotException | JournalException e) {
             assertThat(e).hasMessageContaining(directory.toString());
             return null;
@@ -288,10 +291,8 @@ class DirectoryFuzzTest {
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
     void whateverHappenedToTheFilesAStartFindsAllOrSaysWhatIsWrong() throws IOException {
-        Random preparing = new Random(SEED);
-        List<Scenario> scenarios = List.of(scenario("snapshots", false, 4, false, preparing),
-                scenario("killed", true, 2, true, preparing), scenario("closed", true, 1, false, preparing),
-                scenario("journal", true, 0, true, preparing), scenario("young", true, 3, true, preparing));
+        List<Scenario> scenarios = List.of(snapshotsAlone(new Random(SEED)), stored("killed"), stored("closed"),
+                stored("journal"), stored("young"));
         Map<Scenario, Long> from = new java.util.HashMap<>();
         for (Scenario scenario : scenarios) {
             from.put(scenario, scenario.records.isEmpty() ? 1

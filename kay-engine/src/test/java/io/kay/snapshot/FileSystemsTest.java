@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Snapshot;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
@@ -149,16 +147,15 @@ class FileSystemsTest {
     }
 
     @Test
-    void aJournalFileThatCannotBeDeletedKeepsNoOther() {
-        JournalSettings journal = JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES);
+    void aLogFileThatCannotBeDeletedKeepsNoOther() {
         disk.inUse = path -> path.endsWith("journal-1");
-        try (Engine system = builder().journal(journal).start()) {
+        try (Engine system = builder().commits(true).start()) {
             takeSnapshots(system, 2);
             assertThat(directory.resolve("journal-1")).exists();
             assertThat(directory.resolve("journal-2")).doesNotExist();
         }
         disk.inUse = _ -> false;
-        try (Engine system = builder().journal(journal).start()) {
+        try (Engine system = builder().commits(true).start()) {
             takeSnapshots(system, 1);
             assertThat(directory.resolve("journal-1")).doesNotExist();
         }

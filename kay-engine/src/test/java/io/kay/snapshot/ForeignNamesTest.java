@@ -17,8 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
@@ -34,8 +32,8 @@ class ForeignNamesTest {
 
     @TempDir private Path directory;
 
-    private static ActorSystemBuilder journaling(Path directory) {
-        return Bank.builder(directory, new Account.Teller()).journal(JournalSettings.of(JournalSync.OFF));
+    private static ActorSystemBuilder committing(Path directory) {
+        return Bank.builder(directory, new Account.Teller()).commits(true);
     }
 
     private void copy(String snapshot, String name) throws IOException {
@@ -101,7 +99,7 @@ class ForeignNamesTest {
         Path foreign = Files.createDirectory(directory.resolve(name)).resolve("notes.txt");
         Files.writeString(foreign, "of somebody else");
         Id<Account> ann;
-        try (Engine system = journaling(directory).start()) {
+        try (Engine system = committing(directory).start()) {
             ann = system.spawn(new Open("Ann", 1));
             for (long i = 2; i <= 4; i++) {
                 system.send(ann, new Pay(i));
@@ -110,19 +108,19 @@ class ForeignNamesTest {
             system.send(ann, new Pay(5));
         }
 
-        try (Engine system = journaling(directory).start()) {
+        try (Engine system = committing(directory).start()) {
             assertThat(payments(system, ann)).containsExactly(1L, 2L, 3L, 4L, 5L);
             assertThat(system.snapshots().orElseThrow().all()).hasSize(2);
         }
         assertThat(foreign).hasContent("of somebody else");
     }
 
-    /** Such a name would stand in the way of the journal when its turn comes. */
+    /** Such a name would stand in the way of the log when its turn comes. */
     @Test
     void aDirectoryWithTheNameOfAJournalFileIsRefusedAtTheStart() throws IOException {
         Files.createDirectory(directory.resolve("journal-7"));
 
-        assertThatThrownBy(() -> journaling(directory).start()).isInstanceOf(JournalException.class)
+        assertThatThrownBy(() -> committing(directory).start()).isInstanceOf(JournalException.class)
                 .hasMessageContaining(directory.resolve("journal-7") + " is a directory")
                 .hasMessageContaining("move it away");
     }

@@ -17,13 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
 import io.kay.JournalException;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
@@ -47,8 +43,8 @@ class LockTest {
         return directory.resolve("lock");
     }
 
-    private ActorSystemBuilder journaling() {
-        return Bank.builder(directory, new Account.Teller()).journal(JournalSettings.of(JournalSync.ALWAYS));
+    private ActorSystemBuilder committing() {
+        return Bank.builder(directory, new Account.Teller()).commits(true);
     }
 
     /** A disk that does not tell for a while that the lock is gone. */
@@ -110,7 +106,7 @@ class LockTest {
     void whenAnotherSystemCameInThroughARemovedLockTheFirstWritesNoMore() throws IOException {
         Id<Account> ann;
         Silent disk = new Silent();
-        ActorSystemBuilder builder = journaling();
+        ActorSystemBuilder builder = committing();
         DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
         try (Engine first = builder.start()) {
             ann = first.spawn(new Open("Ann", 1));
@@ -118,21 +114,21 @@ class LockTest {
             first.send(ann, new Pay(2));
             disk.silent = true; // else the first might lock the directory again before the second comes
             Files.delete(lock());
-            try (Engine second = journaling().start()) {
+            try (Engine second = committing().start()) {
                 disk.silent = false;
                 assertThat(payments(second, ann)).containsExactly(1L, 2L);
                 assertThatThrownBy(() -> first.snapshot().join()).hasRootCauseInstanceOf(SnapshotException.class)
                         .hasMessageContaining("the directory is used by another running system, process ")
                         .hasMessageContaining("no longer writes there");
                 assertThatThrownBy(() -> first.send(ann, new Pay(99))).isInstanceOf(JournalException.class);
-                assertThat(first.journal().orElseThrow().problem()).isNotNull();
+                assertThat(first.snapshots().orElseThrow().commits().orElseThrow().problem()).isNotNull();
                 second.send(ann, new Pay(3));
                 second.snapshot().join();
                 second.send(ann, new Pay(4));
             }
             assertThatThrownBy(() -> first.snapshot().join()).hasMessageContaining("no longer writes there");
         }
-        try (Engine third = journaling().start()) {
+        try (Engine third = committing().start()) {
             assertThat(payments(third, ann)).containsExactly(1L, 2L, 3L, 4L);
         }
     }
@@ -153,8 +149,8 @@ class LockTest {
     }
 
     @Test
-    void aSystemWithAJournalNoticesARemovedLockByItself() throws IOException {
-        try (Engine system = journaling().start()) {
+    void aSystemWithCommitsNoticesARemovedLockByItself() throws IOException {
+        try (Engine system = committing().start()) {
             Files.delete(lock());
 
             await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(lock()));
@@ -205,21 +201,19 @@ class LockTest {
         assertExit(OtherProcess.class, 0);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"ALWAYS", "OFF"})
+    @Test
     @FromTier(Tier.SOAK)
-    void afterATakeoverTheFirstSystemAcknowledgesNothingAndDamagesNothing(JournalSync sync) throws Exception {
+    void afterATakeoverTheFirstSystemAcknowledgesNothingAndDamagesNothing() throws Exception {
         Id<Account> ann;
-        try (Engine first = journaling().journal(JournalSettings.of(sync)).start()) {
+        try (Engine first = committing().start()) {
             ann = first.spawn(new Open("Ann", 1));
-            await().until(() -> Files.exists(directory.resolve("journal-3")));
             Files.writeString(lock(), ""); // drops the lock and hides its owner, as from another container
             assertExit(Payer.class, 0);
 
             assertThatThrownBy(() -> first.send(ann, new Pay(99))).isInstanceOf(JournalException.class);
             assertThatThrownBy(() -> first.snapshot().join()).hasMessageContaining("has taken the directory since");
         }
-        try (Engine third = journaling().start()) {
+        try (Engine third = committing().start()) {
             assertThat(payments(third, ann)).containsExactly(1L, 2L);
         }
     }
@@ -236,28 +230,27 @@ class LockTest {
 
     @Test
     @FromTier(Tier.CI)
-    void aSystemDoesNotWriteOverTheJournalOfItsSuccessorBeforeItKnowsOfIt() throws IOException {
+    void aSystemDoesNotWriteOverTheLogOfItsSuccessorBeforeItKnowsOfIt() throws IOException {
         Silent disk = new Silent();
-        ActorSystemBuilder builder = journaling();
+        ActorSystemBuilder builder = committing();
         DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
         try (Engine first = builder.start()) {
             Id<Account> ann = first.spawn(new Open("Ann", 1));
-            await().until(() -> Files.exists(directory.resolve("journal-3")));
             disk.silent = true;
             Files.delete(lock());
-            try (Engine _ = journaling().start()) {
+            try (Engine _ = committing().start()) {
                 assertThatThrownBy(() -> first.send(ann, new Pay(99)))
                         .hasMessageContaining("was continued by another system");
             }
         }
     }
 
-    /** Pays to all accounts, and leaves only a journal. */
+    /** Pays to all accounts, and leaves only commits. */
     static final class Payer {
 
         public static void main(String[] args) {
             try (Engine system = Bank.builder(Path.of(args[0]), new Account.Teller())
-                    .journal(JournalSettings.of(JournalSync.ALWAYS))
+                    .commits(true)
                     .start()) {
                 system.send(system.all(Account.class), new Pay(2));
             }
@@ -283,14 +276,14 @@ class LockTest {
     @FromTier(Tier.CI)
     void aThreadThatWasInterruptedCanStartASystem() throws IOException {
         Thread.currentThread().interrupt();
-        try (Engine system = journaling().start()) {
+        try (Engine system = committing().start()) {
             assertThat(Thread.interrupted()).isTrue();
             Id<Account> ann = system.spawn(new Open("Ann", 1));
             system.snapshot().join();
             system.send(ann, new Pay(2));
         }
         Thread.currentThread().interrupt();
-        try (Engine system = journaling().start()) {
+        try (Engine system = committing().start()) {
             assertThat(Thread.interrupted()).isTrue();
             assertThat(system.actors(Account.class).count()).isEqualTo(1);
         }

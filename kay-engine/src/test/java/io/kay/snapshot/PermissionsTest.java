@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -37,7 +35,7 @@ class PermissionsTest {
         Path directory = root.resolve("new").resolve("state");
         try (Engine system = Bank.builder(directory, new Account.Teller())
                 .chunkBytes(4096)
-                .journal(JournalSettings.of(JournalSync.ALWAYS).fileBytes(JournalSettings.MIN_FILE_BYTES))
+                .commits(true)
                 .start()) {
             for (int i = 0; i < 2000; i++) {
                 system.spawn(new Open("x".repeat(50), i));

@@ -23,11 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
-import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.storage.file.FastDisk;
 import io.kay.stored.Keyed.Day;
 import io.kay.stored.Keyed.Kind;
 import io.kay.stored.Keyed.Sensor;
@@ -39,7 +37,7 @@ class StoredDirectoriesTest {
 
     /** More than have died, so that their slots are used again. */
     private static final int BIRTHS = 60;
-    /** Each start changes the state. The second replays that from the journal, the third finds it in a snapshot. */
+    /** Each start changes the state. The second finds that in commits, the third finds it in a snapshot. */
     private static final int STARTS = 3;
 
     @TempDir private Path directory;
@@ -52,11 +50,6 @@ class StoredDirectoriesTest {
         return Stored.of("keyed");
     }
 
-    /** Questions are journaled too, and thousands of them would each wait for the disk. */
-    private static ActorSystem start(ActorSystemBuilder builder) {
-        return builder.journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 20)).start();
-    }
-
     @ParameterizedTest
     @MethodSource("plain")
     void everyNotebookIsAsItWas(Path stored) throws IOException {
@@ -65,7 +58,7 @@ class StoredDirectoriesTest {
         Map<Long, Content> living = storedNotebooks(given);
 
         for (int run = 1; run <= STARTS; run++) {
-            try (ActorSystem system = start(Writing.builder(directory).actorType(Notebook.class))) {
+            try (ActorSystem system = FastDisk.use(Writing.builder(directory)).actorType(Notebook.class).start()) {
                 assertNotebooks(system, given, living);
                 changeNotebooks(system, given, living);
                 assertThat(given).doesNotHaveDuplicates();
@@ -139,7 +132,7 @@ class StoredDirectoriesTest {
         List<Long> measured = new ArrayList<>();
 
         for (int run = 1; run <= STARTS; run++) {
-            try (ActorSystem system = start(Keyed.builder(directory))) {
+            try (ActorSystem system = FastDisk.use(Keyed.builder(directory)).start()) {
                 for (Kind<?, ?> kind : Keyed.KINDS) {
                     List<Long> ofKind = ids.getOrDefault(kind.type(), List.of());
                     assertInstances(system, kind, ofKind);

@@ -13,8 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.Panic;
 import io.kay.PanickedException;
@@ -23,6 +21,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.parking.ParkedMessage;
 import io.kay.simulation.ClockProbe;
@@ -43,10 +42,9 @@ class StoredFailuresTest {
 
     @TempDir private Path directory;
 
-    /** Writes {@code failures} and {@code outage} into a directory. No system takes a last snapshot. */
+    /** Writes {@code failures} into a directory. No system takes a last snapshot. */
     public static void main(String[] args) {
         writeFailures(Path.of(args[0], "failures"));
-        writeOutage(Path.of(args[0], "outage"));
     }
 
     /** A system that takes its simulated clock for a real one, so a skip of that clock is an outage. */
@@ -109,11 +107,6 @@ class StoredFailuresTest {
         return new ActorSystemBuilder().actorType(Till.class).actorType(Diary.class).commits(true);
     }
 
-    private static ActorSystemBuilder withJournal() {
-        return new ActorSystemBuilder()
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
-    }
-
     private static KeyAddress<Till> till(String name) {
         return new KeyAddress<>(Till.class, name);
     }
@@ -141,12 +134,6 @@ class StoredFailuresTest {
         run.done(run.system.findOrSpawn(new Diary.Begin(name))).join();
         run.system.send(diary(name), new Diary.Write("first", true));
         run.system.send(diary(name), new Diary.Write("second", false));
-    }
-
-    private static void writeOutage(Path to) {
-        try (Run run = new Run(withJournal(), to, 0)) {
-            run.outliveIdleTime();
-        }
     }
 
     @Test
@@ -206,7 +193,7 @@ class StoredFailuresTest {
     void theStoredJournalKeepsAnInstanceForTheGracePeriodOfItsTick() {
         Copies.copy(Stored.ROOT.resolve("outage/journal-format-5"), directory);
 
-        try (Run run = new Run(withJournal(), directory, 400)) {
+        try (Run run = new Run(new ActorSystemBuilder().failurePolicy(FailurePolicy.PANIC), directory, 400)) {
             run.assertVisitorsAfter(98, 1);
             run.assertVisitorsAfter(4, 0);
         }

@@ -6,8 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 
@@ -26,10 +24,10 @@ final class Writing {
                 .partitions(2)
                 .chunkBytes(4096)
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.ALWAYS).fileBytes(JournalSettings.MIN_FILE_BYTES));
+                .commits(true);
     }
 
-    /** Ends the process by {@code kill -9}, so that what followed the snapshot is only in the journal. */
+    /** Ends the process by {@code kill -9}, so that what followed the snapshot is only in the commits. */
     static void kill(Path directory, List<Id<?>> given) throws IOException, InterruptedException {
         Files.write(directory.resolve(GIVEN), given.stream().map(Id::toString).toList());
         new ProcessBuilder("kill", "-9", Long.toString(ProcessHandle.current().pid())).start().waitFor();

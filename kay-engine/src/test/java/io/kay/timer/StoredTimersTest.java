@@ -13,14 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.NamedTimer;
 import io.kay.SnapshotSettings;
 import io.kay.Timer;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.KilledJournals;
 import io.kay.link.DomainIdentity;
 import io.kay.route.GuestType;
 import io.kay.simulation.ClockProbe;
@@ -31,7 +30,7 @@ import io.kay.timer.Clockwork.Make;
 import io.kay.timer.Clockwork.Scrap;
 import io.kay.timer.Clockwork.Wind;
 
-/** Timers in memory, snapshots and journals, in virtual time. */
+/** Timers in memory, snapshots and stored journals, in virtual time. */
 class StoredTimersTest {
 
     @TempDir private Path directory;
@@ -47,12 +46,6 @@ class StoredTimersTest {
                 .partitions(2)
                 .chunkBytes(16 << 10)
                 .snapshots(SnapshotSettings.in(directory)));
-    }
-
-    /** Its stop takes no snapshot, so the next start replays the journal. */
-    private ActorSystemBuilder journaled(Duration time) {
-        return at(time).snapshots(SnapshotSettings.in(directory).onShutdown(false))
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(JournalSettings.MIN_FILE_BYTES));
     }
 
     private Engine start(ActorSystemBuilder builder) {
@@ -149,44 +142,29 @@ class StoredTimersTest {
         }
     }
 
+    /** In 20 minutes its run has heard 1 and 2, set a timer for 3 and a named one for 9, and cancelled others for 9. */
     @Test
     void aReplayRepeatsWhatWasSetAndCancelledFromOutside() {
-        try (Engine system = start(journaled(Duration.ZERO))) {
-            system.send(one, new Wind(1, 9));
-            heardAfter(Duration.ZERO);
-            system.timers().getFirst().cancel();
-            system.sendAfter(ofMinutes(10), one, new Hear(1));
-            system.sendAfter(ofHours(1), one, new Hear(9)).cancel();
-            system.sendAfter(ofHours(1), system.actors(Clockwork.class).key("one"), new Hear(3));
-            system.timer("gone").sendAfter(ofHours(1), one, new Hear(9)).cancel();
-            system.timer("replaced").sendAfter(ofHours(2), one, new Hear(9));
-            heardAfter(ofMinutes(20));
-            system.send(one, new Hear(2));
-        }
-        try (Engine system = journaled(ofMinutes(30)).build()) {
+        one = Id.parse(KilledJournals.unpack("timers-from-outside", directory).getFirst());
+
+        try (Engine system = at(ofMinutes(30)).build()) {
             system.timer("replaced").sendAfter(ofHours(2), one, new Hear(4));
             system.start();
             assertThat(heardAfter(Duration.ZERO)).isEqualTo(12L);
             assertThat(system.timer("replaced").pending().orElseThrow().due()).isEqualTo("2026-01-01T02:30:00Z");
         }
-
-        try (Engine system = start(journaled(ofMinutes(40)))) {
+        try (Engine system = start(at(ofMinutes(40)))) {
             assertThat(heardAfter(ofHours(3))).isEqualTo(1234L);
             assertThat(system.timers()).isEmpty();
         }
     }
 
+    /** Its run cancelled an hourly timer whose first tick was sent, but not yet handled. */
     @Test
     void aCancellationBehindATickHasTheSameEffectInAReplay() {
-        try (Engine system = start(journaled(Duration.ZERO))) {
-            system.timer("a").sendEvery(ofHours(1), one, new Hear(1));
-        }
-        try (Engine system = journaled(ofHours(1)).start()) { // sends the tick, which no step has handled yet
-            system.timer("a").cancel();
-            assertThat(heardAfter(ofHours(3))).isEqualTo(1L);
-        }
+        one = Id.parse(KilledJournals.unpack("timer-cancelled-behind-tick", directory).getFirst());
 
-        try (Engine _ = journaled(ofHours(5)).start()) {
+        try (Engine _ = at(ofHours(5)).start()) {
             assertThat(heardAfter(ofHours(3))).isEqualTo(1L);
         }
     }

@@ -3,8 +3,6 @@ package io.kay.turn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,16 +17,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.RefusedException;
 import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
-import io.kay.journal.JournalRecords;
 import io.kay.turn.Account.Limit;
 import io.kay.turn.Account.Open;
 
@@ -57,8 +53,7 @@ class BirthsTest {
 
     private static ActorSystemBuilder persistent(Path where) {
         return builder().partitions(1)
-                .snapshots(SnapshotSettings.in(where))
-                .journal(JournalSettings.of(JournalSync.OFF));
+                .snapshots(SnapshotSettings.in(where));
     }
 
     private long refused() {
@@ -98,19 +93,12 @@ class BirthsTest {
     }
 
     @Test
-    void aBirthInTheJournalIsRefusedAgain() throws IOException {
-        Path before = directory.resolve("before");
-        system = persistent(before).start();
-        Id<Account> born = system.trySpawn(new Open(5)).join();
-        assertThat(system.trySpawn(new Open(-1))).failsWithin(Duration.ofMinutes(1));
-        Id<Account> refused = system.spawn(new Open(-2));
-        Path crashed = Files.createDirectories(directory.resolve("crashed"));
-        for (Path journal : JournalRecords.files(before)) {
-            Files.copy(journal, crashed.resolve(journal.getFileName()));
-        }
-        system.close();
+    void aBirthInTheJournalIsRefusedAgain() {
+        List<String> ids = KilledJournals.unpack("refused-births", directory); // a second one was refused in between
+        Id<Account> born = Id.parse(ids.get(0));
+        Id<Account> refused = Id.parse(ids.get(1));
 
-        system = persistent(crashed).start();
+        system = persistent(directory).start();
 
         assertThat(system.ask(born, new Limit()).join()).isEqualTo(5);
         assertThat(system.ask(refused, new Limit())).failsWithin(Duration.ofMinutes(1));

@@ -3,7 +3,6 @@ package io.kay.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -12,8 +11,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Actor;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Question;
 import io.kay.SnapshotSettings;
 import io.kay.Spawning;
@@ -25,10 +22,9 @@ import io.kay.engine.Engine;
 import io.kay.engine.UnknownActorTypeException;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.FastDisk;
 
 /** How a type gets its policy, and what the policy cannot be combined with. */
 class FailurePolicyTest {
@@ -87,34 +83,15 @@ class FailurePolicyTest {
         assertThatThrownBy(builder().keepOrder("Doar", true)::start).hasMessageContainingAll("keepOrder", "Doar");
     }
 
-    @Test
-    void theJournalIsRefusedBeforeAnythingIsWritten() {
-        assertThatThrownBy(journaled(builder(), directory)::start).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll("[Account, Doer]", "kay.commits.enabled=true");
-
-        assertThat(directory).isEmptyDirectory();
-    }
-
-    private static ActorSystemBuilder journaled(ActorSystemBuilder builder, Path in) {
-        return FastDisk.use(builder).snapshots(SnapshotSettings.in(in)).journal(JournalSettings.of(JournalSync.ALWAYS));
-    }
-
     private ActorSystemBuilder withoutPolicy() {
         return builder().failurePolicy("Doer", FailurePolicy.PANIC).failurePolicy("Account", FailurePolicy.PANIC);
     }
 
     @Test
     @FromTier(Tier.CI)
-    void anOldJournalMustBeReplayedWithoutThePolicy() throws IOException {
-        Path running = directory.resolve("running");
-        Path crashed = directory.resolve("crashed");
-        Id<Doer> doer;
-        try (Engine system = journaled(withoutPolicy(), running).start()) {
-            doer = system.spawn(new Doer.Begin(0));
-            system.send(doer, new Doer.Do(0));
-            CrashImage.copy(running, crashed);
-        }
-        SnapshotSettings snapshots = SnapshotSettings.in(crashed);
+    void anOldJournalMustBeReplayedWithoutThePolicy() {
+        Id<Doer> doer = Id.parse(KilledJournals.unpack("doer", directory).getFirst());
+        SnapshotSettings snapshots = SnapshotSettings.in(directory);
 
         assertThatThrownBy(builder().snapshots(snapshots).commits(true)::start)
                 .hasMessageContainingAll("journal to replay", "kay.failures.types.Account.policy=panic");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,8 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.PanickedException;
@@ -35,8 +32,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.storage.file.FastDisk;
 import io.kay.test.ActorTestKit;
@@ -232,22 +229,12 @@ class UndonePanicsTest {
         }
     }
 
-    private static ActorSystemBuilder journaled(Path in) {
-        return FastDisk.use(purses())
-                .snapshots(SnapshotSettings.in(in))
-                .journal(JournalSettings.of(JournalSync.ALWAYS));
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @FromTier(Tier.CI)
-    void aJournalIsReplayedAsItWasWrittenAndTheDefaultAppliesAfterwards(boolean commits) throws IOException {
+    void aJournalIsReplayedAsItWasWrittenAndTheDefaultAppliesAfterwards(boolean commits) {
         Path crashed = directory.resolve("crashed");
-        try (Engine system = journaled(directory.resolve("running")).start()) {
-            giveTooMuch(system);
-            await().until(() -> cents(system).equals(List.of(100L, 600L)));
-            CrashImage.copy(directory.resolve("running"), crashed);
-        }
+        KilledJournals.unpack("purses-gave-too-much", crashed);
 
         try (Engine system = FastDisk.use(purses()).snapshots(SnapshotSettings.in(crashed)).commits(commits).start()) {
             assertThat(cents(system)).containsExactly(100L, 600L);
@@ -261,18 +248,6 @@ class UndonePanicsTest {
             await().until(() -> system.parked().count().join() == 1 && cents(system).getLast() > 600);
             assertThat(cents(system)).containsExactly(99L, 601L);
             assertThat(system.panics()).isEmpty();
-        }
-    }
-
-    @Test
-    @FromTier(Tier.CI)
-    void aDirectoryOfTheDefaultPolicyCanSwitchToTheJournal() {
-        try (Engine system = FastDisk.use(purses()).snapshots(SnapshotSettings.in(directory)).start()) {
-            system.actors(Purse.class).of("ann").give("bob", 30);
-        }
-
-        try (Engine system = journaled(directory).start()) {
-            assertThat(cents(system)).containsExactly(70L, 130L);
         }
     }
 

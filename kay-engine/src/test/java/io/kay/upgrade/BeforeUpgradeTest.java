@@ -19,13 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KayException;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.KilledJournals;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.FaultyDisk;
 import io.kay.storage.start.StateLocation;
@@ -46,12 +45,14 @@ class BeforeUpgradeTest {
     private ActorSystemBuilder builder(Class<?> version, Way way) {
         return depot.builder(version, directory)
                 .commits(way == Way.COMMITS)
-                .journal(way == Way.JOURNAL ? JournalSettings.of(JournalSync.ALWAYS).fileBytes(64 << 10) : null)
                 .discardFields(Set.of("Wallet.balance"));
     }
 
     /** The second wallet is only in the journal or the commits, if there are any. */
     private List<Id<Old>> store(Way way) {
+        if (way == Way.JOURNAL) {
+            return KilledJournals.unpack("wallets", directory).stream().map(Id::<Old>parse).toList();
+        }
         Engine system = depot.start(builder(Old.class, way));
         Id<Old> ann = system.findOrSpawn(new Old.Open("ann", 500)).join();
         system.snapshot().join();
@@ -114,7 +115,7 @@ class BeforeUpgradeTest {
         Engine old = depot.start(builder(Old.class, way));
         assertThat(ids).extracting(id -> balance(old, id)).containsExactly(500L, 300L);
         ids.add(old.findOrSpawn(new Old.Open("cy", 100)).join());
-        if (way == Way.SNAPSHOTS) {
+        if (way != Way.COMMITS) {
             old.snapshot().join();
         }
         depot.stop(old);
@@ -156,13 +157,13 @@ class BeforeUpgradeTest {
 
     @Test
     void aCrashLoopKeepsTheFirstAndTheLatestCopy() throws IOException {
-        store(Way.JOURNAL);
-        depot.stop(depot.start(builder(Renamed.class, Way.JOURNAL)));
+        store(Way.SNAPSHOTS);
+        depot.stop(depot.start(builder(Renamed.class, Way.SNAPSHOTS)));
         Path first = copies().getFirst();
 
         for (int i = 0; i < 4; i++) {
             depot.advance(Duration.ofMinutes(1));
-            depot.stop(depot.start(builder(Renamed.class, Way.JOURNAL)));
+            depot.stop(depot.start(builder(Renamed.class, Way.SNAPSHOTS)));
         }
 
         assertThat(copies()).hasSize(2).startsWith(first);

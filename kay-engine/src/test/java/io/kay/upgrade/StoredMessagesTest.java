@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,8 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Actor;
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.Message;
 import io.kay.PanicScope;
@@ -39,6 +38,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.upgrade.Parcels.First;
 import io.kay.upgrade.Parcels.Parcel.Lose;
@@ -91,25 +91,24 @@ class StoredMessagesTest {
 
     private ActorSystemBuilder builder(Class<?> version, String... discarded) {
         return depot.builder(version, directory, discarded)
-                .journal(JournalSettings.of(JournalSync.OFF).fileBytes(1 << 16));
+                .failurePolicy(FailurePolicy.PANIC);
     }
 
     private void store(Place place) {
-        boolean journaled = place.name().startsWith("JOURNAL");
-        Engine system =
-                depot.start(builder(First.class).snapshots(SnapshotSettings.in(directory).onShutdown(!journaled))
-                        .failurePolicy(FailurePolicy.PANIC)
-                        .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM));
-        fill(system, place, journaled);
+        if (place.name().startsWith("JOURNAL")) {
+            String journal = "boxes-" + place.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            long ended = Long.parseLong(KilledJournals.unpack(journal, directory).getFirst());
+            depot.advance(Duration.ofNanos(ended - depot.simulation.time()));
+        } else {
+            fill(depot.start(builder(First.class).snapshots(SnapshotSettings.in(directory))
+                    .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM)), place);
+        }
     }
 
-    private void fill(Engine system, Place place, boolean journaled) {
+    private void fill(Engine system, Place place) {
         Id<First> box = system.findOrSpawn(new First.Pack("A", 10)).join();
         system.findOrSpawn(new First.Pack("B", 20)).join();
-        if (journaled) {
-            system.snapshot().join();
-        }
-        depot.log.failing = !journaled;
+        depot.log.failing = true;
         if (place.handled.contains(JAM)) {
             system.send(box, JAM);
         }
@@ -120,7 +119,7 @@ class StoredMessagesTest {
 
     private void send(Place place, Engine system, Id<First> box) {
         switch (place) {
-            case UNREAD, DEFERRED, JOURNAL -> {
+            case UNREAD, DEFERRED -> {
                 system.send(box, First.SHIP);
                 system.send(box, new Scan(2));
             }
@@ -128,7 +127,7 @@ class StoredMessagesTest {
             case UNREAD_BIRTH, PANIC_OF_BIRTH -> {
                 var _ = system.findOrSpawn(new First.Pack("C", 30));
             }
-            case UNREAD_WITH_BIRTH, JOURNAL_WITH_BIRTH -> system.send(new First.Pack("C", 30), First.SHIP);
+            case UNREAD_WITH_BIRTH -> system.send(new First.Pack("C", 30), First.SHIP);
             case BROADCAST -> {
                 system.send(system.all(First.class), First.SHIP);
                 depot.settle();
@@ -137,21 +136,8 @@ class StoredMessagesTest {
             case OR_ELSE_SEND -> system.send(box, new First.Await());
             case TIMER -> system.sendAfter(DELAY, box, First.SHIP);
             case TIMER_BY_KEY -> system.sendAfter(DELAY, KEY, First.SHIP);
-            case NAMED_TIMER, JOURNAL_NAMED_TIMER -> system.timer("pick-up").sendEvery(DELAY, box, First.SHIP);
-            case JOURNAL_SKIPPED_PANIC -> {
-                depot.advance(DELAY);
-                depot.log.failing = true;
-                system.send(box, First.SHIP);
-                depot.settle();
-                depot.log.failing = false;
-                system.resume().join();
-                system.send(box, new Scan(2));
-            }
-            case JOURNAL_CANCELLED_TIMER -> system.sendAfter(DELAY, box, First.SHIP).cancel();
-            case JOURNAL_FIRED_TIMER -> {
-                system.sendAfter(DELAY, box, First.SHIP);
-                depot.advance(DELAY.plusMillis(100));
-            }
+            case NAMED_TIMER -> system.timer("pick-up").sendEvery(DELAY, box, First.SHIP);
+            default -> throw new IllegalArgumentException(place + " is in a stored journal");
         }
     }
 
@@ -201,7 +187,7 @@ class StoredMessagesTest {
                 .commits(true)
                 .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM));
-        fill(first, place, false);
+        fill(first, place);
 
         assertThatThrownBy(depot.builder(Third.class, directory)::dryRun).hasMessageContaining("was int and is now");
         Engine second = depot.start(depot.builder(Second.class, directory).commits(true));
@@ -245,22 +231,14 @@ class StoredMessagesTest {
 
     @Test
     void aSkippedMessageThatAReplayWouldNotRecogniseIsRefused() {
-        Engine system = depot.start(builder(First.class));
-        system.findOrSpawn(new First.Pack("A", 10)).join();
-        depot.log.failing = true;
-        system.send(new First.Pack("A", 10), First.SHIP);
-        depot.settle();
-        system.resume().join();
-        depot.stop(system);
+        KilledJournals.unpack("boxes-skipped-birth", directory);
 
         assertThatThrownBy(builder(Second.class)::dryRun).hasMessageContaining("was skipped after a panic");
     }
 
     @Test
     void withoutASnapshotTheDryRunReportsTheJournal() {
-        Engine system = depot.start(builder(First.class));
-        system.send(new First.Pack("A", 10), First.SHIP);
-        depot.stop(system);
+        KilledJournals.unpack("boxes-without-snapshot", directory);
 
         assertThat(builder(Second.class).dryRun()).contains("There is no snapshot", SHIP + ": 1 messages converted");
     }

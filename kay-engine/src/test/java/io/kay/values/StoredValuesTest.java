@@ -13,8 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
@@ -41,7 +39,6 @@ class StoredValuesTest {
                 .failurePolicy(FailurePolicy.PANIC)
                 .panicScope(PanicScope.INSTANCE)
                 .snapshots(SnapshotSettings.in(in).keep(1))
-                .journal(commits ? null : JournalSettings.of(JournalSync.ALWAYS).fileBytes(64 << 10))
                 .commits(commits)).start();
     }
 

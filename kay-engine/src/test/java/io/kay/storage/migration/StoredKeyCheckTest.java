@@ -19,7 +19,6 @@ import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Spawn;
 import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.lifecycle.Outputs;
 import io.kay.lifecycle.TimeSource;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
@@ -35,7 +34,7 @@ import io.kay.worker.Workers;
 class StoredKeyCheckTest {
 
     private final Registry registry = new Registry(0,
-            new OtherDomains(GuestIncarnations.all(), 0, false, new Outputs()),
+            new OtherDomains(GuestIncarnations.all(), 0, false),
             List.of(), new TypeNumbers(), List.of(ActorTypeDefinitions.of(Router.class)), 1, _ -> PanicScope.SYSTEM,
             new Workers(), new NoTime());
 

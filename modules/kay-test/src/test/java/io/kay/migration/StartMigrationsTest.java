@@ -29,8 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actors;
 import io.kay.Alarm;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.PanickedException;
 import io.kay.RefusedException;
@@ -45,6 +43,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.hidden.Hidden;
 import io.kay.index.Index;
@@ -334,16 +333,11 @@ class StartMigrationsTest {
 
     @Test
     void instancesThatAreOnlyInAJournalAreNotPassedOver() {
-        JournalSettings journal = JournalSettings.of(JournalSync.ALWAYS).fileBytes(1 << 20);
-        try (Engine system = builder(First.class).commits(false).journal(journal).start()) {
-            system.actors(First.class).of("ann").set("Ann Lee", 350);
-        }
+        KilledJournals.unpack("ann", directory);
         assertThatThrownBy(builder(Doubled.class).failurePolicy(FailurePolicy.PANIC)::start)
                 .hasMessageContaining("does not work with a journal");
         builder(First.class).failurePolicy(FailurePolicy.PANIC).start().close(); // only this policy replays a journal
         assertAnn(First.class, "Ann Lee 350");
-        assertThatThrownBy(builder(Doubled.class).commits(false).journal(journal)::start)
-                .hasMessageContaining("does not work with a journal");
         assertAnn(Doubled.class, "Ann Lee 700");
     }
 

@@ -11,8 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.ActorSystem;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.LimitExceededException;
 import io.kay.SnapshotSettings;
 import io.kay.World;
@@ -20,6 +18,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.KilledJournals;
 
 class CallChecksTest {
 
@@ -42,18 +41,15 @@ class CallChecksTest {
         ActorSystemBuilder builder = new ActorSystemBuilder().actorType(Relay.class)
                 .workers(1)
                 .askTimeout(Duration.ofMinutes(1))
-                .failurePolicy(FailurePolicy.PANIC) // also for the start that replays the journal without keeping one
-                .snapshots(SnapshotSettings.in(folder).onShutdown(false))
-                .journal(new JournalSettings(JournalSync.ALWAYS, Duration.ofSeconds(1), 1 << 20));
-        try (ActorSystem system = builder.start()) {
-            system.actors(Relay.class).of(1).pass();
-        }
+                .failurePolicy(FailurePolicy.PANIC)
+                .snapshots(SnapshotSettings.in(folder).onShutdown(false));
+        KilledJournals.unpack("relay", folder); // has one call of pass
         Class<?> hear = Calls.message(Relay.class, Relay::hear).getClass();
         builder.callChecks(new CallChecks(() -> CallChecks.Rules.ofArguments(Map.of(hear, _ -> {
             throw new LimitExceededException.Violation("too loud");
         }))));
 
-        try (ActorSystem system = builder.journal(null).commits(true).start()) {
+        try (ActorSystem system = builder.commits(true).start()) {
             Relay relay = system.actors(Relay.class).of(1);
             assertThatThrownBy(relay::pass).hasMessageContaining("too loud");
             assertThat(relay.heard()).isOne();

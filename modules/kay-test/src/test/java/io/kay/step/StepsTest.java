@@ -3,7 +3,6 @@ package io.kay.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +14,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.*;
 import io.kay.annotation.*;
@@ -333,16 +331,5 @@ class StepsTest {
         assertThatThrownBy(() -> system.step(nodes.all(), count, Duration.ZERO).join())
                 .hasMessageContaining("use a positive one");
         assertThat(outside.handled).hasValue(0);
-    }
-
-    @Test
-    void aJournalIsRefused(@TempDir Path directory) {
-        try (Engine journaled = new OneBean(outside).addTo(new ActorSystemBuilder(), Node.class)
-                .snapshots(SnapshotSettings.in(directory))
-                .journal(JournalSettings.of(JournalSync.ALWAYS))
-                .start()) {
-            assertThatThrownBy(() -> journaled.actors(Node.class).step(Node::count).join())
-                    .hasMessageContainingAll("journal", "kay.commits.enabled");
-        }
     }
 }

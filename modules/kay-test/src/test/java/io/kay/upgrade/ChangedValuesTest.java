@@ -38,12 +38,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.Id;
-import io.kay.JournalSettings;
-import io.kay.JournalSync;
 import io.kay.KeyAddress;
 import io.kay.Panic;
 import io.kay.PanickedException;
-import io.kay.ResumeAction;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.annotation.ActorType;
@@ -54,6 +51,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.value.ConvertedBy;
 
@@ -561,19 +559,10 @@ class ChangedValuesTest {
 
     @Test
     void whatASkippedHandlerLeftInTheJournalIsPresent() {
-        SnapshotSettings onlyJournal = SnapshotSettings.in(directory).onShutdown(false);
-        try (Engine system = journaled(Skipped.class).snapshots(onlyJournal).start()) {
-            system.actors(Skipped.class).of(1L).exist();
-            assertThatThrownBy(system.actors(Skipped.class).of(1L)::fail).isInstanceOf(PanickedException.class);
-            system.resume(_ -> true, ResumeAction.SKIP_MESSAGE).join();
-        }
+        KilledJournals.unpack("skipped", directory);
 
-        try (Engine system = journaled(SkippedOpen.class).start()) {
+        try (Engine system = builder(SkippedOpen.class).failurePolicy(FailurePolicy.PANIC).start()) {
             assertThat(system.actors(SkippedOpen.class).of(1L).show()).isEqualTo("[1970-01-01T00:00:05Z]");
         }
-    }
-
-    private ActorSystemBuilder journaled(Class<?> type) {
-        return builder(type).journal(JournalSettings.of(JournalSync.ALWAYS)).failurePolicy(FailurePolicy.PANIC);
     }
 }

@@ -27,7 +27,7 @@ import io.kay.annotation.CheckReturnValue;
  * system.sendAfter(Duration.ofDays(1), wallets.key("ann"), wallets.message(wallet -> wallet.deposit(5)));
  * }</pre>
  *
- * <p>In a {@linkplain io.kay.transaction.Transactions transaction}, and in a handler without a journal, sends, spawns
+ * <p>In a {@linkplain io.kay.transaction.Transactions transaction}, and in a handler, sends, spawns
  * and timers take effect with its commit, and not when their method returns. What cannot take part throws.
  *
  * <p>Messages from outside are limited. While the recipient's inbox is full, the calling thread waits as long as
@@ -37,9 +37,6 @@ import io.kay.annotation.CheckReturnValue;
  * <p>A future is completed by the worker that handled the question. Run a continuation that blocks on an executor of
  * your own ({@code thenApplyAsync} and so on). All other futures, such as that of a snapshot or of an ask that timed
  * out, are completed by dedicated threads.
- *
- * <p>If the system keeps a journal, {@code send}, {@code spawn}, {@code trySpawn} and {@code ask} return once the message is as durable as the journal's settings require. After a crash it is handled again.
- * The journal does not contain messages sent by handlers or timers, nor {@code collect} and {@code askNext}.
  *
  * <p>With commits, {@code send} and {@code spawn} return once the message is durable, and it then takes effect once.
  * A question is acknowledged only by its answer, which no crash contradicts. Dedicated threads complete all futures.
@@ -65,7 +62,7 @@ public interface ActorSystem extends AutoCloseable {
     /**
      * Sends a message for each of many items, as {@link #send(Id, Message)} does, but at less cost. Messages leave in blocks,
      * the last of them when this method returns. So the functions must not wait for the effect of an earlier message, and what
-     * they send themselves may overtake it. With a journal or commits, this method waits once for all messages, as {@link #together} does.
+     * they send themselves may overtake it. With commits, this method waits once for all messages, as {@link #together} does.
      *
      * <p>If a function throws or an inbox stays full, the messages of the items before that one are sent, and no others.
      * Unless it was the first item, {@link KayException#mayTakeEffect} is true then.
@@ -83,8 +80,8 @@ public interface ActorSystem extends AutoCloseable {
 
     /**
      * Runs code of this thread that sends many messages, such as those of a batch from Kafka. {@code send}, {@code spawn}
-     * and {@code ask} return at once in it, and this method waits until the journal or a commit has all that they sent. So they cost one
-     * wait for the disk, instead of one each. With neither, it only runs the code. It is not atomic: a crash before it
+     * and {@code ask} return at once in it, and this method waits until a commit has all that they sent. So they cost one
+     * wait for the disk, instead of one each. Without commits, it only runs the code. It is not atomic: a crash before it
      * returns can keep a part of the messages.
      *
      * <p>If the code throws, the same exception comes out of this method. What was sent before is durable then.
@@ -427,7 +424,7 @@ public interface ActorSystem extends AutoCloseable {
      * @param limit how long the step may take
      * @return completes when the step has ended
      * @throws IllegalArgumentException if the id is not that of all instances, or they do not handle the message
-     * @throws IllegalStateException in a handler, in a transaction, or if the system has a journal
+     * @throws IllegalStateException in a handler or in a transaction
      */
     @CheckReturnValue("use send if you need not wait for the end")
     <A> CompletableFuture<Void> step(Id<A> all, Message<? super A> message, Duration limit);
@@ -585,7 +582,6 @@ public interface ActorSystem extends AutoCloseable {
      * @param panic {@link Panic#number()}
      * @return completes once the panic is resolved
      * @throws IllegalArgumentException if no such panic is unresolved
-     * @throws UnsupportedOperationException if the system has a journal, which cannot record this
      */
     CompletableFuture<Void> rollBackAndDrop(long panic);
 
@@ -594,7 +590,6 @@ public interface ActorSystem extends AutoCloseable {
      *
      * @param which whether to resolve a panic
      * @return completes with the number of resolved panics once all of them are
-     * @throws UnsupportedOperationException if the system has a journal, which cannot record this
      */
     CompletableFuture<Long> rollBackAndDrop(Predicate<? super Panic> which);
 

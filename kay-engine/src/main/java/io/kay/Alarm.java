@@ -23,8 +23,6 @@ import java.time.Instant;
  *     Where a deadline is strict, compare {@link #due} with {@code World.now()} in the other handlers.
  * <li>With commits, an alarm takes effect once, whatever crashes. With snapshots alone, the alarms that have fired
  *     since the last snapshot fire again after a crash.
- * <li>The replay of a journal fires an alarm between the same two messages as the first run did. It may choose another
- *     moment around a panic, or if an alarm's handler set the alarm into the past during a snapshot.
  * </ul>
  *
  * <p>In a browser's page, alarms follow the browser's clock, and are late while the tab is hidden.

@@ -4,8 +4,8 @@ package io.kay;
  * A running system uses the snapshot directory. When it stops, another one may begin.
  *
  * <p>The file {@code lock} keeps other systems out. A system whose lock was removed or replaced notices that before a
- * snapshot, and with a journal once a second. If no other system uses the directory, it takes the lock again, and one
- * snapshot fails to tell you. Otherwise it stops writing there: its snapshots fail, and with a journal it refuses
+ * snapshot, and before it acknowledges a commit. If no other system uses the directory, it takes the lock again, and one
+ * snapshot fails to tell you. Otherwise it stops writing there: its snapshots fail, and with commits it refuses
  * messages from outside.
  *
  * <p>The operating system may also drop the lock. That happens when the process itself opens {@code lock}, as a backup
@@ -14,8 +14,7 @@ package io.kay;
  * refused. Any other system gets in and becomes the owner. The first then stops writing, and what it has not saved is
  * lost.
  *
- * <p>With {@link JournalSync#ALWAYS}, a system checks the owner before each acknowledgement. With the other modes it
- * may acknowledge until its next check. A network file system may show the new owner late.
+ * <p>A network file system may show the new owner late.
  */
 public final class DirectoryInUseException extends SnapshotException {
 

@@ -14,9 +14,8 @@ import io.kay.api.Internal;
  * <li>A question by key or from another machine is queued behind a paused instance, as its sender cannot see the pause.
  *     Behind a paused type of another machine, it times out.
  * <li>A question that has left for a browser may take effect, whatever the exception.
- * <li>After a crash, the replay of a journal may decide otherwise about a question that had reached its inbox.
  * <li>In {@code together}, an exception concerns only the one call that threw it. For {@code send(birth, message)} it
- *     concerns the message: if the journal fails between the two, the instance is born without it.
+ *     concerns the message: if commits fail between the two, the instance is born without it.
  * <li>A single call that throws an {@code IllegalArgumentException} was not done.
  * <li>With very many open questions between actors, their timeouts can come about a second late, as kay checks them
  *     less often.

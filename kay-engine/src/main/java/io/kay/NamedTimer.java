@@ -10,8 +10,8 @@ import java.util.Optional;
  * a browser's page by their bytes. The name is free again when the timer has ended.
  *
  * <p>A named timer follows the wall clock, so downtime counts: if it is overdue at a start, it fires once. One that a
- * {@link World} returned can be set only in that handler; otherwise any thread may use it. Unless the system has a
- * journal, what a handler does to it takes effect when its call has succeeded.
+ * {@link World} returned can be set only in that handler; otherwise any thread may use it. What a handler
+ * does to it takes effect when its call has succeeded.
  *
  * <p>A timer that is overdue at a start fires after the unread messages. If it repeats, it then keeps its former
  * rhythm, and does not catch up on the downtime.

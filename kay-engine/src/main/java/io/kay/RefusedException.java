@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown by a handler to refuse a birth or an answer, for example because what a user typed is invalid. That is no panic,
- * and nothing is paused. What the handler has sent is withdrawn, unless the system has a journal.
+ * and nothing is paused. What the handler has sent is withdrawn.
  *
  * <pre>{@code
  * public long withdraw(long cents) {

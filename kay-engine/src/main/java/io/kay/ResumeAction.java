@@ -4,8 +4,8 @@ package io.kay;
  * How to resolve a panic. The call that threw is {@linkplain Panic rolled back already}, and has sent nothing, so these
  * actions decide only what becomes of its message and its instance.
  *
- * <p>With a journal, what the handler had sent is delivered, and its instance stays as it left it until the panic is
- * resolved. Then skipping keeps that state, and a retry rolls it back and sends again.
+ * <p>In a panic from a stored journal, what the handler had sent is delivered, and its instance is as it left
+ * it. Then skipping keeps that state, and a retry rolls it back and sends again.
  */
 public enum ResumeAction {
 

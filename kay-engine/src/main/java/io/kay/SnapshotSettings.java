@@ -8,8 +8,7 @@ import io.kay.guard.Durations;
 
 /**
  * Where and when snapshots are taken. A snapshot is cut while every worker is between two handlers, so it is a state
- * that really existed. A restart restores the newest one, and then the {@linkplain io.kay.commits commits} or the
- * {@linkplain JournalSettings journal} written after it.
+ * that really existed. A restart restores the newest one, and then the {@linkplain io.kay.commits commits} after it.
  *
  * <p>A normal stop drains all inboxes and takes a last snapshot. It loses nothing, unless that snapshot fails or is
  * switched off. Without Spring, close the system when the program ends, for example in a shutdown hook.
@@ -75,13 +74,12 @@ import io.kay.guard.Durations;
  *
  * <p>A start or dry run refuses a snapshot that does not fit {@code kay.memory-limit}, and gives both figures.
  * Instances may take three quarters of the limit. Above that, they are restored with a warning if they leave an eighth
- * of it and 8 MiB free, but they cannot grow. What a journal adds is not known before its replay, which meets the limit
- * as a running system does.
+ * of it and 8 MiB free, but they cannot grow.
  *
  * <p>A start needs no larger heap than the run did, as inboxes, unconfirmed frames, lists and maps pass through the
  * heap in pieces. That also holds for snapshots, conversions and the dry run. Three things are on the heap as a whole:
  * a single message, several times over while it is converted; the requests of one instance whose kept answers are
- * converted; and, with the journal, each list or map that a skipped handler has changed since the snapshot. A converted
+ * converted; and, in a stored journal, each list or map that a skipped handler has changed since the snapshot. A converted
  * type needs memory outside the heap for both layouts at once.
  *
  * <h2>Ids</h2>
@@ -106,7 +104,7 @@ import io.kay.guard.Durations;
  * unfinished files. It neither reads nor counts nor removes anything else. What it creates is readable by the owner
  * only, and an existing directory keeps its permissions. {@link DirectoryInUseException} describes the lock.
  *
- * <p>The file system must have file locks and atomic renames, and for a journal also mapped files. kay is tested on
+ * <p>The file system must have file locks and atomic renames. kay is tested on
  * Linux, where its tests imitate the following file systems:
  *
  * <ul>

@@ -3,13 +3,12 @@ package io.kay;
 /**
  * A message scheduled to be sent once or repeatedly. Any thread may use it.
  *
- * <p>A timer survives a restart if a snapshot, a commit or the journal contains it. For a timer without a {@linkplain
+ * <p>A timer survives a restart if a snapshot or a commit contains it. For a timer without a {@linkplain
  * NamedTimer name}, downtime does not count: it has the time left that it had at the stop, or after a crash at the last
- * snapshot, commit or record of the journal. A system without actor types keeps no named timers, and neither lists nor
+ * snapshot or commit. A system without actor types keeps no named timers, and neither lists nor
  * saves unnamed ones.
  *
- * <p>With commits or a journal, setting and cancelling from outside return when the change is durable, and throw after
- * the stop. With a journal, calls before the start take effect, and are journaled, after the replay.
+ * <p>With commits, setting and cancelling from outside return when the change is durable, and throw after the stop.
  *
  * <p>A timer fires when its partition has handled the messages before it, even if its own message is essential. That is
  * its recipient's partition. For a timer to many instances or to another domain, it is the partition whose handler set
@@ -33,7 +32,7 @@ public interface Timer {
 
     /**
      * Stops the timer. A message already sent is still delivered. Calling it again has no effect. In a handler, it
-     * takes effect when the call has succeeded, unless the system has a journal.
+     * takes effect when the call has succeeded.
      */
     void cancel();
 }

@@ -33,8 +33,8 @@ import io.kay.annotation.CheckReturnValue;
  * }</pre>
  *
  * <p>Messages arrive in order from one sender to one recipient, broadcasts included. With commits, each takes effect
- * once, also across a crash; without storage, at most once. Unless the system has a journal, nothing
- * that a handler does here happens if its call fails.
+ * once, also across a crash; without storage, at most once. Nothing that a handler
+ * does here happens if its call fails.
  */
 public interface World {
 
@@ -447,8 +447,7 @@ public interface World {
     Reply<Void> offload(Runnable work);
 
     /**
-     * {@return the system's clock in nanoseconds; only differences are meaningful} With a journal it stands still within
-     * a handler, as {@link #now} does.
+     * {@return the system's clock in nanoseconds; only differences are meaningful}
      *
      * <p>In production this is {@code System.nanoTime()}, so a reading means nothing in another process. In the test
      * kit it is the virtual time that {@code advance} moves.
@@ -457,7 +456,7 @@ public interface World {
 
     /**
      * The wall clock. It stands still within a handler, and goes back only to correct an error of a minute or more. The
-     * test kit moves it by {@code advance}. With a journal it is the time at which the message arrived, also in a replay.
+     * test kit moves it by {@code advance}.
      *
      * <p>In a type with alarms, idle expiry or request ids, one reading serves up to 64 messages, or 1,024 instances of
      * a broadcast.
@@ -484,24 +483,8 @@ public interface World {
     }
 
     /**
-     * A new UUID of version 4. No other call gets it, in any domain and after any restart. Only the replay of a journal gives
-     * a handler the one that it got in the run, as far as it can tell that the call is the same; otherwise that gets a new
-     * one too. The test kit gives the same ones each time that a test runs.
-     *
-     * <p>Do not use it as a secret: with a journal it is computed from the time, the instance and the message.
-     *
-     * <p>Without a journal it is random, also in a browser's page. If a UUID that has left the system must stay valid
-     * after any crash, use commits. A replay gives another, unused UUID if:
-     * <ul>
-     * <li>the handler's work was under way when the snapshot was taken;
-     * <li>the instance has no key and was spawned by a handler, so that it has another id;
-     * <li>the message has other bytes, as with an {@link Answer} or such an id in it, or after an upgrade has changed
-     *     its record;
-     * <li>the message came from another handler, and meanwhile more than a thousand other calls in its partition have
-     *     drawn UUIDs;
-     * <li>more than a thousand calls in one partition follow from the same millisecond of the journal, and come in
-     *     another order.
-     * </ul>
+     * A new, random UUID of version 4. The test kit gives the same ones each time that a test runs. If a UUID that has
+     * left the system must stay valid after any crash, use commits.
      *
      * @return the UUID
      */

@@ -48,7 +48,7 @@ class PortableCoreTest {
     /** Only code outside handlers uses these types, so nothing in the core may lead to them. */
     private static final Set<String> OUTSIDE = Set.of("io.kay.ActorSystem", "io.kay.Actors", "io.kay.AnswerPage",
             "io.kay.DeadLetter", "io.kay.InboxFullException", "io.kay.InspectionException", "io.kay.Instance",
-            "io.kay.JournalException", "io.kay.JournalSettings", "io.kay.JournalStatistics", "io.kay.JournalSync",
+            "io.kay.JournalException",
             "io.kay.PanicListener", "io.kay.ResumeAction", "io.kay.SendInterruptedException",
             "io.kay.SlowCall", "io.kay.Snapshot", "io.kay.SnapshotException", "io.kay.DirectoryInUseException",
             "io.kay.SnapshotSettings",

@@ -15,8 +15,6 @@
  *     flight, reusing all is slower than allocating. Up to that number, an ask allocates only its answer and the
  *     message made from it.
  * <li>Rows begin at multiples of eight bytes, as values that straddle two cache lines are slow to write.
- * <li>New journal files are filled page by page. Linux caches a larger write in one piece, and would write all of it to
- *     disk for each record in it.
  * <li>A handler that may write marks its chunk as changed, and the next snapshot writes the whole chunk. So it writes
  *     the whole type if 1 % of the instances change at random.
  * </ul>

@@ -95,7 +95,7 @@ public final class ReactiveActorSystem {
     }
 
     /**
-     * {@link ActorSystem#send}: completes when the message has been sent, and is in the journal or a commit, if any.
+     * {@link ActorSystem#send}: completes when the message has been sent, and is in a commit, if any.
      * It does not wait until the message is handled.
      *
      * @param <A> an actor type or a trait

@@ -23,8 +23,7 @@ import java.lang.annotation.Target;
  * panic or lock, or whose handler calls.
  *
  * <p>If the time ends while an instance waits as described above, it starts again, and the idle handler is not called.
- * A restart ends the wait for a {@code Reply}, and so does the replay of a journal for a reply from before its
- * snapshot. Other things do not keep an instance:
+ * A restart ends the wait for a {@code Reply}. Other things do not keep an instance:
  * <ul>
  * <li>With a repeating alarm it expires. Each partition logs a warning the first time, unless the idle handler cancels
  *     the alarm.
@@ -40,12 +39,12 @@ import java.lang.annotation.Target;
  * <ul>
  * <li>for the paused types, a panic that pauses the system or a type;
  * <li>for one type, a call that fails because its inbox is full;
- * <li>for all types of a domain: commits that fail or take more than a second, a journal that cannot be written, a lack
+ * <li>for all types of a domain: commits that fail or take more than a second, a lack
  *     of memory for messages, a process that is down or frozen for five seconds or more, and a move of the domain.
  * </ul>
  *
  * <p>The idle time of a single paused instance starts again when its panic is resolved. After a crash, downtime counts
- * from the last snapshot, commit or record of the journal, so it can be longer than it was. A refused birth is no
+ * from the last snapshot or commit, so it can be longer than it was. A refused birth is no
  * outage, as expiry may be what makes room for it. A domain does not know of calls that fail elsewhere, such as on a
  * machine that cannot reach it.
  *

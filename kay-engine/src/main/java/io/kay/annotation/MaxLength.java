@@ -20,8 +20,7 @@ import java.lang.annotation.Target;
  * the records and classes in a message, and in those that a plain class stores. It is a compile error where it would
  * have no effect.
  *
- * <p>The bound of a list may be added, changed or removed between two starts. With a journal, stop normally before
- * adding or lowering one, as it also applies to the messages that are replayed. The compiler copies a constant such as
+ * <p>The bound of a list may be added, changed or removed between two starts. The compiler copies a constant such as
  * {@code Limits.NAME} into the annotation, so a new value has no effect until the annotated class is compiled again.
  */
 @Documented

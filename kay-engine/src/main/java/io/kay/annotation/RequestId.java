@@ -36,7 +36,7 @@ import java.lang.annotation.Target;
  * an alarm.
  *
  * <p>A remembered request takes about 40 bytes outside the heap and its answer, and its table keeps a third as much
- * free. The first three of an instance take 26 more, as do those with an answer above 90 bytes, and all with a journal.
+ * free. The first three of an instance take 26 more, as do those with an answer above 90 bytes.
  * One that is answered later takes 63 more.
  * Finding one takes constant time, and a hidden alarm frees expired ones in batches. From 48 MiB in one
  * instance, a warning names it every ten minutes. From 192 MiB, new questions are refused and can be repeated later
@@ -46,12 +46,12 @@ import java.lang.annotation.Target;
  * <p>After the death of the instance, a repetition gets the same answer whether it goes to the id, to the key, or with
  * a birth, which then does not take place. A new instance with the key knows the requests of all before it. For that, a
  * dead instance leaves a tombstone of about 150 bytes plus its requests: their ids, hashes and answers and a digest of
- * the key, but no field. Snapshots, commits and the journal keep it; counts, queries, broadcasts and other messages do
+ * the key, but no field. Snapshots and commits keep it; counts, queries, broadcasts and other messages do
  * not see it. If {@code kay.memory-limit} leaves no room for it, the instance dies without one, and an error is logged.
  * If a domain that joined later has taken over the key, repeat the request by key, as the new instance there does not
  * know the tombstone.
  *
- * <p>A journal contains the repetitions too. So after a crash, a start is refused if a class in the journal has lost or
+ * <p>A journal of an earlier release has the repetitions too. So a start is refused if a class in it has lost or
  * moved this annotation, or gained it on a stored component. Start and stop the old version first.
  *
  * <h2>Across an upgrade</h2>

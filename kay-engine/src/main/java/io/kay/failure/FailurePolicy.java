@@ -24,15 +24,14 @@ public enum FailurePolicy {
 
     /**
      * The failure is a {@link io.kay.Panic}. The call is rolled back as under {@link #UNDO}, but its scope is paused until
-     * somebody resumes it. It is the only policy of a system with a journal, where what the handler had sent is
-     * delivered.
+     * somebody resumes it.
      */
     PANIC,
 
     /**
      * The default. The call is all or nothing: if the handler throws or refuses, its instance is as it was before, and
      * nothing that it did through its {@link io.kay.World} happens. A question fails with a {@link HandlerFailedException}.
-     * A one-way message is parked and retried, and later messages go on. It cannot be combined with the journal.
+     * A one-way message is parked and retried, and later messages go on.
      *
      * <p>Fields, lists, maps and alarms are restored. Messages, questions and their replies, births, {@code collect},
      * {@code answer}, {@code refuse}, offloaded work and changes of timers never happen. The id of an undone
@@ -65,9 +64,8 @@ public enum FailurePolicy {
      *     holds.
      * </ul>
      *
-     * <p>A journal does not record which calls have failed, so its replay could carry out a call that was undone. A
-     * system with both refuses to start. A journal that an earlier run has left is replayed as it was written, and the
-     * policy applies from then on. That start is refused if a type needs the policy, or has it as its own.
+     * <p>A journal of an earlier release does not say which calls have failed. So it is replayed as it was written,
+     * and the policy applies from then on. That start is refused if a type needs the policy, or has it as its own.
      */
     UNDO
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Requests and responses between kay's own services in different domains, as for queries. They share the links with
- * messages, but no stream: they are in no journal, commit or snapshot, and in no order with messages. A service gets a
+ * messages, but no stream: they are in no commit or snapshot, and in no order with messages. A service gets a
  * request at most once. Pages of browsers have no link, so they reach no service. Any thread.
  */
 public final class DomainCalls {

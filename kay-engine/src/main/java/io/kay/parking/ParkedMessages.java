@@ -63,8 +63,7 @@ import java.util.function.Predicate;
  * <h2>Storage and upgrades</h2>
  *
  * <p>Parked messages are as durable as instances: at each commit, a message is either in an inbox or parked. They stay
- * if the policy is switched off. A journal cannot keep them, so a system that has both refuses to start. The start that
- * switches to commits can already set aside a message of the old journal.
+ * if the policy is switched off.
  *
  * <p>An upgrade converts parked messages as it converts unread ones, by {@code @Formerly} and {@code @Backfill}. If
  * their class, handler, actor type or key is gone, the start is refused. Drop them before the upgrade, or name their

@@ -20,7 +20,7 @@ import io.kay.message.TraceContext;
  * scope, if that can be {@linkplain Scope#suspend suspended}. After a conflict, the callees get new ones.
  *
  * <p>Timers, alarms and messages from pages have no context, and neither have messages that are restored from a
- * snapshot, journal or commit. A message loses its context if it is put aside for a paused instance, or because it has
+ * snapshot or commit. A message loses its context if it is put aside for a paused instance, or because it has
  * overtaken its recipient's birth. So may the rest of an interrupted broadcast, and the pages of {@code askNext}. A
  * context ends at a machine that has tracing off, and above 8 KiB it does not leave its machine. Messages with a
  * context are not batched: each takes a block of its own.

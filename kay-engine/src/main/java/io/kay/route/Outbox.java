@@ -89,7 +89,7 @@ public final class Outbox {
         this.touched = new int[many + 1];
     }
 
-    /** The {@linkplain Block#moment() moment} of what is written; null without a journal. */
+    /** The {@linkplain Block#moment() moment} of what is written; null outside a replay. */
     public @Nullable Moment moment() {
         return moment;
     }

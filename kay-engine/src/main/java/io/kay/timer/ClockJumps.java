@@ -23,7 +23,7 @@ import io.kay.timer.ClockEpoch.Revoked;
  * request ids follow the <em>expiry clock</em>: the wall clock without these jumps. So a wrong clock neither shortens
  * nor prolongs them, whether they began before it or under it.
  *
- * <p>The result depends only on the readings given. With a journal these are the recorded ones, so a replay finds the
+ * <p>The result depends only on the readings given. In a journal these are the recorded ones, so a replay finds the
  * same jumps. Any thread; times are in nanoseconds.
  *
  * <pre>

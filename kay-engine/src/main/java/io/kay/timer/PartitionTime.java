@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.message.Moment;
 
 /**
- * The {@link SystemTime} as the handlers of one partition see it. With a journal it is <em>recorded</em>: it moves only
+ * The {@link SystemTime} as the handlers of one partition see it. In a replay it is <em>recorded</em>: it moves only
  * by {@link #advance}, so a replay sees the same. Owner only.
  */
 public final class PartitionTime {

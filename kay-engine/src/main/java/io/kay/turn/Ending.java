@@ -16,7 +16,7 @@ import io.kay.message.MessageType;
 /**
  * What becomes of a call whose handler throws. {@link #of} decides that, and {@code FailedCalls} carries it out.
  *
- * <p>Each ending rolls the instance back and withdraws what the call has sent. With a journal nothing is withdrawn, and
+ * <p>Each ending rolls the instance back and withdraws what the call has sent. In a replay nothing is withdrawn, and
  * {@link #PANICKED} leaves the instance as it is. After a birth, an instance exists only if the ending is {@link #HELD} or
  * {@link #PANICKED}.
  */

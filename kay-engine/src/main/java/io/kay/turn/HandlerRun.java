@@ -234,7 +234,7 @@ public final class HandlerRun {
     /**
      * Withdraws the effects of the run, but not the reservation of some ids. {@link TurnState#undo} restores its state.
      *
-     * @return false with a journal, or if the engine has failed outside a call
+     * @return false in the replay of a journal, or if the engine has failed outside a call
      */
     public boolean withdraw(List<Long> reserved) {
         assert moves(state, State.IDLE);

@@ -21,7 +21,7 @@ public interface Runner {
 
     Outbox outbox();
 
-    /** The effects of the running call, unless there is a journal. */
+    /** The effects of the running call, unless a journal is replayed. */
     UndoableCall call();
 
     /** Publishes what the turn has sent so far, or has it wait for the end of a call that can be undone. */

@@ -20,7 +20,7 @@ import io.kay.route.Routing;
 import io.kay.route.RunningCalls;
 
 /**
- * The effects of the handler call that a worker runs, unless there is a journal. Messages stay in the outbox, which
+ * The effects of the handler call that a worker runs, unless a journal is replayed. Messages stay in the outbox, which
  * can truncate them. Any other effect either waits for the success of the call, or leaves an action that withdraws it.
  *
  * <p>A call is open from {@link #begin} to {@link #end} or {@link #undoKeeping}. It does not end when its handler returns, as its

@@ -7,9 +7,8 @@
  * closes the connection at a gap. A confirmation also allows more bytes, up to 4 MiB of user messages at a time. While
  * its inboxes are full, the receiver confirms but allows no more. Essential messages need no allowance.
  *
- * <p>With a journal, a domain appends each frame with its number and then delivers it. It confirms the frame once the
- * journal is as durable as configured. So no frame is lost or delivered twice. But what replayed handlers send is in
- * new frames, so messages can repeat all the same.
+ * <p>A journal of an earlier release has each frame that arrived, with its number, and its replay counts them again.
+ * But what replayed handlers send is in new frames, so messages can repeat.
  *
  * <p><b>Breaks and moves.</b> The sender opens its streams again, the receiver answers with the number that it expects,
  * and the sender continues there. Each move raises the domain's <em>epoch</em>, and frames of an older epoch are

@@ -147,8 +147,8 @@ public final class Requests {
     }
 
     /**
-     * Drops some of the requests of dead instances that have expired. Returns whether that is enough for one tick. With a
-     * journal only all are, as the size of a table may refuse a request, and a replay has other messages waiting.
+     * Drops some of the requests of dead instances that have expired. Returns whether that is enough for one tick. In a
+     * replay only all are, as the size of a table may refuse a request, and a replay has other messages waiting.
      */
     public boolean forget() {
         return dead == null || dead.forget(fullEntries);

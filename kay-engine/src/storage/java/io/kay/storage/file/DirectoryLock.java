@@ -292,7 +292,7 @@ final class DirectoryLock implements AutoCloseable {
             again.close();
             throw lost(what + ", and another system has written snapshot " + found + " since");
         }
-        if (again.previous.isPresent() && again.previous.get().isForeign()) { // it may have written a journal
+        if (again.previous.isPresent() && again.previous.get().isForeign()) { // it may have written a log
             again.close();
             throw lost(what + takenBy(again.previous.get()));
         }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.remote.Pace;
 
 /**
- * All calls that snapshots and journals make to the file system. Only the owner can read the files it creates, from the
+ * All calls that snapshots and logs make to the file system. Only the owner can read the files it creates, from the
  * first moment on; file systems without permissions are left alone. Any thread.
  *
  * <p>Tests extend it to make each call fail.

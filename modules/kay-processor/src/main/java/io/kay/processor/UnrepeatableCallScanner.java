@@ -68,7 +68,7 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
                 Optional<String> alternative = alternative(callee);
                 if ((alternative.isPresent() || calls.containsKey(callee)) && !isExempt(call)) {
                     alternative.ifPresent(remedy -> warnings.accept(call, name(callee) + " in a handler gives another"
-                            + " result in a replay of the journal, and tests cannot control it; " + remedy
+                            + " result each time, and tests cannot control it; " + remedy
                             + ", or add @SuppressWarnings(\"kay\")"));
                     follow(callee, seen, warnings);
                 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class UnrepeatableCallScannerTest extends RefusalTest {
 
     private static String warning(int line, String call, String remedy) {
-        return "WARNING " + line + ": " + call + " in a handler gives another result in a replay of the journal, and"
+        return "WARNING " + line + ": " + call + " in a handler gives another result each time, and"
                 + " tests cannot control it; " + remedy + ", or add @SuppressWarnings(\"kay\")";
     }
 

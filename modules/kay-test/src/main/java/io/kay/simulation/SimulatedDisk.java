@@ -21,7 +21,7 @@ import io.kay.storage.file.Disk;
 /**
  * A disk that knows what a power cut would leave of one directory. The engine maps and locks files, so they are real,
  * but never flushed. Each change is also recorded in {@link StoredFile}s, from which the directory is made anew after a
- * crash. Writes to mapped files, which only the journal makes, are not recorded. One thread.
+ * crash. Writes to mapped files are not recorded. One thread.
  */
 final class SimulatedDisk extends Disk {
 

@@ -62,7 +62,8 @@ public interface ActorSystem extends AutoCloseable {
     /**
      * Sends a message for each of many items, as {@link #send(Id, Message)} does, but at less cost. Messages leave in blocks,
      * the last of them when this method returns. So the functions must not wait for the effect of an earlier message, and what
-     * they send themselves may overtake it. With commits, this method waits once for all messages, as {@link #together} does.
+     * they send themselves may overtake it. With commits, this method waits once for all messages, as
+     * {@link #together} does.
      *
      * <p>If a function throws or an inbox stays full, the messages of the items before that one are sent, and no others.
      * Unless it was the first item, {@link KayException#mayTakeEffect} is true then.
@@ -80,9 +81,9 @@ public interface ActorSystem extends AutoCloseable {
 
     /**
      * Runs code of this thread that sends many messages, such as those of a batch from Kafka. {@code send}, {@code spawn}
-     * and {@code ask} return at once in it, and this method waits until a commit has all that they sent. So they cost one
-     * wait for the disk, instead of one each. Without commits, it only runs the code. It is not atomic: a crash before it
-     * returns can keep a part of the messages.
+     * and {@code ask} return at once in it, and this method waits until a commit has all that they sent. So they cost
+     * one wait for the disk, instead of one each. Without commits, it only runs the code. It is not atomic: a crash
+     * before it returns can keep a part of the messages.
      *
      * <p>If the code throws, the same exception comes out of this method. What was sent before is durable then.
      * If it is not, a {@link JournalException} comes out instead, and has the other one as suppressed.

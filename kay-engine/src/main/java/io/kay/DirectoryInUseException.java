@@ -4,8 +4,8 @@ package io.kay;
  * A running system uses the snapshot directory. When it stops, another one may begin.
  *
  * <p>The file {@code lock} keeps other systems out. A system whose lock was removed or replaced notices that before a
- * snapshot, and before it acknowledges a commit. If no other system uses the directory, it takes the lock again, and one
- * snapshot fails to tell you. Otherwise it stops writing there: its snapshots fail, and with commits it refuses
+ * snapshot, and before it acknowledges a commit. If no other system uses the directory, it takes the lock again, and
+ * one snapshot fails to tell you. Otherwise it stops writing there: its snapshots fail, and with commits it refuses
  * messages from outside.
  *
  * <p>The operating system may also drop the lock. That happens when the process itself opens {@code lock}, as a backup

@@ -79,8 +79,8 @@ import io.kay.guard.Durations;
  * <p>A start needs no larger heap than the run did, as inboxes, unconfirmed frames, lists and maps pass through the
  * heap in pieces. That also holds for snapshots, conversions and the dry run. Three things are on the heap as a whole:
  * a single message, several times over while it is converted; the requests of one instance whose kept answers are
- * converted; and, in a stored journal, each list or map that a skipped handler has changed since the snapshot. A converted
- * type needs memory outside the heap for both layouts at once.
+ * converted; and, in a stored journal, each list or map that a skipped handler has changed since the snapshot. A
+ * converted type needs memory outside the heap for both layouts at once.
  *
  * <h2>Ids</h2>
  *

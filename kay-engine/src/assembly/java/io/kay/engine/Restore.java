@@ -96,7 +96,8 @@ final class Restore {
                 forwarding.restore(newest, found.journal());
                 forwarding.apply(found.commits());
             }
-            Events events = new Events(parts.ingress, parts.partitions, parts.panics, parts.resolver, times.beginning());
+            Events events = new Events(parts.ingress, parts.partitions, parts.panics, parts.resolver,
+                    times.beginning());
             if (found.needsReplay()) {
                 parts.storage.pages().forbid();
                 events.connect();
@@ -118,7 +119,8 @@ final class Restore {
             report.add(found.log().count() + " commits after the snapshot were applied");
         }
         times.begin();
-        position = new LogPosition(found.directory(), Math.max(found.journal().nextNumber(), found.log().unusedFile()));
+        position = new LogPosition(found.directory(),
+                Math.max(found.journal().nextNumber(), found.log().unusedFile()));
         busy = reader == null ? List.of() : reader.busy();
     }
 

@@ -55,7 +55,8 @@
  * </ul>
  *
  * <p>A start applies stored commits even if commits are switched off, and so does a dry run. A journal of an earlier
- * release is replayed once, and a {@code send} before that start is refused. A normal stop with its last snapshot leaves no log.
+ * release is replayed once, and a {@code send} before that start is refused. A normal stop with its last snapshot
+ * leaves no log.
  * {@code restored()} is empty only if nothing was ever committed or saved, and its figures are those of the snapshot.
  *
  * <h2>The log</h2>

@@ -137,9 +137,9 @@ public final class Entry implements AutoCloseable {
             if (!registry.isHere(to)) {
                 return write(input, to, message, number, asker);
             }
-            ids = outbox.ids().of(born, encoded, false);
+            ids = outbox.ids().of(born, encoded);
         } else {
-            ids = outbox.ids().of(born, false);
+            ids = outbox.ids().of(born);
         }
         long id = ids.next();
         try {

@@ -16,35 +16,31 @@ public final class FreeIds {
     /** For types whose instances have a key, which names their partition: by number of the type, then by partition. */
     private final SlotRange[] @Nullable [] slotsByPartition = new SlotRange[Id.MAX_TYPE + 1][];
 
-    /**
-     * The ids for instances without a key.
-     *
-     * @param onlySettled whether to give out only ids that are free in the newest snapshot too
-     */
-    public SlotRange of(RegisteredType<?> born, boolean onlySettled) {
+    /** The ids for instances without a key. */
+    public SlotRange of(RegisteredType<?> born) {
         SlotRange range = slots[born.number()];
         if (range == null) {
-            range = new SlotRange(born.reservations(), 0, onlySettled);
+            range = new SlotRange(born.reservations());
             slots[born.number()] = range;
         }
         return range;
     }
 
-    /** As {@link #of(RegisteredType, boolean)}, for an instance whose key has this hash. */
-    public SlotRange of(RegisteredType<?> born, long keyHash, boolean onlySettled) {
+    /** As {@link #of(RegisteredType)}, for an instance whose key has this hash. */
+    public SlotRange of(RegisteredType<?> born, long keyHash) {
         SlotRange[] ranges = slotsByPartition[born.number()];
         if (ranges == null) {
             ranges = IntStream.range(0, born.mailboxes().size())
-                    .mapToObj(partition -> new SlotRange(born.reservations(), partition, onlySettled))
+                    .mapToObj(partition -> new SlotRange(born.reservations(), partition))
                     .toArray(SlotRange[]::new);
             slotsByPartition[born.number()] = ranges;
         }
         return ranges[born.partition(keyHash)];
     }
 
-    /** As {@link #of(RegisteredType, boolean)}, for the instance that a message spawns. */
-    public SlotRange of(RegisteredType<?> born, EncodedMessage spawning, boolean onlySettled) {
-        return born.keyFormat() == null ? of(born, onlySettled) : of(born, spawning.keyHash(), onlySettled);
+    /** As {@link #of(RegisteredType)}, for the instance that a message spawns. */
+    public SlotRange of(RegisteredType<?> born, EncodedMessage spawning) {
+        return born.keyFormat() == null ? of(born) : of(born, spawning.keyHash());
     }
 
     /** The ids of a type that were not given out. */

@@ -218,7 +218,7 @@ public final class Outbox {
     public long spawn(Object spawning) {
         MessageType type = find(spawning);
         RegisteredType<?> born = registry.spawned(type);
-        SlotRange range = free.of(born, false);
+        SlotRange range = free.of(born);
         long id = range.next();
         try {
             send(registry.lane(born.mailbox(id), type), Envelope.SPAWN, id, UNUSED, UNUSED, type, spawning);
@@ -243,7 +243,7 @@ public final class Outbox {
             return;
         }
         RegisteredType<?> born = registry.spawned(type);
-        SlotRange range = free.of(born, spawning, false);
+        SlotRange range = free.of(born, spawning);
         long id = range.next();
         try {
             put(kind, registry.lane(born.mailbox(id), type), id, spawning, number, Envelope.ASKED_FROM_OUTSIDE);
@@ -272,7 +272,7 @@ public final class Outbox {
     /** Spawns an instance without a key, and returns the bits of its id. */
     public long spawnPayload(MessageType type, Block payload, int length) {
         RegisteredType<?> born = registry.spawned(type);
-        SlotRange range = free.of(born, false);
+        SlotRange range = free.of(born);
         long id = range.next();
         try {
             int lane = registry.lane(born.mailbox(id), type);
@@ -301,7 +301,7 @@ public final class Outbox {
             reservePair(lane, birthBytes + bytes);
             int birthLane = registry.lane(to, firstUse);
             Block block = room(birthLane, birthBytes);
-            long id = registry.isHere(to) ? free.of(recipient, hash, false).next() : to;
+            long id = registry.isHere(to) ? free.of(recipient, hash).next() : to;
             int at = block.end() + Envelope.size(Envelope.SPAWN);
             if (firstUse.size() == Long.BYTES) {
                 block.putLong(at, key);

@@ -45,8 +45,8 @@ import java.util.Objects;
  * has a kept run.
  *
  * <p>A flat value from Elm or a migration becomes a tree when it is next changed. Lists of single bytes, flat values
- * above 128 MB, and those of a run that has replayed a journal stay flat. The first tree of a domain turns one commit into a
- * snapshot, whose manifest says that there are pages.
+ * above 128 MB, and those of a run that has replayed a journal stay flat. The first tree of a domain turns one
+ * commit into a snapshot, whose manifest says that there are pages.
  */
 final class PageTree extends PageMemory {
 

@@ -9,24 +9,21 @@ public final class SlotRange {
 
     private final SlotReservations reservations;
     private final int partition;
-    private final boolean onlySettled;
     private long[] ids = EMPTY;
     private int next;
 
     /** A range of any free ids. */
     public SlotRange(SlotReservations reservations) {
-        this(reservations, 0, false);
+        this(reservations, 0);
     }
 
     /**
      * A range of free ids.
      *
      * @param partition whose ids they are; 0 if the instances can live in any partition
-     * @param onlySettled whether to give out only ids that are also free in the newest snapshot
      */
-    public SlotRange(SlotReservations reservations, int partition, boolean onlySettled) {
+    public SlotRange(SlotReservations reservations, int partition) {
         this.partition = partition;
-        this.onlySettled = onlySettled;
         this.reservations = reservations;
     }
 
@@ -42,7 +39,7 @@ public final class SlotRange {
      */
     public long next() {
         if (next == ids.length) {
-            ids = reservations.take(partition, onlySettled);
+            ids = reservations.take(partition);
             next = 0;
         }
         return ids[next++];

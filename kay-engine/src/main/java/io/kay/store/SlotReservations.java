@@ -59,8 +59,6 @@ public final class SlotReservations {
     private final AtomicInteger versions = new AtomicInteger(GivenIds.NONE.versions());
     /** The number that is on disk. Release once it is there, acquire before ids of dead instances are given out. */
     private final AtomicInteger durable = new AtomicInteger(NOT_BEGUN);
-    /** The number of the newest complete snapshot. Release when it is complete, acquire where that matters. */
-    private final AtomicInteger settled = new AtomicInteger();
     /** The number of the snapshot that began last. Only the thread that takes it. */
     private int cut;
     /**
@@ -297,7 +295,6 @@ public final class SlotReservations {
     /** The snapshot that began last is complete, and that is noted on disk. */
     public synchronized void settle() {
         durable.setRelease(Math.max(cut, durable.getPlain()));
-        settled.setRelease(cut);
     }
 
     // Giving out
@@ -306,49 +303,48 @@ public final class SlotReservations {
      * Ids for one producer to give out.
      *
      * @param partition whose ids they are; 0 if the instances can live in any partition
-     * @param onlySettled whether to give out only ids that are also free in the newest snapshot
      * @throws IllegalStateException if all slots of the type are in use
      */
-    long[] take(int partition, boolean onlySettled) {
+    long[] take(int partition) {
         if (limits != null && durable.getOpaque() == NOT_BEGUN) {
             begin();
         }
         Batch oldest = recycled.get(partition).peek();
-        if (oldest != null && !onlySettled && !isFree(oldest, false) && batches.getOpaque() * RANGE >= many()) {
+        if (oldest != null && !isFree(oldest) && batches.getOpaque() * RANGE >= many()) {
             raise(partition);
         }
-        if (oldest == null || !isFree(oldest, onlySettled)) {
-            return takeFresh(partition, onlySettled);
+        if (oldest == null || !isFree(oldest)) {
+            return takeFresh(partition);
         }
-        return takeRecycled(partition, onlySettled);
+        return takeRecycled(partition);
     }
 
     private int many() {
         return Math.max(many, fresh.get() / 4);
     }
 
-    private boolean isFree(Batch batch, boolean onlySettled) {
-        return limits == null || batch.versions < (onlySettled ? settled : durable).getAcquire();
+    private boolean isFree(Batch batch) {
+        return limits == null || batch.versions < durable.getAcquire();
     }
 
-    private long[] takeRecycled(int partition, boolean onlySettled) {
+    private long[] takeRecycled(int partition) {
         Batch batch = recycled.get(partition).poll();
         if (batch == null) {
-            return takeFresh(partition, onlySettled);
+            return takeFresh(partition);
         }
-        if (!isFree(batch, onlySettled)) { // another producer has taken the oldest one
+        if (!isFree(batch)) { // another producer has taken the oldest one
             recycled.get(partition).add(batch);
-            return takeFresh(partition, onlySettled);
+            return takeFresh(partition);
         }
         batches.getAndDecrement();
-        return batch.ids.length == 0 ? takeFresh(partition, onlySettled) : batch.ids;
+        return batch.ids.length == 0 ? takeFresh(partition) : batch.ids;
     }
 
-    private long[] takeFresh(int partition, boolean onlySettled) {
+    private long[] takeFresh(int partition) {
         int first = fresh.getAndAdd(RANGE);
         if (first < 0 || first > Id.ALL_SLOTS - RANGE) {
             fresh.addAndGet(-RANGE);
-            if (!onlySettled && raise(partition)) {
+            if (raise(partition)) {
                 Batch batch = recycled.get(partition).poll();
                 if (batch != null && batch.ids.length > 0) {
                     batches.getAndDecrement();
@@ -407,7 +403,7 @@ public final class SlotReservations {
             return false;
         }
         Batch oldest = recycled.get(partition).peek();
-        if (oldest == null || isFree(oldest, false)) {
+        if (oldest == null || isFree(oldest)) {
             return oldest != null; // another thread was faster
         }
         int raised = versions.getOpaque() + step();

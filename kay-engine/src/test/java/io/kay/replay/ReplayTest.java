@@ -34,6 +34,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
+import io.kay.simulation.Simulation;
 import io.kay.storage.file.FastDisk;
 
 /** The replay of a stored journal ends where its run did: each desk has the same log, with the same times. */
@@ -104,11 +105,13 @@ class ReplayTest {
             "equal-retry-message-instance, INSTANCE", "equal-kill-instance-system, SYSTEM",
             "panics-skip-message, SYSTEM", "panics-retry-message, SYSTEM", "panics-kill-instance, SYSTEM"})
     void allIsAsItWasAndResolvedPanicsStayResolved(String journal, PanicScope scope) {
-        ClockProbe.at(KilledJournals.WRITTEN).drive(builder).panicScope(scope).commits(scope == PanicScope.INSTANCE);
+        Simulation simulation = ClockProbe.at(KilledJournals.WRITTEN);
+        simulation.drive(builder).panicScope(scope).commits(scope == PanicScope.INSTANCE);
 
         List<String> before = replay(journal);
 
         assertThat(logsAndTimers()).isEqualTo(before);
+        simulation.drive(builder);
         crash();
         assertThat(logsAndTimers()).isEqualTo(before);
         assertThat(system.panics()).isEmpty();

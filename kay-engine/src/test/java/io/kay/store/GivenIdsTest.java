@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -19,7 +18,7 @@ import io.kay.fixtures.Tier;
 
 /**
  * Processes that spawn and end instances, take snapshots or fail to, die at any moment and go on from the newest
- * snapshot, from an older one, or from none; with births in a journal and without: no id is ever given to two instances.
+ * snapshot, from an older one, or from none: no id is ever given to two instances.
  */
 class GivenIdsTest {
 
@@ -72,12 +71,9 @@ class GivenIdsTest {
         private final Random random;
         private final Disk disk = new Disk();
         private final Set<Long> seen = new HashSet<>();
-        private final boolean journaling;
         /** The most births and deaths between two events. With few, the same slots are used again and again. */
         private final int pace;
         private final List<Saved> snapshots = new ArrayList<>(List.of(Saved.NOTHING));
-        /** Born from outside since the newest snapshot. */
-        private final List<Long> journal = new ArrayList<>();
         private List<Long> alive = new ArrayList<>();
         private SlotReservations reservations;
         private SlotRange inside;
@@ -86,12 +82,11 @@ class GivenIdsTest {
         private int freedCount;
 
         World(Random random) {
-            this(random, random.nextInt(3) == 0, 2 << random.nextInt(9));
+            this(random, 2 << random.nextInt(9));
         }
 
-        World(Random random, boolean journaling, int pace) {
+        World(Random random, int pace) {
             this.random = random;
-            this.journaling = journaling;
             this.pace = pace;
             this.freed = new long[Math.max(1, pace / 2)];
             start(Saved.NOTHING);
@@ -108,25 +103,18 @@ class GivenIdsTest {
             reservations.goOn(from.given, disk.slots, disk.versions, (int) Math.max(0, disk.starts - from.starts),
                     disk);
             alive = new ArrayList<>(from.alive);
-            if (journaling) {
-                reservations.exclude(journal.stream().mapToInt(Id::slot).collect(BitSet::new, BitSet::set, BitSet::or));
-                alive.addAll(journal);
-            }
             inside = new SlotRange(reservations);
-            outside = new SlotRange(reservations, 0, journaling);
+            outside = new SlotRange(reservations);
             freedCount = 0;
         }
 
         private void spawn(SlotRange range) {
             long id = range.next();
             assertThat(seen.add(id)).as("%s is given out again", new Id<>(id)).isTrue();
-            if (random.nextInt(10) == 0) { // its key is taken; a replay may find it free
+            if (random.nextInt(10) == 0) { // its key is taken
                 free(reservations.unborn(id));
             } else {
                 alive.add(id);
-            }
-            if (range == outside && journaling) {
-                journal.add(id);
             }
         }
 
@@ -154,11 +142,9 @@ class GivenIdsTest {
             free.addAll(List.of(inside.rest(), outside.rest(), Arrays.copyOf(freed, freedCount)));
             Saved saved = new Saved(reservations.fresh(), free.stream().flatMapToLong(Arrays::stream).toArray(),
                     List.copyOf(alive), reservations.given(), disk.thisStart);
-            int since = journal.size();
             move(random.nextInt(pace)); // the system continues while it is written
             if (succeeds) {
                 snapshots.add(saved);
-                journal.subList(0, since).clear();
                 if (random.nextInt(10) > 0) { // or the process dies first
                     reservations.noteCut();
                     if (disk.save()) {
@@ -190,12 +176,11 @@ class GivenIdsTest {
                     case 2 -> snapshot(false);
                     case 3, 4 -> start(snapshots.getLast());
                     default -> {
-                        if (!journaling) { // somebody moved the newest ones away
-                            while (snapshots.size() > 1 && random.nextInt(3) > 0) {
-                                snapshots.removeLast();
-                            }
-                            start(snapshots.getLast());
+                        // Somebody moved the newest ones away.
+                        while (snapshots.size() > 1 && random.nextInt(3) > 0) {
+                            snapshots.removeLast();
                         }
+                        start(snapshots.getLast());
                     }
                 }
             }
@@ -211,7 +196,7 @@ class GivenIdsTest {
     /** Each start from the newer snapshot gave the slot out with another version. */
     @Test
     void anInstanceThatLivesOnlyInAnOlderSnapshotLeavesItsSlotWithANewVersion() {
-        World world = new World(new Random(1), false, 2);
+        World world = new World(new Random(1), 2);
         world.spawn(world.inside);
         world.snapshot(true);
         Saved older = world.snapshots.getLast();

@@ -92,7 +92,7 @@ final class KeyArrivals {
         if (Envelope.isSpawn(Envelope.kind(block, offset)) && !seen.contains(KeySuffix.stamp(block.bytes(), end))) {
             try (Entry entry = ingress.admit(Policy.LOOKUP)) {
                 long hash = KeySuffix.hash(block.bytes(), end);
-                Envelope.recipient(block, offset, entry.outbox().ids().of(named, hash, false).next());
+                Envelope.recipient(block, offset, entry.outbox().ids().of(named, hash).next());
             }
         }
         return key;
@@ -114,7 +114,7 @@ final class KeyArrivals {
                     + ", which cannot get it");
         }
         try (Entry entry = ingress.admit(Policy.LOOKUP)) {
-            Envelope.recipient(block, offset, entry.outbox().ids().of(named, false).next());
+            Envelope.recipient(block, offset, entry.outbox().ids().of(named).next());
         }
     }
 

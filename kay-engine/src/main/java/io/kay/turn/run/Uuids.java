@@ -24,7 +24,8 @@ import io.kay.turn.TurnState;
  *
  * <p>In a replay, a UUID is a hash of what a replay shares with the run: the cause, the instance, the message, and how
  * many were drawn with these before. The message is part of it because a race may end otherwise in the replay, and the UUID
- * of one order must not go to another. Where that count is not known, and outside a replay, the UUID is random. So in doubt
+ * of one order must not go to another. Where that count is not known, and outside a replay, the UUID is random. So
+ * in doubt
  * a replay gets another one, and never one that was given for something else.
  */
 public final class Uuids {

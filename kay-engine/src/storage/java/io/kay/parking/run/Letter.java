@@ -104,7 +104,7 @@ record Letter(List<Part> parts) {
                     BirthPair.bytes(first.message, last().message));
         }
         long id =
-                registry.isHere(place) ? outbox.ids().of(recipientType(registry), first.message, false).next() : place;
+                registry.isHere(place) ? outbox.ids().of(recipientType(registry), first.message).next() : place;
         Attempts.send(outbox, registry, Envelope.SPAWN, id, first.message, attempts, guarded);
         if (parts.size() > 1) {
             Attempts.send(outbox, registry, Envelope.MESSAGE, BirthPair.in(Id.domain(place), last().to), last().message,

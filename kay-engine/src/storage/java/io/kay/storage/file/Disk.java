@@ -182,16 +182,6 @@ public class Disk {
         file.force(false);
     }
 
-    /** Returns once mapped content is on disk. */
-    public void force(MemorySegment mapped) throws IOException {
-        before(Call.FORCE);
-        try {
-            mapped.force();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
-    }
-
     /** Maps the first bytes of a file. */
     public MemorySegment map(FileChannel file, MapMode mode, long bytes, Arena arena) throws IOException {
         before(Call.MAP);

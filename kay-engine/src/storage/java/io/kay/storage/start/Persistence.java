@@ -50,7 +50,8 @@ public record Persistence(SnapshotSettings settings, SnapshotDirectory directory
      * @throws io.kay.SnapshotException if the directory is in use, the newest snapshot is damaged, or a newer version
      *     of kay has written there
      */
-    public static Persistence open(SnapshotSettings settings, Function<Path, SnapshotDirectory> opening, Set<FileChecksum> known) {
+    public static Persistence open(SnapshotSettings settings, Function<Path, SnapshotDirectory> opening,
+            Set<FileChecksum> known) {
         StoredFormats.requireKnown(settings.directory());
         SnapshotDirectory directory = opening.apply(settings.directory());
         CommitLogReader log = null;

@@ -2,7 +2,6 @@ package io.kay.storage.file;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,11 +40,6 @@ public final class FastDisk extends Disk {
 
     @Override
     public void forceData(FileChannel file) {
-        // later
-    }
-
-    @Override
-    public void force(MemorySegment mapped) {
         // later
     }
 

@@ -238,7 +238,7 @@ public final class Frame implements KeySource.Creator {
     /** The id for a birth without a key. */
     long spawn(RegisteredType<?> born) {
         boolean repeats = !spare.isEmpty() && Id.type(spare.getFirst()) == born.number();
-        long id = repeats ? spare.removeFirst() : site.turn.runner().outbox().ids().of(born, false).next();
+        long id = repeats ? spare.removeFirst() : site.turn.runner().outbox().ids().of(born).next();
         spawned = RareLists.with(spawned, id);
         return id;
     }

@@ -242,7 +242,7 @@ public final class IncomingCalls {
         }
 
         private long newId() {
-            long id = site.turn.runner().outbox().ids().of(type, invocation.keyHash(), false).next();
+            long id = site.turn.runner().outbox().ids().of(type, invocation.keyHash()).next();
             branch.ids = RareLists.with(branch.ids, id);
             return id;
         }

@@ -63,7 +63,7 @@ public final class Participant {
     public void called(Note.Call call) {
         Attempt attempt = call.attempt();
         if (Id.slot(call.invocation().to()) == Id.ALL_SLOTS) { // a birth without a key, whose id chooses its partition
-            long id = site.turn.runner().outbox().ids().of(site.turn.type(), false).next();
+            long id = site.turn.runner().outbox().ids().of(site.turn.type()).next();
             site.send(id, call.with(call.progress(), call.invocation().at(id)));
             return;
         }

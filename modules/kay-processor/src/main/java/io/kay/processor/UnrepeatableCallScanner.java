@@ -26,7 +26,7 @@ import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds reads of the system clock and of unseeded random numbers, which neither a replay nor a test can repeat. It looks
+ * Finds reads of the system clock and of unseeded random numbers, which a test cannot repeat. It looks
  * into the handlers of one top-level class, and into the methods of that class which they reach.
  */
 final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {

@@ -61,7 +61,7 @@ final class InliningDirectives {
             "io/kay/link/endpoint/Arrivals.deliver",
             "io/kay/world/TurnWorld.awaitAnswer", "io/kay/turn/UndoableCall.endEarlier", "io/kay/state/ElementWrites.set",
             "io/kay/state/ElementWrites.add", "io/kay/state/ElementWrites.insert", "io/kay/state/ElementWrites.remove",
-            "io/kay/state/ElementWrites.put", "io/kay/state/Tails.decode", "io/kay/world/TurnWorld.sendDraft",
+            "io/kay/state/ElementWrites.put", "io/kay/state/TailTexts.decode", "io/kay/world/TurnWorld.sendDraft",
             "io/kay/world/TurnWorld.spawnDraft");
     /**
      * The generated loops. Inlined into the engine, one uses up what the JIT allows before it reaches sending. It would also
@@ -78,7 +78,7 @@ final class InliningDirectives {
             "io/kay/state/RowIntList*.*", "io/kay/state/RowLongList*.*", "io/kay/state/RowDoubleList*.*",
             "io/kay/state/RowIdList*.*", "io/kay/state/RowRecordList.*", "io/kay/state/RowCursor.*",
             "io/kay/state/RecordCursor.*", "io/kay/state/RowMap.*", "io/kay/state/RowLongMap.*",
-            "io/kay/state/RowIdMap.*", "io/kay/state/Tails.word", "io/kay/state/ElementCodec.encode",
+            "io/kay/state/RowIdMap.*", "io/kay/state/TailMemory.word", "io/kay/state/ElementCodec.encode",
             "io/kay/dispatch/Dispatcher.requireHere", GENERATED + "Row$*.*", GENERATED + "*.read",
             GENERATED + "*.write");
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The companions in the rows of one partition, and those that the current handler call has replaced. A row holds a
  * handle of {@link Externals} for each. Calls are named by their numbers. One thread at a time.
  */
-final class Companions {
+public final class Companions {
 
     private final StateLayout layout;
     /** The offsets of the fields with companions. */
@@ -124,8 +124,22 @@ final class Companions {
         }
     }
 
-    boolean hasAbandoned() {
+    /** Whether {@link #pollAbandoned} may have a companion to return. */
+    public boolean hasAbandoned() {
         return externals != null && !externals.abandoned().isEmpty();
+    }
+
+    /**
+     * Takes a companion whose instance has died or replaced it, for the caller to close; null if there is none. Call
+     * between two turns.
+     */
+    public @Nullable AutoCloseable pollAbandoned() {
+        return externals().abandoned().poll();
+    }
+
+    /** Hands over the companions of all instances when the system stops; the caller must close them. */
+    public List<AutoCloseable> takeAll() {
+        return externals().takeAll();
     }
 
     boolean areChangedBy(long call) {
@@ -146,11 +160,13 @@ final class Companions {
         }
     }
 
-    int limit() {
+    /** All handles given out so far are below this limit. */
+    public int limit() {
         return externals == null ? firstHandle : externals.limit();
     }
 
-    void limit(int limit) {
+    /** Handles below this limit belong to companions of an earlier process. Call before there are any companions. */
+    public void limit(int limit) {
         firstHandle = limit;
     }
 }

@@ -84,7 +84,7 @@ public record InstanceBytes(StateLayout layout, byte[] row, List<MemorySegment> 
      */
     public static StateBefore keep(byte[] earlierRow, Map<StateField, MemorySegment> earlierValues, MemorySegment chunk,
             long row, Tails tails) {
-        StateBefore state = tails.keep(chunk, row);
+        StateBefore state = tails.kept().keep(chunk, row);
         System.arraycopy(earlierRow, StateLayout.FIRST_FIELD, state.row(), StateLayout.FIRST_FIELD,
                 earlierRow.length - StateLayout.FIRST_FIELD);
         earlierValues.forEach((field, earlier) -> {

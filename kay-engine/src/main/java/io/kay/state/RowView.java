@@ -122,6 +122,7 @@ public final class RowView {
             }
         }
         return undo == null ? beginning(tails, chunk, row, field)
-                : new Beginning(tails.rewound(chunk, row, field, undo, StateReader.shownBytes(field)), undo.used());
+                : new Beginning(TailRewind.rewound(tails, chunk, row, field, undo, StateReader.shownBytes(field)),
+                        undo.used());
     }
 }

@@ -50,7 +50,7 @@ public final class StateBefore {
     }
 
     /** The undo that must be informed, because a growing value is about to change. */
-    TailUndo undo(int field, Tails tails) {
+    TailUndo undo(int field, TailCalls tails) {
         return undos.computeIfAbsent(field, _ -> new TailUndo(tails));
     }
 
@@ -167,7 +167,7 @@ public final class StateBefore {
                 if (field.hasTail()) {
                     TailUndo.Image undo = contents.get(growing++);
                     if (undo != null) {
-                        tails.rewind(chunk, at, field, undo, inCall);
+                        TailRewind.rewind(tails, chunk, at, field, undo, inCall);
                     }
                 } else if (field.kind() != FieldKind.EXTERNAL) {
                     layout.write(row, field.offset(), chunk, at, field);

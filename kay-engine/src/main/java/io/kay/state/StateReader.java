@@ -284,7 +284,7 @@ public final class StateReader {
 
     /** As {@link #fields}, for the state before the last handler call, of whose row a copy is given. */
     public static Function<StateField, Object> fieldsBefore(byte[] before, MemorySegment chunk, long row, Tails tails) {
-        return fields(before, field -> tails.contentBefore(chunk, row, field));
+        return fields(before, field -> TailRewind.contentBefore(tails, chunk, row, field));
     }
 
     @SuppressWarnings("NullAway") // an absent value is null

@@ -20,7 +20,7 @@ final class TailUndo {
     /** Memory up to this size is kept for the next handler call. */
     private static final int KEPT = 64 << 10;
 
-    private final Tails tails;
+    private final TailCalls tails;
     private long call;
     private @Nullable MemorySegment chunk;
     private long row;
@@ -36,7 +36,7 @@ final class TailUndo {
     /** Null unless the last change of the call was an append to pages. */
     @Nullable OpenEnd openEnd;
 
-    TailUndo(Tails tails) {
+    TailUndo(TailCalls tails) {
         this.tails = tails;
     }
 
@@ -81,7 +81,7 @@ final class TailUndo {
         }
 
         /** Announces the writes that restore everything saved. */
-        void touch(Tails tails, int ref) {
+        void touch(TailCalls tails, int ref) {
             tails.touch(ref, savedFrom, savedBytes());
             MemorySegment entries = MemorySegment.ofArray(log);
             for (int end = logEnd; end > 0;) {

@@ -177,13 +177,13 @@ public final class InstanceStore implements Rows {
 
     /** Whether {@link #closeAbandoned} has anything to do. */
     public boolean hasAbandoned() {
-        return grows && tails.hasAbandoned();
+        return grows && tails.companions().hasAbandoned();
     }
 
     /** Closes companions whose instances have died or replaced them. Not while a handler runs. */
     public void closeAbandoned() {
         AutoCloseable companion;
-        while ((companion = tails.pollAbandoned()) != null) {
+        while ((companion = tails.companions().pollAbandoned()) != null) {
             close(companion);
         }
     }
@@ -195,7 +195,7 @@ public final class InstanceStore implements Rows {
 
     /** Hands over the companions of all instances; the caller must close them. */
     public List<AutoCloseable> takeExternals() {
-        return tails.takeExternals();
+        return tails.companions().takeAll();
     }
 
     /** Number of live instances; all row numbers are below it. */
@@ -549,7 +549,7 @@ public final class InstanceStore implements Rows {
      */
     public StoreImage image(String name, ChunkSink snapshot) {
         List<TailImage> tailImages = grows ? tails.image("tails-" + name, snapshot) : List.of();
-        return new StoreImage(count, tails.externalLimit(), rows.image("rows-" + name, count, snapshot),
+        return new StoreImage(count, tails.companions().limit(), rows.image("rows-" + name, count, snapshot),
                 slots.image("slots-" + name, snapshot), tailImages,
                 keys == null ? null : keys.image(name, snapshot), cleared, mayHavePages());
     }
@@ -583,7 +583,7 @@ public final class InstanceStore implements Rows {
         rows.restore(image.rows(), loader);
         slots.restore(image.slots(), loader);
         tails.restore(image.tails(), loader);
-        tails.externalLimit(image.externals());
+        tails.companions().limit(image.externals());
         count = image.count();
         if (keys != null) {
             keys.restore(image.keys(), loader);

@@ -56,7 +56,7 @@ public final class Leftovers {
 
     private void erase(int row, List<StateField> fields, List<Long> remaining) {
         MemorySegment chunk = store.chunk(row);
-        if (store.tails.hasKept(chunk, store.offset(row))) {
+        if (store.tails.kept().has(chunk, store.offset(row))) {
             remaining.add(store.id(row));
             return;
         }

@@ -69,7 +69,7 @@ public final class StoreChanges {
             KeyIndex keys = keys(store);
             out.section(Section.STORE, key);
             out.writeInt(store.count());
-            out.writeInt(store.tails.externalLimit());
+            out.writeInt(store.tails.companions().limit());
             out.writeInt(store.slots.size());
             out.writeInt(keys == null ? 0 : keys.depth());
             out.writeInt(keys == null ? 0 : keys.count());
@@ -91,7 +91,7 @@ public final class StoreChanges {
         tables[ROWS] = store.rows;
         tables[SLOTS] = store.slots.entries;
         store.rows.restoreCount(section.getInt());
-        store.tails.externalLimit(section.getInt());
+        store.tails.companions().limit(section.getInt());
         store.slots.restoreSize(section.getInt());
         int depth = section.getInt();
         int segments = section.getInt();

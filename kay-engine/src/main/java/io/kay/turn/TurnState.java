@@ -439,7 +439,7 @@ public final class TurnState {
      * over memory that a view of it reads.
      */
     public StateBefore keepBefore(int changed) {
-        return store.tails().keepBefore(rowBefore(changed), store.chunk(changed), store.offset(changed));
+        return store.tails().kept().keepBefore(rowBefore(changed), store.chunk(changed), store.offset(changed));
     }
 
     /** Rolls the instance in a row back to its state before the current or last handler call, on this row. */
@@ -451,7 +451,7 @@ public final class TurnState {
                 return;
             }
             StateBefore before = keepBefore(changed);
-            tails.forget(before);
+            tails.kept().forget(before);
             store.touchForRollback(changed);
             before.image().restore(store.chunk(changed), store.offset(changed), tails);
         }
@@ -476,7 +476,7 @@ public final class TurnState {
     /** Discards the state before a panic. */
     public void forget(PanicEvidence evidence) {
         if (evidence.state() != null) {
-            store.tails().forget(evidence.state());
+            store.tails().kept().forget(evidence.state());
         }
     }
 

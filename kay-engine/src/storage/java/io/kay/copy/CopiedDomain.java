@@ -92,7 +92,7 @@ public record CopiedDomain(Partitions partitions, Panics panics, Optional<Parkin
         if (row != InstanceStore.NONE && open.isBirth()) {
             store.remove(row);
         } else if (row != InstanceStore.NONE && evidence.state() != null) {
-            store.tails().forget(evidence.state());
+            store.tails().kept().forget(evidence.state());
             store.touchForRollback(row);
             evidence.state().image().restore(store.chunk(row), store.offset(row), store.tails());
         }

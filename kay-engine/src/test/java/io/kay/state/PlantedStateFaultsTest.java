@@ -35,9 +35,9 @@ class PlantedStateFaultsTest {
             RowEntryMap#putKey         | insertEntry | insertFirst | a map finds the key
             ElementWrites#put          | set         |             | a map finds the key
             Tails#resizeUnsaved        | reserve     |             | a value fits
-            Tails#resize               | beforeShiftOfKept |       | what an undo has not saved
+            KeptStates#beforeShift     | beforeShift |             | what an undo has not saved
             BoundedList#close          | erase       |             | a bounded list is zero
-            StateWorkload#companions   | remove      | removeTwice | a handle belongs to one
+            StateWorkload#externals    | remove      | removeTwice | a handle belongs to one
             AbandonedCompanions#poll   | add         |             | each abandoned companion
             RequestTable#append        | link        |             | a chain leads
             RequestTable#addShort      | setLong     |             | a form outlives

@@ -39,7 +39,7 @@ public final class StateWorkload extends Tails implements Runnable {
 
     @Override
     public void run() {
-        for (Runnable call : List.<Runnable>of(this::undo, this::texts, this::maps, this::requests, this::companions,
+        for (Runnable call : List.<Runnable>of(this::undo, this::texts, this::maps, this::requests, this::externals,
                 this::boundedList, this::set, this::numbers)) {
             enter();
             call.run();
@@ -51,12 +51,12 @@ public final class StateWorkload extends Tails implements Runnable {
         numbers.add(1);
         numbers.add(2);
         enter();
-        StateBefore before = keep(row, 0);
+        StateBefore before = kept().keep(row, 0);
         numbers = new RowLongList(this, row, 0, NUMBERS);
         numbers.add(3);
         numbers.clear();
         before.image().restore(row, 0, this);
-        forget(before);
+        kept().forget(before);
         content(row, 0, LAYOUT.at(NUMBERS), new byte[8 * Long.BYTES]);
     }
 
@@ -89,7 +89,7 @@ public final class StateWorkload extends Tails implements Runnable {
         var _ = new RequestTable(this, row, 0, REQUESTS, 5).compact();
     }
 
-    private void companions() {
+    private void externals() {
         Externals externals = new Externals(1);
         AutoCloseable companion = () -> {};
         externals.abandoned().retain(1, companion);

@@ -126,26 +126,26 @@ class GrowingValuesTest {
         RowView view = RowView.before(LAYOUT, bytes, store.chunk(row), store.offset(row), tails);
         assertThat(view.read()).as("seed %d, before", seed).isEqualTo(excerpts(before));
         if (random.nextInt(3) == 0) {
-            StateBefore state = tails.keepBefore(bytes, store.chunk(row), store.offset(row));
+            StateBefore state = tails.kept().keepBefore(bytes, store.chunk(row), store.offset(row));
             StateBefore later = null;
             Map<String, Object> beforeLater = before;
             for (int calls = random.nextInt(4); calls > 0; calls--) {
                 if (calls == 1) {
                     beforeLater = model.state();
-                    later = tails.keep(store.chunk(row), store.offset(row));
+                    later = tails.kept().keep(store.chunk(row), store.offset(row));
                 }
                 tails.enter();
                 change(random, store, row, model);
             }
             if (later != null && random.nextBoolean()) { // going back by steps leads to the same
-                tails.forget(later);
+                tails.kept().forget(later);
                 later.image().restore(store.chunk(row), store.offset(row), tails);
                 assertThat(state(store, row)).as("seed %d, before the last call", seed).isEqualTo(beforeLater);
             }
-            tails.forget(state);
+            tails.kept().forget(state);
             state.image().restore(store.chunk(row), store.offset(row), tails);
             if (later != null) {
-                tails.forget(later);
+                tails.kept().forget(later);
             }
             assertThat(state(store, row)).as("seed %d, before all calls", seed).isEqualTo(before);
             copy(before, model);

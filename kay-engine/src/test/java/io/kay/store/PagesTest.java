@@ -53,11 +53,11 @@ class PagesTest {
             run.store.touch(0);
             run.tails.content(run.chunk, 0, NUMBERS, new byte[8000]);
             for (boolean pinned : new boolean[] {true, false}) {
-                StateBefore before = run.tails.keep(run.chunk, 0);
+                StateBefore before = run.tails.kept().keep(run.chunk, 0);
                 run.tails.pinLayout(pinned);
                 run.tails.enter();
                 new RowLongList(run.tails, run.chunk, 0, 8).insert(0, 7);
-                run.tails.forget(before);
+                run.tails.kept().forget(before);
                 before.image().restore(run.chunk, 0, run.tails);
 
                 assertThat(run.tails.hasPages(run.chunk, 0, NUMBERS)).isEqualTo(!pinned);
@@ -117,11 +117,11 @@ class PagesTest {
             assertThat(withChanges(before)).isEqualTo(model);
             assertThat(RowView.before(store.layout(), row, chunk, 0, tails).read()).isEqualTo(shown);
             if (random.nextInt(3) == 0) {
-                StateBefore earlier = tails.keepBefore(row, chunk, 0);
-                tails.forget(earlier);
-                StateBefore later = tails.keep(chunk, 0);
+                StateBefore earlier = tails.kept().keepBefore(row, chunk, 0);
+                tails.kept().forget(earlier);
+                StateBefore later = tails.kept().keep(chunk, 0);
                 earlier.image().restore(chunk, 0, tails);
-                tails.forget(later);
+                tails.kept().forget(later);
                 requireState(before);
                 if (random.nextBoolean()) { // as a write set is installed
                     store.tidy();

@@ -177,12 +177,12 @@ class StoreChangesTest {
         RowLongList list = list(store, 0);
         new Random(1).longs(10_000).forEach(list::add);
         StoreReplica replica = new StoreReplica(store, null, copies);
-        StateBefore before = store.tails().keep(store.chunk(0), store.offset(0));
+        StateBefore before = store.tails().kept().keep(store.chunk(0), store.offset(0));
         list(store, 0).set(5000, 1);
         list(store, 0).add(2);
         assertThat(commit(replica)).isLessThan(500);
 
-        store.tails().forget(before);
+        store.tails().kept().forget(before);
         store.touch(0);
         before.image().restore(store.chunk(0), store.offset(0), store.tails());
         assertThat(commit(replica)).isLessThan(100);

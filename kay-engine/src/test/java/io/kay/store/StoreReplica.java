@@ -120,7 +120,7 @@ public final class StoreReplica {
                     copy.tails.content(copy.chunk(row), copy.offset(row), field));
         }
         int handle = copy.chunk(row).get(RowAccess.INT, copy.offset(row) + copy.layout().distance(field.offset()));
-        return handle < copy.tails.externalLimit();
+        return handle < copy.tails.companions().limit();
     }
 
     private static void requireEqual(SizeClass one, SizeClass other) {

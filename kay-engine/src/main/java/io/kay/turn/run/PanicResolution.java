@@ -150,6 +150,6 @@ final class PanicResolution {
             turn.dispatcher().leave();
         }
         later.forEach(other -> other
-                .evidence(other.evidence().setBack(tails.keep(store.chunk(row), store.offset(row)))));
+                .evidence(other.evidence().setBack(tails.kept().keep(store.chunk(row), store.offset(row)))));
     }
 }

@@ -103,7 +103,7 @@ final class OpenPanicsReader {
         }
         InstanceConversion.Rollback rollback = rollbacks.get(stored.panic().number());
         // A birth has none: it starts afresh, and its blank state might have no conversion.
-        return rollback == null ? store.tails().keep(store.chunk(row), store.offset(row))
+        return rollback == null ? store.tails().kept().keep(store.chunk(row), store.offset(row))
                 : InstanceBytes.keep(rollback.row(), rollback.values(), store.chunk(row), store.offset(row),
                         store.tails());
     }

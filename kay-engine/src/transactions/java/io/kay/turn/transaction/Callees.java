@@ -203,7 +203,7 @@ public final class Callees {
             }
             dirty = true;
             if (!isOneStep()) {
-                stored = store.tails().keep(store.chunk(row), store.offset(row));
+                stored = store.tails().kept().keep(store.chunk(row), store.offset(row));
             }
             KeyFormat format = turn.type().keyFormat();
             if (target.state != null) {
@@ -325,21 +325,21 @@ public final class Callees {
         /** The new state is kept as a panic keeps an old one. So the rollback records the difference, however large the instance is. */
         private StateBefore.Image takeState() {
             if (stored == null && !store.tails().isAnyChanged(store.chunk(row), store.offset(row))) {
-                return store.tails().image(store.chunk(row), store.offset(row));
+                return store.tails().kept().image(store.chunk(row), store.offset(row));
             }
-            StateBefore after = store.tails().keep(store.chunk(row), store.offset(row));
+            StateBefore after = store.tails().kept().keep(store.chunk(row), store.offset(row));
             try {
                 restoreRow();
                 return after.image();
             } finally {
-                store.tails().forget(after);
+                store.tails().kept().forget(after);
             }
         }
 
         private void restoreRow() {
             StateBefore before = stored;
             if (before != null) {
-                store.tails().forget(before);
+                store.tails().kept().forget(before);
                 store.touchForRollback(row);
                 before.image().restore(store.chunk(row), store.offset(row), store.tails());
                 stored = null;

@@ -149,12 +149,12 @@ public final class Installer {
         if (state.tailBytes() == 0) {
             restore(row, state);
         } else {
-            StateBefore before = store.tails().keep(store.chunk(row), store.offset(row));
+            StateBefore before = store.tails().kept().keep(store.chunk(row), store.offset(row));
             try {
                 restore(row, state);
-                store.tails().forget(before);
+                store.tails().kept().forget(before);
             } catch (OutOfMemoryError e) {
-                store.tails().forget(before);
+                store.tails().kept().forget(before);
                 restore(row, before.image());
                 throw e;
             }

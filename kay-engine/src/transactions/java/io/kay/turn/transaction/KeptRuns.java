@@ -72,12 +72,12 @@ final class KeptRuns extends SingleCalls {
     Run take(int row) {
         byte[] before = site.turn.rowBefore(row);
         UndoableCall.Held effects = site.turn.runner().call().hold();
-        StateBefore after = store.tails().keep(store.chunk(row), store.offset(row));
+        StateBefore after = store.tails().kept().keep(store.chunk(row), store.offset(row));
         try {
             site.turn.undo(row);
             return new Run(store.id(row), handler, handle, before, after.image(), effects, answer, dies);
         } finally {
-            store.tails().forget(after);
+            store.tails().kept().forget(after);
         }
     }
 

@@ -115,15 +115,15 @@ final class PageType {
         byte[] was = new byte[definition.layout().stride()];
         MemorySegment.copy(chunk, RowAccess.BYTE, offset, was, 0, was.length);
         dispatcher.before(MemorySegment.ofArray(was));
-        StateBefore before = tails.keepBefore(was, chunk, offset);
-        tails.forget(before);
+        StateBefore before = tails.kept().keepBefore(was, chunk, offset);
+        tails.kept().forget(before);
         before.image().restore(chunk, offset, tails);
     }
 
     /** Closes companions whose instances have died or replaced them. */
     void closeAbandoned(PagePort port) {
-        while (tails.hasAbandoned()) {
-            AutoCloseable companion = tails.pollAbandoned();
+        while (tails.companions().hasAbandoned()) {
+            AutoCloseable companion = tails.companions().pollAbandoned();
             try {
                 if (companion != null) {
                     companion.close();

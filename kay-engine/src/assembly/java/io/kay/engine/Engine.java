@@ -40,6 +40,7 @@ import io.kay.api.Internal;
 import io.kay.door.BulkSend;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
+import io.kay.door.Lease;
 import io.kay.door.Policy;
 import io.kay.door.SendBatch;
 import io.kay.door.outside.Asks;
@@ -139,6 +140,7 @@ public class Engine
         if (restored().isEmpty()) { // a restored system has work to do; its partitions wait when it matters
             parts.execution.prepare().join();
         }
+        claim().map(ClaimedDomain::lease).ifPresent(Lease::beforeChange);
         parts.createActors();
         parts.stored.prepare();
         if (!parts.lifeCycle.start()) {

@@ -6,16 +6,17 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
+import io.kay.guard.Invariants;
 
 /**
  * Lets the owner of one claim answer reads without asking the store. Any thread.
  *
- * <p>A statement that confirms the claim began before any later claim. So a lease counts from before that statement was sent,
- * and a successor runs nothing until a little more than the length of a lease has passed since its own claim. A read that
- * finds the lease valid afterwards has therefore missed no change of a successor.
+ * <p>By the rules below, a read that finds the lease valid has missed no change of a successor. That assumes one thing:
+ * during a lease, one of the owner's two clocks is at most a tenth slower than the monotonic clock of its successor.
+ * Writes never depend on it, as the store fences each of them.
  *
- * <p>That assumes one thing: during a lease, one of the owner's two clocks is at most a tenth slower than the monotonic
- * clock of its successor. Writes never depend on it, as the store fences each of them.
+ * <p>It asserts what one process can know: a lease never begins in the future, the wait outlasts a lease by such a slow
+ * clock, and the owner neither starts nor commits during its wait.
  *
  * <ol>
  * <li>Each statement that confirms a claim grants a lease of 500 ms, counted from before it was sent. So the lease
@@ -110,7 +111,10 @@ public final class Lease {
         this.clocks = clocks;
         this.used = used;
         this.waits = waits;
-        this.freeAt = clocks.now().nanos + (waits ? WAIT.toNanos() : 0);
+        long wait = waits ? WAIT.toNanos() : 0;
+        assert !waits || Duration.ofNanos(wait - wait / 10).compareTo(LENGTH) >= 0
+                : Invariants.broken("the wait outlasts a lease whose clock is a tenth slower");
+        this.freeAt = clocks.now().nanos + wait;
     }
 
     public boolean isUsed() {
@@ -129,6 +133,11 @@ public final class Lease {
         }
     }
 
+    /** Call it before the first turn of this owner, and before each of its commits. */
+    public void beforeChange() {
+        assert nanosToWait() <= 0 : Invariants.broken("an owner changes nothing while a former one may have a lease");
+    }
+
     private long nanosToWait() {
         return freeAt - clocks.now().nanos;
     }
@@ -139,6 +148,7 @@ public final class Lease {
      * @param sent a moment before the statement was sent
      */
     public void grant(Moment sent) {
+        assert clocks.now().nanos - sent.nanos >= 0 : Invariants.broken("a lease begins before it is granted");
         start = sent;
         renewing = false;
     }

@@ -1,6 +1,7 @@
 package io.kay.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.lang.reflect.InvocationTargetException;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
@@ -70,8 +72,8 @@ class PlantedLeaseFaultsTest {
     void aFaultIsFound(Fault fault, @TempDir Path directory) throws Exception {
         assumeTrue(fault.tier.runs(), "A higher tier plants this fault");
         FaultyClasses classes = new FaultyClasses("io.kay.", fault.changes);
-        Method run = classes.loadClass(LeaseRun.class.getName()).getDeclaredMethod("run", long.class, Path.class);
-        run.setAccessible(true);
+        classes.setDefaultAssertionStatus(false); // an assertion would find some faults before the history does
+        Method run = runIn(classes);
         for (long seed = 0; seed < SEEDS; seed++) {
             try {
                 run.invoke(null, seed, directory);
@@ -84,5 +86,24 @@ class PlantedLeaseFaultsTest {
         }
         throw new AssertionError(
                 fault + " is not found by the seeds below " + SEEDS + "; " + classes.planted() + " calls were changed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"A_SUCCESSOR_DOES_NOT_WAIT, an owner changes nothing",
+            "THE_WAIT_LEAVES_NO_ROOM_FOR_DRIFT, the wait outlasts a lease"})
+    void anAssertionOfTheLeaseFindsAFaultWithTheFirstSeed(Fault fault, String invariant, @TempDir Path directory)
+            throws ReflectiveOperationException {
+        // Invariants is loaded again too, so no other test sees what it remembers.
+        FaultyClasses classes = new FaultyClasses("io.kay.", fault.changes);
+        classes.setDefaultAssertionStatus(true);
+        Method run = runIn(classes);
+
+        assertThatThrownBy(() -> run.invoke(null, 0L, directory)).rootCause().hasMessageContaining(invariant);
+    }
+
+    private static Method runIn(FaultyClasses classes) throws ReflectiveOperationException {
+        Method run = classes.loadClass(LeaseRun.class.getName()).getDeclaredMethod("run", long.class, Path.class);
+        run.setAccessible(true);
+        return run;
     }
 }

@@ -3,6 +3,7 @@ package io.kay.storage.log;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ThreadLocalRandom;
 
+import io.kay.door.Lease;
 import io.kay.remote.ClaimedDomain;
 
 /** Appends commits to a remote store. The file that its snapshots name exists only as a {@link CommitLogCopy}. */
@@ -26,6 +27,10 @@ public final class RemoteLog implements CommitSink {
 
     @Override
     public void append(ByteBuffer commit, boolean beforeSnapshot) {
+        Lease lease = claim.lease();
+        if (lease != null) {
+            lease.beforeChange();
+        }
         claim.append(commit);
     }
 

@@ -1,21 +1,14 @@
 package io.kay.engine;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,47 +16,27 @@ import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
-import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
 import io.kay.commits.CommitSync;
-import io.kay.copy.StateCopy;
 import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
-import io.kay.extension.DryRunCheck;
-import io.kay.extension.EventSink;
 import io.kay.failure.FailurePolicy;
 import io.kay.guard.Durations;
-import io.kay.guard.Interrupts;
 import io.kay.inbox.BlockPool;
 import io.kay.link.DomainIdentity;
-import io.kay.plain.CallChecks;
 import io.kay.plain.Creation;
 import io.kay.plain.PlainType;
-import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
 import io.kay.route.ContextPropagator;
 import io.kay.route.GuestType;
-import io.kay.route.KeyFilter;
-import io.kay.route.OtherDomains;
 import io.kay.route.Tracing;
-import io.kay.storage.commit.PodCommits;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
 import io.kay.storage.migration.RerunChoice;
-import io.kay.storage.start.Persistence;
-import io.kay.storage.start.StateLocation;
-import io.kay.storage.start.UpgradeSettings;
-import io.kay.store.ChunkStorage;
-import io.kay.subscriber.Subscribers;
-import io.kay.turn.transaction.CallingTypes;
 import io.kay.turn.transaction.Claim;
-import io.kay.turn.transaction.DomainTransactions;
 import io.kay.turn.transaction.KeyEntry;
 import io.kay.turn.transaction.Receipt;
 import io.kay.turn.transaction.rule.UniqueRule;
-import io.kay.turn.transaction.run.TransactionParts;
 
 /**
  * Builds an actor system. Every setting has a default; a value out of range is rejected by its setter. Not thread-safe.
@@ -83,56 +56,14 @@ import io.kay.turn.transaction.run.TransactionParts;
 public final class ActorSystemBuilder {
 
     /** Maximum number of workers, and of partitions of a type. */
-    public static final int MAX_PARTITIONS = 64;
+    public static final int MAX_PARTITIONS = UserSettings.MAX_PARTITIONS;
 
     /** The byte counter of an inbox holds 16 GiB: this limit, and messages from inside, which have no limit. */
     private static final long MAX_INBOX_BYTES = 8L << 30;
 
-    private final Map<ActorTypeDefinition<?>, Dependencies> types = new LinkedHashMap<>();
-
-    private String name = "kay";
-    private int domain;
-    private @Nullable DomainIdentity identity;
-    private @Nullable List<GuestType> guestTypes;
-    private final int cores = Math.min(MAX_PARTITIONS, Runtime.getRuntime().availableProcessors());
-    private int defaultWorkers = cores;
-    private int workers;
-    private int partitions;
-    private int turnMessages = 2048;
-    private int blockBytes = 16 * 1024;
-    private int maxMessageBytes = BlockPool.MAX_MESSAGE_BYTES;
-    /** Zero to follow the memory limit. */
-    private int chunkBytes;
-    private @Nullable SnapshotSettings snapshots;
-    private boolean commits;
-    private CommitSettings commit = CommitSettings.DEFAULT;
-    private Set<String> discardFields = Set.of();
-    private Map<String, RerunChoice> reruns = Map.of();
-    private Set<String> park = Set.of();
-    private Duration stuck = Duration.ZERO;
-    private Duration keepBeforeUpgrade = UpgradeSettings.KEEP;
-    private @Nullable DomainStore store;
-    private @Nullable ClaimedDomain claimed;
-    private long inboxLimit = 256L << 20;
-    private long inboxTotal = MemoryLimit.NO_TOTAL;
-    private long memoryLimit = MemoryLimit.OF_PROCESS;
-    private Duration inboxWait = Duration.ofSeconds(10);
-    private int subscriptions = 100_000;
-    private int subscriberBuffer = 4096;
-    private Duration askTimeout = Duration.ofSeconds(5);
-    private Duration slowHandler = Duration.ofSeconds(1);
-    private final FailurePolicies.Builder failures = new FailurePolicies.Builder();
-    private Execution execution = new ThreadedExecution(types.keySet());
-    private Function<Path, SnapshotDirectory> opening = path -> SnapshotDirectory.open(path, execution.disk());
-    private ThreadFactory threads = Thread.ofPlatform().inheritInheritableThreadLocals(false).factory();
-    private @Nullable PodCommits pod;
-    private LongConsumer allocations = _ -> {
-    };
-    private final List<Consumer<? super DeadLetter>> deadLetters = new ArrayList<>();
-    private final List<PanicListener> panicListeners = new ArrayList<>();
-    private @Nullable Tracing tracing;
-    private @Nullable CallChecks callChecks;
-    private PublishingSetup publishing = PublishingSetup.NONE;
+    private final UserSettings chosen = new UserSettings();
+    private final Launcher launcher = new Launcher(chosen);
+    private final Map<Class<?>, Object> arguments = new HashMap<>();
 
     /** A builder with the default of each setting. */
     public ActorSystemBuilder() {}
@@ -144,7 +75,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder name(String value) {
-        name = value;
+        chosen.name = value;
         return this;
     }
 
@@ -156,7 +87,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder domain(int value) {
-        domain = Settings.checked("domain", value, 0, Id.MAX_DOMAIN - 1);
+        chosen.domain = Settings.checked("domain", value, 0, Id.MAX_DOMAIN - 1);
         return this;
     }
 
@@ -167,7 +98,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder domain(DomainIdentity value) {
-        identity = value;
+        chosen.identity = value;
         return domain(value.number());
     }
 
@@ -178,12 +109,12 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder guests(Collection<GuestType> types) {
-        guestTypes = List.copyOf(types);
+        chosen.guestTypes = List.copyOf(types);
         return this;
     }
 
     /**
-     * Adds an actor type whose constructor has no parameters.
+     * Adds an actor type. Its constructor gets the objects that {@link #dependency} sets, before or after this call.
      *
      * @param type an actor type
      * @return this
@@ -193,8 +124,13 @@ public final class ActorSystemBuilder {
 
             @Override
             public <T> T get(int index, Class<T> parameter) {
-                throw new IllegalArgumentException(type.getName() + " has a constructor parameter "
-                        + parameter.getName() + "; add the actor type with its dependencies");
+                Object argument = arguments.get(parameter);
+                if (argument == null) {
+                    throw new IllegalArgumentException("The constructor of " + type.getName() + " needs a "
+                            + parameter.getName() + "; add one with dependency(" + parameter.getSimpleName()
+                            + ".class, …)");
+                }
+                return parameter.cast(argument);
             }
         });
     }
@@ -209,13 +145,32 @@ public final class ActorSystemBuilder {
     public ActorSystemBuilder actorType(ActorTypeDefinition<?> type, Dependencies dependencies) {
         ActorTypeDefinitions.requireCurrent(type);
         PlainType.check(type);
-        types.put(type, dependencies);
+        chosen.types.put(type, dependencies);
         if (!UniqueRule.of(type).isEmpty()) {
-            types.put(Claim.TYPE, dependencies); // it asks for none
+            chosen.types.put(Claim.TYPE, dependencies); // it asks for none
         }
         if (Creation.declaredBy(type).isPresent()) {
-            types.put(KeyEntry.TYPE, dependencies);
+            chosen.types.put(KeyEntry.TYPE, dependencies);
         }
+        return this;
+    }
+
+    /**
+     * Sets the object for all constructor parameters that have exactly this type, in the actor types that
+     * {@link #actorType(Class)} adds. The last call for a type counts. Without an object for each parameter, the start
+     * fails and names the one that is missing. Actor types that Spring finds get beans instead.
+     *
+     * <pre>{@code
+     * new ActorSystemBuilder().actorType(Car.class).dependency(Tariff.class, new Tariff(3)).start();
+     * }</pre>
+     *
+     * @param <T> type of the parameter
+     * @param type type of the parameter
+     * @param object the argument for it; all workers share it, so it must be thread-safe
+     * @return this
+     */
+    public <T> ActorSystemBuilder dependency(Class<T> type, T object) {
+        arguments.put(type, Objects.requireNonNull(object, () -> "The dependency " + type.getName() + " is null"));
         return this;
     }
 
@@ -226,7 +181,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder transactionRequestIds() {
-        types.put(Receipt.TYPE, new Dependencies() {
+        chosen.types.put(Receipt.TYPE, new Dependencies() {
             @Override
             public <T> T get(int index, Class<T> parameter) {
                 throw new AssertionError("A receipt has no constructor arguments");
@@ -237,7 +192,7 @@ public final class ActorSystemBuilder {
 
     /** {@return the actor types added so far} */
     public List<ActorTypeDefinition<?>> actorTypes() {
-        return List.copyOf(types.keySet());
+        return List.copyOf(chosen.types.keySet());
     }
 
     /**
@@ -248,28 +203,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder workers(int value) {
-        workers = Settings.checked("workers", value, 1, MAX_PARTITIONS);
-        return this;
-    }
-
-    /**
-     * The number of workers unless {@link #workers} is set. The partitions still follow the cores: they are stored, and
-     * the next owner of the domain may have more workers.
-     *
-     * @param value 1 or more, of which at most 64 count
-     * @return this
-     */
-    @Internal
-    public ActorSystemBuilder defaultWorkers(int value) {
-        defaultWorkers = Math.clamp(value, 1, MAX_PARTITIONS);
-        return this;
-    }
-
-    /** Has the system run on the threads of a pod, and commit in its rounds. The front starts those threads. */
-    @Internal
-    @SuppressWarnings("doclint:missing")
-    public ActorSystemBuilder onPod(PodCommits value) {
-        pod = value;
+        chosen.workers = Settings.checked("workers", value, 1, MAX_PARTITIONS);
         return this;
     }
 
@@ -285,7 +219,7 @@ public final class ActorSystemBuilder {
         if (Integer.bitCount(value) != 1) {
             throw new IllegalArgumentException("partitions is " + value + "; use a power of two");
         }
-        partitions = value;
+        chosen.partitions = value;
         return this;
     }
 
@@ -296,7 +230,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder turnMessages(int value) {
-        turnMessages = Settings.checked("turnMessages", value, 1, 1 << 20);
+        chosen.turnMessages = Settings.checked("turnMessages", value, 1, 1 << 20);
         return this;
     }
 
@@ -307,7 +241,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder blockBytes(int value) {
-        blockBytes = Settings.checked("blockBytes", value, 1024, 1 << 20);
+        chosen.blockBytes = Settings.checked("blockBytes", value, 1024, 1 << 20);
         return this;
     }
 
@@ -320,7 +254,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder maxMessageBytes(int value) {
-        maxMessageBytes = Settings.checked("maxMessageBytes", value, 1024, BlockPool.MAX_MESSAGE_BYTES);
+        chosen.maxMessageBytes = Settings.checked("maxMessageBytes", value, 1024, BlockPool.MAX_MESSAGE_BYTES);
         return this;
     }
 
@@ -332,7 +266,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder chunkBytes(int value) {
-        chunkBytes = Settings.checked("chunkBytes", value, 4 << 10, 64 << 20);
+        chosen.chunkBytes = Settings.checked("chunkBytes", value, 4 << 10, 64 << 20);
         return this;
     }
 
@@ -344,7 +278,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder snapshots(@Nullable SnapshotSettings value) {
-        snapshots = value;
+        chosen.snapshots = value;
         return this;
     }
 
@@ -356,7 +290,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder commits(boolean value) {
-        commits = value;
+        chosen.commits = value;
         return this;
     }
 
@@ -368,7 +302,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder commitSync(CommitSync value) {
-        commit = commit.sync(value);
+        chosen.commit = chosen.commit.sync(value);
         return this;
     }
 
@@ -379,7 +313,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder commitInterval(Duration value) {
-        commit = commit.interval(value);
+        chosen.commit = chosen.commit.interval(value);
         return this;
     }
 
@@ -391,7 +325,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder commitTimeout(Duration value) {
-        commit = commit.timeout(value);
+        chosen.commit = chosen.commit.timeout(value);
         return this;
     }
 
@@ -403,7 +337,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder discardFields(Set<String> value) {
-        discardFields = Set.copyOf(value);
+        chosen.discardFields = Set.copyOf(value);
         return this;
     }
 
@@ -418,7 +352,7 @@ public final class ActorSystemBuilder {
      * @throws IllegalArgumentException if an entry has another form, or a migration has two choices
      */
     public ActorSystemBuilder rerunMigrations(Set<String> value) {
-        reruns = RerunChoice.parse(value);
+        chosen.reruns = RerunChoice.parse(value);
         return this;
     }
 
@@ -452,7 +386,7 @@ public final class ActorSystemBuilder {
      * @return this builder
      */
     public ActorSystemBuilder park(Set<String> value) {
-        park = Set.copyOf(value);
+        chosen.park = Set.copyOf(value);
         return this;
     }
 
@@ -482,7 +416,7 @@ public final class ActorSystemBuilder {
      * @return this builder
      */
     public ActorSystemBuilder stuck(Duration value) {
-        stuck = StuckSetup.checked(value);
+        chosen.stuck = StuckSetup.checked(value);
         return this;
     }
 
@@ -493,38 +427,20 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder keepBeforeUpgrade(Duration value) {
-        keepBeforeUpgrade = Durations.requireNotNegative("keepBeforeUpgrade", value);
+        chosen.keepBeforeUpgrade = Durations.requireNotNegative("keepBeforeUpgrade", value);
         return this;
     }
 
     /**
      * Keeps the state of a single system in a remote store. Needs {@linkplain #commits commits}. {@link #build} checks
-     * that it can read the state, and then takes it from any system that still runs; {@link #buildUnclaimed} leaves
-     * that for later. Settings for {@linkplain #snapshots snapshots} are optional; their directory and number to keep
-     * are ignored.
+     * that it can read the state, and then takes it from any system that still runs. Settings for
+     * {@linkplain #snapshots snapshots} are optional; their directory and number to keep are ignored.
      *
      * @param value such as a {@code JdbcStore}; close it after the system. Null, the default, for the directory
      * @return this
      */
     public ActorSystemBuilder store(@Nullable DomainStore value) {
-        store = value;
-        return this;
-    }
-
-    /** {@return whether the state will lie in a store} */
-    @Internal
-    public boolean hasStore() {
-        return store != null || claimed != null;
-    }
-
-    /**
-     * As {@link #store}, for a cluster, which claims its domains itself.
-     *
-     * @param value is closed when the system stops, or cannot be built
-     * @return this
-     */
-    public ActorSystemBuilder claimed(ClaimedDomain value) {
-        claimed = value;
+        chosen.store = value;
         return this;
     }
 
@@ -540,7 +456,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder inboxLimit(long bytes) {
-        inboxLimit = Math.min(MAX_INBOX_BYTES, MemoryLimit.checked("inboxLimit", bytes));
+        chosen.inboxLimit = Math.min(MAX_INBOX_BYTES, MemoryLimit.checked("inboxLimit", bytes));
         return this;
     }
 
@@ -553,7 +469,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder inboxTotal(long bytes) {
-        inboxTotal = MemoryLimit.checked("inboxTotal", bytes);
+        chosen.inboxTotal = MemoryLimit.checked("inboxTotal", bytes);
         return this;
     }
 
@@ -574,16 +490,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder memoryLimit(long bytes) {
-        memoryLimit = MemoryLimit.checked("memoryLimit", bytes);
-        return this;
-    }
-
-    /**
-     * Called with the size of each off-heap allocation, so that tests can simulate a lack of memory; see
-     * {@link ChunkStorage}.
-     */
-    ActorSystemBuilder allocations(LongConsumer value) {
-        allocations = value;
+        chosen.memoryLimit = MemoryLimit.checked("memoryLimit", bytes);
         return this;
     }
 
@@ -594,7 +501,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder inboxWait(Duration value) {
-        inboxWait = Durations.requireNotNegative("inboxWait", value);
+        chosen.inboxWait = Durations.requireNotNegative("inboxWait", value);
         return this;
     }
 
@@ -606,8 +513,8 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder subscriptionLimits(int open, int buffer) {
-        subscriptions = Settings.checked("The limit of subscriptions", open, 0, Integer.MAX_VALUE);
-        subscriberBuffer = Settings.checked("The buffer of a subscriber", buffer, 1, Integer.MAX_VALUE);
+        chosen.subscriptions = Settings.checked("The limit of subscriptions", open, 0, Integer.MAX_VALUE);
+        chosen.subscriberBuffer = Settings.checked("The buffer of a subscriber", buffer, 1, Integer.MAX_VALUE);
         return this;
     }
 
@@ -618,7 +525,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder askTimeout(Duration value) {
-        askTimeout = Durations.requirePositive("askTimeout", value);
+        chosen.askTimeout = Durations.requirePositive("askTimeout", value);
         return this;
     }
 
@@ -630,7 +537,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder slowHandler(Duration value) {
-        slowHandler = Durations.requireNotNegative("slowHandler", value);
+        chosen.slowHandler = Durations.requireNotNegative("slowHandler", value);
         return this;
     }
 
@@ -642,7 +549,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder panicScope(PanicScope value) {
-        failures.panicScope(value);
+        chosen.failures.panicScope(value);
         return this;
     }
 
@@ -655,7 +562,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder panicScope(String type, PanicScope value) {
-        failures.panicScope(type, value);
+        chosen.failures.panicScope(type, value);
         return this;
     }
 
@@ -667,7 +574,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder failurePolicy(FailurePolicy value) {
-        failures.policy(value);
+        chosen.failures.policy(value);
         return this;
     }
 
@@ -680,7 +587,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder failurePolicy(String type, FailurePolicy value) {
-        failures.policy(type, value);
+        chosen.failures.policy(type, value);
         return this;
     }
 
@@ -692,7 +599,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder keepOrder(String type, boolean value) {
-        failures.keepOrder(type, value);
+        chosen.failures.keepOrder(type, value);
         return this;
     }
 
@@ -704,7 +611,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder threads(ThreadFactory value) {
-        threads = value;
+        chosen.threads = value;
         return this;
     }
 
@@ -716,7 +623,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder deadLetters(Consumer<? super DeadLetter> value) {
-        deadLetters.add(Objects.requireNonNull(value, "deadLetters"));
+        chosen.deadLetters.add(Objects.requireNonNull(value, "deadLetters"));
         return this;
     }
 
@@ -727,15 +634,7 @@ public final class ActorSystemBuilder {
      * @return this
      */
     public ActorSystemBuilder panicListener(PanicListener value) {
-        panicListeners.add(Objects.requireNonNull(value, "panicListener"));
-        return this;
-    }
-
-    /** Has the arguments of calls checked. */
-    @Internal
-    @SuppressWarnings("doclint:missing")
-    public ActorSystemBuilder callChecks(CallChecks value) {
-        callChecks = value;
+        chosen.panicListeners.add(Objects.requireNonNull(value, "panicListener"));
         return this;
     }
 
@@ -746,44 +645,22 @@ public final class ActorSystemBuilder {
      * @return this builder
      */
     public ActorSystemBuilder contextPropagator(ContextPropagator value) {
-        tracing = new Tracing(Objects.requireNonNull(value, "contextPropagator"));
+        chosen.tracing = new Tracing(Objects.requireNonNull(value, "contextPropagator"));
         return this;
     }
 
-    /**
-     * Takes what handlers publish.
-     *
-     * @param value the sink
-     * @return this
-     */
+    /** {@return what only kay's own modules set and call} */
     @Internal
-    public ActorSystemBuilder events(EventSink value) {
-        publishing = publishing.withSink(value);
-        return this;
+    public Launcher launcher() {
+        return launcher;
     }
 
+    /** Changes the {@link #launcher()} within a chain of calls. */
     @Internal
     @SuppressWarnings("doclint:missing")
-    public ActorSystemBuilder dryRunCheck(DryRunCheck value) {
-        publishing = publishing.withCheck(value);
+    public ActorSystemBuilder launcher(Consumer<Launcher> change) {
+        change.accept(launcher);
         return this;
-    }
-
-    /**
-     * Runs the system other than on threads of its own: step by step, with simulated time.
-     *
-     * @param value the execution
-     * @return this
-     */
-    @Internal
-    public ActorSystemBuilder execution(Execution value) {
-        execution = value;
-        return this;
-    }
-
-    /** Replaces the way the snapshot directory is opened. */
-    void opening(Function<Path, SnapshotDirectory> value) {
-        opening = value;
     }
 
     /**
@@ -799,179 +676,7 @@ public final class ActorSystemBuilder {
      * @throws io.kay.JournalException if a journal that an earlier release has left cannot be read
      */
     public Engine build() {
-        return Interrupts.setAside(() -> buildWhole(false));
-    }
-
-    /**
-     * As {@link #build}, but with a {@linkplain #store store} it only checks that it can read the state. The system
-     * claims the state when it is started, or at the first call that needs it, such as a send. That call then throws if
-     * the claim fails. If the system is closed before, a running owner is not disturbed.
-     *
-     * @return the system, whose workers do not run yet
-     * @throws io.kay.SnapshotException if the snapshot cannot be restored
-     */
-    public Engine buildUnclaimed() {
-        return store == null || claimed != null || isReadOnly() ? build() : previewOf(store);
-    }
-
-    private DeferredEngine previewOf(DomainStore from) {
-        requireUsableDomain();
-        requireUsableCommits();
-        Settings settings = settings(false);
-        Map<ActorTypeDefinition<?>, Dependencies> fixed = new LinkedHashMap<>(types);
-        RemoteStart remote = new RemoteStart(execution, fixed, snapshots);
-        Engine preview = Interrupts.setAside(() -> new Engine(remote.read(settings(true), from.prefetch(domain))));
-        return new DeferredEngine(preview, fixed,
-                () -> new Engine(remote.resume(settings, from.claim(settings.place().domain(), 0))), false);
-    }
-
-    /** Reads the keys that this domain has in its store, as a dry run would. Empty if they are not certain yet. */
-    @Internal
-    @SuppressWarnings("doclint:missing")
-    public Optional<KeyFilter> readKeys() {
-        return new RemoteStart(execution, types, snapshots).keys(settings(true),
-                Objects.requireNonNull(store).prefetch(domain));
-    }
-
-    /** Builds what stands for a front until {@code joining} has given the real one. Use the builder no further. */
-    @Internal
-    @SuppressWarnings("doclint:missing")
-    public Engine buildDeferredFront(Supplier<Engine> joining) {
-        return new DeferredEngine(buildFront(), new LinkedHashMap<>(types), joining, false);
-    }
-
-    /** Builds what stands for a simulated system through its crashes. {@code newest} gives the one that runs now. */
-    @Internal
-    @SuppressWarnings("doclint:missing")
-    public Engine buildRestarting(Supplier<Engine> newest) {
-        return new DeferredEngine(build(), new LinkedHashMap<>(types), newest, true);
-    }
-
-    /** Builds the front of a machine whose domains have these settings. Use the builder no further. */
-    @Internal
-    @SuppressWarnings("doclint:missing")
-    public Front buildFront() {
-        requireUsableDomain();
-        requireUsableCommits();
-        if (!isReadOnly()) {
-            commit.requireUsableOnPods();
-        }
-        if (pod != null) {
-            pod.threads().start(name + "-worker-shared", threads, Math.max(cores, workers));
-        }
-        workers(1).partitions(1).commits(false); // no handler runs there
-        return new Front(Assembly.ofFront(settings(false), execution, types));
-    }
-
-    /** Pages and other domains tell an id of a page by its number alone. */
-    private void requireUsableDomain() {
-        if (identity != null && identity.number() != domain && domain >= OtherDomains.FIRST_GUEST) {
-            throw new IllegalArgumentException("domain is " + domain + ", but the cluster has given this system the"
-                    + " number " + identity.number() + "; remove the call of domain(int), or run without a cluster");
-        }
-        if (guestTypes != null && domain >= OtherDomains.FIRST_GUEST) {
-            throw new IllegalArgumentException("kay.domain (builder: domain) is " + domain + ", but a system with"
-                    + " pages needs the numbers from " + OtherDomains.FIRST_GUEST + " for them. To go on with the"
-                    + " stored ids, run without kay.browser.enabled and @InBrowser types (builder: guests). To have"
-                    + " pages, begin with a kay.domain up to " + (OtherDomains.FIRST_GUEST - 1)
-                    + " and an empty directory");
-        }
-    }
-
-    private void requireUsableCommits() {
-        if (isReadOnly()) {
-            return;
-        }
-        commit.requireCommits(commits, snapshots != null);
-        StuckSetup.requireCommits(stuck, commits, execution);
-        publishing.requireCommits(commits, execution);
-        boolean remote = hasStore();
-        if (remote && !commits) {
-            throw new IllegalArgumentException("kay.store.type=jdbc (builder: store) keeps only commits. Set"
-                    + " kay.commits.enabled=true (builder: commits)");
-        }
-        if (commits && snapshots == null && !remote) {
-            throw new IllegalArgumentException(
-                    "Commits need a snapshot directory: set kay.snapshot.directory (builder: snapshots)");
-        }
-    }
-
-    private CallChecks checksOfCalls() {
-        return callChecks != null ? callChecks
-                : CallChecks.byDefault(types.keySet(), execution.isVirtual() ? execution::now : null);
-    }
-
-    private Settings settings(boolean dryRun) {
-        int spread =
-                partitions > 0 ? partitions : Integer.highestOneBit(2 * (this.workers > 0 ? this.workers : cores) - 1);
-        int workers = this.workers > 0 ? this.workers : defaultWorkers;
-        FailurePolicies policies = failures.of(types.keySet());
-        publishing.requireUndo(types.keySet(), policies);
-        int chunk = chunkBytes > 0 ? chunkBytes : ChunkStorage.chunkBytesFor(MemoryLimit.of(memoryLimit));
-        return new Settings(name, new Place(domain, identity, guestTypes, dryRun ? null : pod),
-                new Settings.Scheduling(workers, spread, turnMessages, slowHandler, threads),
-                new Settings.Memory(memoryLimit, chunk, blockBytes, allocations),
-                new Settings.Sending(inboxLimit, MemoryLimit.inboxTotal(inboxTotal, memoryLimit), inboxWait, askTimeout,
-                        maxMessageBytes, checksOfCalls()),
-                new Settings.Failures(policies, park, stuck),
-                new Settings.Observers(List.copyOf(deadLetters), List.copyOf(panicListeners), tracing),
-                commits && !dryRun, commit,
-                new UpgradeSettings(discardFields, reruns, keepBeforeUpgrade, dryRun, identity != null),
-                publishing, new Subscribers.Limits(subscriptions, subscriberBuffer, askTimeout), isReadOnly());
-    }
-
-    private Engine buildWhole(boolean dryRun) {
-        if (store instanceof StateCopy copy) {
-            return buildOn(copy);
-        }
-        requireUsableDomain();
-        requireUsableCommits();
-        Settings settings = settings(dryRun);
-        if (identity != null && !commits && !execution.isVirtual()
-                && (types.keySet().stream().anyMatch(CallingTypes::calls)
-                        || types.containsKey(KeyEntry.TYPE))) {
-            throw DomainTransactions.needsCommits();
-        }
-        if (claimed != null) {
-            RemoteStart remote = new RemoteStart(execution, types, snapshots);
-            return new Engine(dryRun ? remote.read(settings, claimed.directory()) : remote.resume(settings, claimed));
-        }
-        if (store != null) {
-            RemoteStart remote = new RemoteStart(execution, types, snapshots);
-            Engine trial = new Engine(remote.read(settings(true), store.prefetch(domain)));
-            if (dryRun) {
-                return trial;
-            }
-            trial.close(); // a version that cannot run has not deposed one that does
-            return new Engine(remote.resume(settings, store.claim(domain, 0)));
-        }
-        if (snapshots == null) {
-            return new Engine(new Assembly(settings, execution, types, null));
-        }
-        Persistence persistence = null;
-        boolean built = false;
-        try {
-            // A dry run handles nothing, so it may look at one domain of several.
-            boolean ofDomain = identity != null || (dryRun && StateLocation.isLabelled(snapshots.directory()));
-            // With commits, the start takes a snapshot. That must not give damaged bytes a new checksum.
-            SnapshotSettings stored = commits ? snapshots.verification(SnapshotSettings.Verification.START) : snapshots;
-            persistence = Persistence.open(ofDomain ? stored : StateLocation.ofSingleSystem(stored),
-                    opening, identity == null ? Set.of() : identity.read());
-            // A cluster knows whether a domain is new, and refuses one that lacks its state. A simulated disk is new.
-            if (identity == null && execution.disk().equals(Disk.REAL)) {
-                persistence.warnIfEmpty();
-            }
-            Engine engine = new Engine(new Assembly(settings, execution, types, persistence));
-            built = true;
-            return engine;
-        } finally {
-            if (persistence != null) {
-                persistence.log().close();
-            }
-            if (!built && persistence != null) {
-                persistence.close();
-            }
-        }
+        return launcher.build();
     }
 
     /**
@@ -981,14 +686,7 @@ public final class ActorSystemBuilder {
      * @throws io.kay.SnapshotException as {@link #build} would
      */
     public List<String> dryRun() {
-        requireUsableCommits();
-        try (Engine engine = Interrupts.setAside(() -> buildWhole(true))) {
-            publishing.dryRun(engine.parts().partitions);
-            return engine.restored().isPresent()
-                    ? Stream.concat(Stream.concat(engine.restoreReport().stream(), engine.parts().examples.stream()),
-                            engine.parts().transactionsIfMade().stream().flatMap(TransactionParts::duplicates)).toList()
-                    : Stream.concat(Stream.of("There is no snapshot"), engine.restoreReport().stream()).toList();
-        }
+        return launcher.dryRun();
     }
 
     /**
@@ -997,37 +695,6 @@ public final class ActorSystemBuilder {
      * @return the running system
      */
     public Engine start() {
-        Engine engine = buildUnclaimed();
-        boolean started = false;
-        try {
-            engine.start();
-            started = true;
-            return engine instanceof DeferredEngine deferred ? deferred.claimed() : engine;
-        } finally {
-            if (!started) {
-                engine.stop(Duration.ZERO); // no one else can stop it, and it holds memory and a directory
-            }
-        }
-    }
-
-    private boolean isReadOnly() {
-        return store instanceof StateCopy;
-    }
-
-    /** The domain of a cluster is settled later, together with the others. */
-    private Engine buildOn(StateCopy copy) {
-        if (identity == null) {
-            if (copy.domains().size() > 1) {
-                throw new SnapshotException("The state has the domains " + copy.domains()
-                        + ". Set kay.cluster.enabled=true to open them all; a read-only start joins no cluster");
-            }
-            domain = copy.domains().first();
-        }
-        Engine engine = new Engine(
-                new RemoteStart(execution, types, snapshots).readCopy(settings(true), copy.prefetch(domain)));
-        if (identity == null) {
-            Copies.settle(List.of(engine));
-        }
-        return engine;
+        return launcher.start();
     }
 }

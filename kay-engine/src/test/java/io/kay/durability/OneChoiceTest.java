@@ -64,7 +64,7 @@ class OneChoiceTest {
     @Test
     void onlyTheAssemblyReadsTheSettingThatChooses() {
         Set<String> readers = usersOf("io.kay.engine.Settings", "commits");
-        readers.remove("ActorSystemBuilder"); // it makes them
+        readers.remove("Launcher"); // it makes them
 
         assertThat(readers).containsExactly("Assembly");
     }

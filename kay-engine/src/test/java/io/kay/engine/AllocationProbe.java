@@ -9,6 +9,6 @@ public final class AllocationProbe {
 
     /** Has the size of each allocation shown to an observer, which may throw an {@link OutOfMemoryError}. */
     public static ActorSystemBuilder observing(ActorSystemBuilder builder, LongConsumer observer) {
-        return builder.allocations(observer);
+        return builder.launcher(it -> it.allocations(observer));
     }
 }

@@ -115,7 +115,7 @@ final class AllocationRun {
                 .panicScope(PanicScope.INSTANCE)
                 .askTimeout(patience)
                 .snapshots(SnapshotSettings.in(directory))
-                .allocations(this::asked)
+                .launcher(it -> it.allocations(this::asked))
                 .start();
     }
 

@@ -12,6 +12,6 @@ public final class DirectoryProbe {
 
     /** Has the system open its directory so. */
     public static void opening(ActorSystemBuilder builder, Function<Path, SnapshotDirectory> opening) {
-        builder.opening(opening);
+        builder.launcher().opening(opening);
     }
 }

@@ -145,7 +145,7 @@ final class IntervalBank {
         });
         AtomicBoolean stalled = new AtomicBoolean();
         ActorSystemBuilder builder = builder(Path.of(args[0]));
-        builder.opening(path -> SnapshotDirectory.open(path, new Disk() {
+        builder.launcher().opening(path -> SnapshotDirectory.open(path, new Disk() {
             @Override
             public void before(Call call) {
                 while (call == Call.WRITE && stalled.get()) {

@@ -201,7 +201,7 @@ class IntervalCommitsTest {
 
         private ActorSystemBuilder withDisk(AtomicBoolean full) {
             ActorSystemBuilder builder = builder(directory, NEVER);
-            builder.opening(path -> SnapshotDirectory.open(path, new Disk() {
+            builder.launcher().opening(path -> SnapshotDirectory.open(path, new Disk() {
                 @Override
                 public void before(Call call) throws IOException {
                     if (call == Call.WRITE && full.get()) {
@@ -332,7 +332,7 @@ class IntervalCommitsTest {
         assertThatIllegalArgumentException().isThrownBy(() -> builder(directory, Duration.ofDays(1)));
         assertThatIllegalArgumentException().isThrownBy(builder(directory, INTERVAL).commits(false)::build)
                 .withMessageContaining("commitSync is INTERVAL, but commits are off");
-        assertThatIllegalArgumentException().isThrownBy(builder(directory, INTERVAL)::buildFront)
+        assertThatIllegalArgumentException().isThrownBy(builder(directory, INTERVAL).launcher()::buildFront)
                 .withMessageContaining("on pods each call");
     }
 }

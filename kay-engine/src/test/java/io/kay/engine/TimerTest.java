@@ -83,11 +83,13 @@ class TimerTest {
     void atAFixedRateALackOfMemoryIsCaughtUp() {
         AtomicBoolean exhausted = new AtomicBoolean();
         simulation = Simulation.inOrder();
-        Engine system = simulation.drive(Clerk.in(directory, office).blockBytes(1024).allocations(bytes -> {
+        ActorSystemBuilder builder = simulation.drive(Clerk.in(directory, office).blockBytes(1024));
+        builder.launcher().allocations(bytes -> {
             if (exhausted.get()) {
                 throw new OutOfMemoryError("planned, for " + bytes + " bytes");
             }
-        })).start();
+        });
+        Engine system = builder.start();
         Id<Clerk> clerk = system.spawn(new Clerk.Hire());
         system.sendAtFixedRate(PERIOD, clerk, new Clerk.Note("x".repeat(5000)));
         pass(Duration.ofSeconds(1));

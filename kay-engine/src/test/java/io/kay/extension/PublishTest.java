@@ -40,7 +40,7 @@ class PublishTest {
         return ActorTestKit.of(Source.class, Source.Keyless.class, Sink.Log.class)
                 .dependency(Sink.class, sink)
                 .failurePolicy(FailurePolicy.UNDO)
-                .settings(builder -> settings.accept(builder.events(sink)));
+                .settings(builder -> settings.accept(builder.launcher(it -> it.events(sink))));
     }
 
     private void restartWith(ActorTestKitBuilder kit) {
@@ -241,7 +241,7 @@ class PublishTest {
     @Test
     void aRealSystemWithoutCommitsDoesNotStart() {
         assertThatIllegalArgumentException()
-                .isThrownBy(sources().failurePolicy(FailurePolicy.UNDO).events(sink)::start)
+                .isThrownBy(sources().failurePolicy(FailurePolicy.UNDO).launcher(it -> it.events(sink))::start)
                 .withMessageContainingAll("Publishing events needs commits", "kay.commits.enabled=true");
     }
 

@@ -73,7 +73,7 @@ class GuestsPublishTest {
     void theMessageOfAPagePublishesOnlyIfItsChangeStays() {
         try (ActorTestKit kay = ActorTestKit.of(Game.class, Board.class, Watcher.class)
                 .failurePolicy(FailurePolicy.UNDO)
-                .settings(builder -> builder.events(new ToBoards()))
+                .settings(builder -> builder.launcher().events(new ToBoards()))
                 .inOrder()
                 .allowFailures()) {
             Id<Board> board = kay.trySpawn(new Board.Open());

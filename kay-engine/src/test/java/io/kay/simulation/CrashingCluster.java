@@ -66,7 +66,7 @@ final class CrashingCluster implements AutoCloseable {
                     .domain(new DomainIdentity(number, incarnation, ++starts << 20, Map.of()))
                     .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                     .commits(true)
-                    .execution(execution);
+                    .launcher(it -> it.execution(execution));
             engine = application.apply(builder).build();
         }
 

@@ -87,8 +87,8 @@ final class LeasedDomains implements AutoCloseable {
                     .domain(new DomainIdentity(domain, incarnation, claims << 20, Map.of()))
                     .snapshots(SnapshotSettings.in(claim.directory()).onShutdown(false))
                     .commits(true)
-                    .claimed(claim)
-                    .execution(clients.awaitIn(execution))
+                    .launcher(it -> it.claimed(claim))
+                    .launcher(it -> it.execution(clients.awaitIn(execution)))
                     .build();
             tallies = engine.actors(Tally.class);
         }

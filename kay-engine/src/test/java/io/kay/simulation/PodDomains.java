@@ -17,6 +17,7 @@ import io.kay.door.Lease;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.link.DomainIdentity;
+import io.kay.remote.ClaimedDomain;
 import io.kay.storage.file.Disk;
 
 /** Simulated domains of {@link Purse}s on two pods, which commit in rounds to one database. */
@@ -73,6 +74,7 @@ final class PodDomains implements AutoCloseable {
             SteppedExecution stepped = simulation.newExecution(Disk.REAL);
             stepped.leaveCommitsTo((committer, commits) -> member = pods.get(pod).add(stepped, committer, commits));
             execution = stepped;
+            ClaimedDomain claim = pods.get(pod).store.claim(stored, cache, usesLeases);
             engine = new ActorSystemBuilder().workers(2)
                     .actorType(Purse.class)
                     .blockBytes(1024)
@@ -81,8 +83,8 @@ final class PodDomains implements AutoCloseable {
                     .domain(new DomainIdentity(number, incarnation, starts << 20, Map.of()))
                     .snapshots(SnapshotSettings.in(cache).onShutdown(false))
                     .commits(true)
-                    .claimed(pods.get(pod).store.claim(stored, cache, usesLeases))
-                    .execution(stepped)
+                    .launcher(it -> it.claimed(claim))
+                    .launcher(it -> it.execution(stepped))
                     .build();
         }
 

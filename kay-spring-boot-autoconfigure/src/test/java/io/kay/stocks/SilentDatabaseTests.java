@@ -164,6 +164,7 @@ class SilentDatabaseTests {
     void aPodIsDownUntilItAdmitsCallsAgain() {
         try (var pod = startPod("a", DATABASE.getJdbcUrl());
                 Front front = new ActorSystemBuilder().domain(new DomainIdentity(Fronts.FIRST, 0, 0, Map.of()))
+                        .launcher()
                         .buildFront()) {
             awaitServing(pod);
             ClusteredSystem clustered = mock(ClusteredSystem.class, delegatesTo(pod.getBean(ClusteredSystem.class)));

@@ -54,7 +54,7 @@ class LateClaimTest {
     }
 
     private Engine unclaimed(ActorSystemBuilder builder) {
-        systems.add(builder.store(store).buildUnclaimed());
+        systems.add(builder.store(store).launcher().buildUnclaimed());
         return systems.getLast();
     }
 

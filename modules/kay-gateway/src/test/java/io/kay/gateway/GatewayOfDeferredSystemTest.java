@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.engine.Launcher;
 import io.kay.link.DomainIdentity;
 import io.kay.route.Fronts;
 
@@ -39,10 +40,11 @@ class GatewayOfDeferredSystemTest {
 
     @Test
     void pagesJoinTheSystemThatReplacesThePreview() {
+        Launcher front = new ActorSystemBuilder().guests(List.of())
+                .domain(new DomainIdentity(Fronts.FIRST, 0, 0, Map.of()))
+                .launcher();
         try (Engine real = new ActorSystemBuilder().workers(1).guests(List.of()).build();
-                Engine deferred = new ActorSystemBuilder().guests(List.of())
-                        .domain(new DomainIdentity(Fronts.FIRST, 0, 0, Map.of()))
-                        .buildDeferredFront(() -> real)) {
+                Engine deferred = front.standIn(front.buildFront(), () -> real, false)) {
             Gateway gateway = new Gateway(deferred.guests().orElseThrow(), new NoAccess(), new GatewaySettings(false,
                     false, 1, 1, 1, 1, 1 << 20, 1 << 20, 1, 1, 1, LONG, LONG, LONG, LONG, LONG), deferred);
             assertThat(gateway.host()).isNotSameAs(real.guests().orElseThrow());

@@ -65,7 +65,8 @@ class ConstrainedImportTests {
                 throw new LimitExceededException.Violation("pack.kilos must be positive");
             }
         })));
-        try (ActorSystem system = new ActorSystemBuilder().actorType(Crate.class).callChecks(checks).start()) {
+        try (ActorSystem system =
+                new ActorSystemBuilder().actorType(Crate.class).launcher(it -> it.callChecks(checks)).start()) {
             ImportResult result = Imports.of(system)
                     .into(Crate.class)
                     .from(new ByteArrayInputStream("number,kilos\n1,5\n2,-1\n".getBytes(StandardCharsets.UTF_8)));

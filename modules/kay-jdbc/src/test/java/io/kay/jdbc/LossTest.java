@@ -219,7 +219,8 @@ class LossTest extends StoreFixture {
         ClaimedDomain sender = store(database, settings().domains(2)).claim(1, 1);
         DatabaseProxy network = closing(new DatabaseProxy());
         JdbcStore pod = store(network.source(), settings().domains(2).timeout(AT_ONCE));
-        Engine receiver = closing(tallies().commits(true).store(pod).claimed(pod.claim(0, 1)).start());
+        Engine receiver =
+                closing(tallies().commits(true).store(pod).launcher(it -> it.claimed(pod.claim(0, 1))).start());
         fill(receiver, 1);
         promoteCopy();
         commit(sender, CAUSE).join();

@@ -71,7 +71,7 @@ final class Notebook {
     /** Saves version 0, and commits the versions 1 and 2. The steps of the next snapshot go to the listener. */
     static Engine prepare(JdbcStore store, Consumer<Step> listener) {
         Watched watched = new Watched();
-        Engine system = builder().claimed(watched.of(store.claim(0, 0))).start();
+        Engine system = builder().launcher(it -> it.claimed(watched.of(store.claim(0, 0)))).start();
         write(system, 0);
         system.snapshot().join();
         write(system, 1);

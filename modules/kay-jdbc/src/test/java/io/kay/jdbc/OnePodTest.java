@@ -175,7 +175,8 @@ class OnePodTest extends StoreFixture {
         ClaimedDomain claim = store().claim(0, 0);
         Disk.REAL.deleteTree(claim.directory());
 
-        assertRefused(() -> tallies().commits(true).claimed(claim).build(), "was wiped during the start");
+        assertRefused(() -> tallies().commits(true).launcher(it -> it.claimed(claim)).build(),
+                "was wiped during the start");
     }
 
     @Test

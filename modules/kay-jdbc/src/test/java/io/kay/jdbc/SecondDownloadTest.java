@@ -51,7 +51,7 @@ class SecondDownloadTest extends StoreFixture {
     }
 
     private long totalOf(ClaimedDomain claim) {
-        return total(closing(tallies().commits(true).claimed(claim).start()));
+        return total(closing(tallies().commits(true).launcher(it -> it.claimed(claim)).start()));
     }
 
     @Test

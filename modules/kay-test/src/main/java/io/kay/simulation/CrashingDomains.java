@@ -97,7 +97,7 @@ public final class CrashingDomains implements AutoCloseable {
                     .domain(new DomainIdentity(number, incarnation, ++starts << 20, Map.of()))
                     .snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false))
                     .commits(true)
-                    .execution(execution);
+                    .launcher(it -> it.execution(execution));
             application.accept(builder);
             engine = builder.build();
             return engine;

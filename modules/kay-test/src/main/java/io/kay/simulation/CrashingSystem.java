@@ -194,7 +194,7 @@ public final class CrashingSystem implements AutoCloseable {
         execution = simulation.newExecution(disk);
         down = false;
         try {
-            engine = builder.execution(execution).start();
+            engine = builder.launcher(it -> it.execution(execution)).start();
         } catch (RuntimeException e) {
             if (!down) { // else the process had ended before
                 crash();

@@ -42,7 +42,7 @@ public final class MachineClock {
     /** As {@link Simulation#drive}. */
     public ActorSystemBuilder drive(ActorSystemBuilder builder) {
         Execution stepped = simulation.newExecution(Disk.REAL);
-        return builder.execution((Execution) Proxy.newProxyInstance(Execution.class.getClassLoader(),
+        builder.launcher().execution((Execution) Proxy.newProxyInstance(Execution.class.getClassLoader(),
                 new Class<?>[] {Execution.class}, (_, method, arguments) -> {
                     try {
                         return switch (method.getName()) {
@@ -54,5 +54,6 @@ public final class MachineClock {
                         throw e.getCause();
                     }
                 }));
+        return builder;
     }
 }

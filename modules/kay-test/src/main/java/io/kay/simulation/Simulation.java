@@ -58,7 +58,7 @@ public final class Simulation {
 
     /** Has a system be run by this simulation, without threads of its own and with simulated time. */
     public ActorSystemBuilder drive(ActorSystemBuilder builder) {
-        return builder.execution(newExecution(Disk.REAL));
+        return builder.launcher(it -> it.execution(newExecution(Disk.REAL)));
     }
 
     SteppedExecution newExecution(Disk disk) {

@@ -3,7 +3,6 @@ package io.kay.test;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotSettings;
 import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
@@ -34,7 +32,7 @@ public final class ActorTestKitBuilder {
     private static final int BLOCK_BYTES = 1024;
 
     private final List<Class<?>> types;
-    private final Map<Class<?>, Object> dependencies = new LinkedHashMap<>();
+    private final List<Consumer<ActorSystemBuilder>> dependencies = new ArrayList<>();
     private Consumer<? super ActorSystemBuilder> settings = _ -> {
     };
     private @Nullable FailurePolicy policy;
@@ -61,7 +59,8 @@ public final class ActorTestKitBuilder {
     }
 
     /**
-     * Sets the object for all constructor parameters of actor classes that have exactly this type.
+     * Sets the object for all constructor parameters of actor classes that have exactly this type, as
+     * {@link ActorSystemBuilder#dependency} does.
      *
      * @param <T> type of the parameter
      * @param type type of the parameter
@@ -69,7 +68,7 @@ public final class ActorTestKitBuilder {
      * @return this
      */
     public <T> ActorTestKitBuilder dependency(Class<T> type, T object) {
-        dependencies.put(type, object);
+        dependencies.add(builder -> builder.dependency(type, object));
         return this;
     }
 
@@ -264,33 +263,17 @@ public final class ActorTestKitBuilder {
         if (policy != null) {
             builder.failurePolicy(policy);
         }
-        builder.events(new DeclaredEvents(builder::actorTypes));
+        builder.launcher().events(new DeclaredEvents(builder::actorTypes));
+        dependencies.forEach(dependency -> dependency.accept(builder));
         settings.accept(builder);
         if (machines > 1) {
             builder.domain(new DomainIdentity(machine, 1, machine, Map.of()));
         }
-        types.stream()
-                .filter(type -> !ActorTypeDefinitions.livesInPages(type))
-                .forEach(type -> builder.actorType(ActorTypeDefinitions.of(type), dependenciesOf(type)));
+        types.stream().filter(type -> !ActorTypeDefinitions.livesInPages(type)).forEach(builder::actorType);
         List<GuestType> inPages = types.stream().filter(ActorTypeDefinitions::livesInPages).map(GuestType::of).toList();
         if (!inPages.isEmpty()) {
             builder.guests(inPages);
         }
         return builder;
-    }
-
-    private Dependencies dependenciesOf(Class<?> actorType) {
-        return new Dependencies() {
-
-            @Override
-            public <T> T get(int index, Class<T> type) {
-                Object object = dependencies.get(type);
-                if (object == null) {
-                    throw new IllegalArgumentException("The constructor of " + actorType.getName() + " needs a "
-                            + type.getName() + "; add one with dependency(" + type.getSimpleName() + ".class, …)");
-                }
-                return type.cast(object);
-            }
-        };
     }
 }

@@ -45,7 +45,7 @@ class CallChecksTest {
                 .snapshots(SnapshotSettings.in(folder).onShutdown(false));
         KilledJournals.unpack("relay", folder); // has one call of pass
         Class<?> hear = Calls.message(Relay.class, Relay::hear).getClass();
-        builder.callChecks(new CallChecks(() -> CallChecks.Rules.ofArguments(Map.of(hear, _ -> {
+        builder.launcher().callChecks(new CallChecks(() -> CallChecks.Rules.ofArguments(Map.of(hear, _ -> {
             throw new LimitExceededException.Violation("too loud");
         }))));
 

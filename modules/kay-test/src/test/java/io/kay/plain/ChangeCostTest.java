@@ -131,7 +131,7 @@ class ChangeCostTest {
     @AutoClose private final CrashingDomains domains = new CrashingDomains(simulation, 2,
             builder -> builder.actorType(Channel.class)
                     .partitions(1)
-                    .events(new Recorder())
+                    .launcher(it -> it.events(new Recorder()))
                     .failurePolicy(FailurePolicy.UNDO));
 
     private final Actors<Channel> channels = domains.all().getFirst().engine().actors(Channel.class);

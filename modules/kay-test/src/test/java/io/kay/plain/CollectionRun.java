@@ -78,7 +78,7 @@ final class CollectionRun implements AutoCloseable {
         fields = IntStream.range(0, Hoard.FIELDS).filter(field -> field % 5 == seed % 5).toArray();
         domains = new CrashingDomains(simulation, 2, builder -> builder.actorType(type)
                 .actorType(Ballast.class)
-                .events(parts)
+                .launcher(it -> it.events(parts))
                 .partitions(1)
                 .memoryLimit(20 << 20)
                 .blockBytes(4 << 10)

@@ -172,7 +172,7 @@ class ManyObjectsTest {
 
         public static void main(String[] args) {
             Sizes sizes = new Sizes();
-            try (Engine system = builder(Deck.class).events(sizes).start()) {
+            try (Engine system = builder(Deck.class).launcher(it -> it.events(sizes)).start()) {
                 Deck deck = system.actors(Deck.class).of(1);
                 for (int from = 0; from < SIZE; from += STEP) {
                     deck.add(from);

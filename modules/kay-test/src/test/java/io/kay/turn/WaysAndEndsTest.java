@@ -141,7 +141,7 @@ class WaysAndEndsTest {
     private final Spans spans = new Spans();
     private final ActorTestKit kit = ActorTestKit.of(Lamp.class, Room.class)
             .failurePolicy(FailurePolicy.UNDO)
-            .settings(builder -> builder.partitions(1).contextPropagator(spans).events(new History()))
+            .settings(builder -> builder.partitions(1).contextPropagator(spans).launcher().events(new History()))
             .inOrder()
             .allowFailures();
     private final Engine system = (Engine) kit.system();

@@ -69,7 +69,8 @@ final class ActorSystemFactory {
      * @param directory where it keeps its state, null if nowhere
      */
     ActorSystemBuilder builder(@Nullable Path directory) {
-        ActorSystemBuilder builder = new ActorSystemBuilder().callChecks(ApplicationChecks.of(beanFactory));
+        ActorSystemBuilder builder = new ActorSystemBuilder();
+        builder.launcher().callChecks(ApplicationChecks.of(beanFactory));
         apply(builder, directory);
         types.forEach(builder::actorType);
         if (requestIds) {
@@ -95,15 +96,15 @@ final class ActorSystemFactory {
 
     Engine build(ActorSystemBuilder builder) {
         try {
-            return builder.buildUnclaimed();
+            return builder.launcher().buildUnclaimed();
         } catch (SnapshotException refusal) {
             Path directory = properties.snapshot().directory();
             if (directory == null
-                    || builder.hasStore()
+                    || builder.launcher().hasStore()
                     || !StateReset.setsAside(directory, refusal, beanFactory.getBean(Environment.class))) {
                 throw refusal;
             }
-            return builder(directory).buildUnclaimed();
+            return builder(directory).launcher().buildUnclaimed();
         }
     }
 

@@ -83,7 +83,7 @@ final class IgnoredSettings implements SmartInitializingSingleton {
             throw has(KayClusterAutoConfiguration.class) ? KayClusterAutoConfiguration.missingModule()
                     : excluded(CLUSTER, KayClusterAutoConfiguration.class);
         }
-        if (!builder.hasStore()) {
+        if (!builder.launcher().hasStore()) {
             checkStore();
         }
     }

@@ -76,9 +76,8 @@ public final class CopyHost implements Host {
             MemoryBudget budget = new MemoryBudget(domains.count());
             copy.domains().forEach(number -> systems.put(number, budget.share().build(builder(number)::build)));
             Copies.settle(List.copyOf(systems.values()));
-            front = budget.share()
-                    .build(builder(
-                            member.table().pods().frontOf(MACHINE, INCARNATION).orElseThrow().number())::buildFront);
+            int ofFront = member.table().pods().frontOf(MACHINE, INCARNATION).orElseThrow().number();
+            front = budget.share().build(builder(ofFront).launcher()::buildFront);
             systems.values().forEach(front::add);
             front.joined(domains.count());
             systems.put(front.domain(), front);
@@ -110,7 +109,7 @@ public final class CopyHost implements Host {
         return domains.builders()
                 .apply(number)
                 .store(domains.store())
-                .defaultWorkers(1)
+                .launcher(it -> it.defaultWorkers(1))
                 .domain(new DomainIdentity(number, Fronts.isReserved(number) ? 1 : Integer.MAX_VALUE, 0, numbers));
     }
 

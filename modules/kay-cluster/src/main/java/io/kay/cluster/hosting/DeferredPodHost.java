@@ -16,6 +16,7 @@ import io.kay.cluster.ClusterMember;
 import io.kay.cluster.DomainListener;
 import io.kay.cluster.FixedDomains;
 import io.kay.engine.Engine;
+import io.kay.engine.Launcher;
 import io.kay.link.DomainIdentity;
 import io.kay.link.LinkView;
 import io.kay.route.Fronts;
@@ -36,15 +37,16 @@ public final class DeferredPodHost implements Host {
 
     public DeferredPodHost(String machine, FixedDomains domains, Supplier<Host> join) {
         this.machine = machine;
-        this.front = domains.builders()
+        Launcher launcher = domains.builders()
                 .apply(Fronts.FIRST)
                 .store(domains.store())
                 .domain(new DomainIdentity(Fronts.FIRST, 0, 0, Map.of()))
-                .buildDeferredFront(() -> {
-                    Host pod = join.get();
-                    joined = pod;
-                    return pod.system();
-                });
+                .launcher();
+        this.front = launcher.standIn(launcher.buildFront(), () -> {
+            Host pod = join.get();
+            joined = pod;
+            return pod.system();
+        }, false);
     }
 
     private Host join() {

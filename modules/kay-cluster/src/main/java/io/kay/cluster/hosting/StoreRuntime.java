@@ -87,7 +87,7 @@ final class StoreRuntime implements PodRuntime {
         this.wake = wake;
         budget = new MemoryBudget(domains.count());
         budget.count(buffers);
-        front = budget.share().build(builder(lease.number(), lease.incarnation(), table)::buildFront);
+        front = budget.share().build(builder(lease.number(), lease.incarnation(), table).launcher()::buildFront);
         try {
             inherited = InheritedLimit.apply(domains, budget);
             keyFilters = keyFilters(table);
@@ -127,7 +127,7 @@ final class StoreRuntime implements PodRuntime {
 
     private Optional<byte[]> readKeys(int number, ClusterTable table) {
         int incarnation = Objects.requireNonNull(table.domains().get(number)).incarnation();
-        return within(budget.trial(), builder(number, incarnation, table)::readKeys).map(KeyFilter::encode);
+        return within(budget.trial(), builder(number, incarnation, table).launcher()::readKeys).map(KeyFilter::encode);
     }
 
     /** Any thread. */
@@ -165,7 +165,7 @@ final class StoreRuntime implements PodRuntime {
         return domains.builders()
                 .apply(number)
                 .store(domains.store())
-                .onPod(commits)
+                .launcher(it -> it.onPod(commits))
                 .domain(new DomainIdentity(number, incarnation, ThreadLocalRandom.current().nextLong(), numbers));
     }
 
@@ -210,10 +210,10 @@ final class StoreRuntime implements PodRuntime {
     public CompletableFuture<Claimed> claim(ClusterDomain domain, ClusterTable table) {
         return beside(domain.number(), () -> {
             ActorSystemBuilder builder = builder(domain.number(), domain.incarnation(), table);
-            builder.defaultWorkers(workers.take(domain, table));
+            builder.launcher().defaultWorkers(workers.take(domain, table));
             ClaimedDomain claim = domains.store().claim(domain.number(), table.version());
             MemoryBudget.Share share = budget.share();
-            return new Hosted(within(share, builder.claimed(claim)::build), share, claim,
+            return new Hosted(within(share, builder.launcher(it -> it.claimed(claim))::build), share, claim,
                     inherited.addTo(StoredLayout.label(domain, table)));
         });
     }

@@ -18,6 +18,6 @@ public final class KayBacklogAutoConfiguration {
 
     @Bean
     ActorSystemBuilderCustomizer kayBacklogGuards(Lanes lanes, EventsRuntime runtime) {
-        return builder -> builder.dryRunCheck(new WaitingEvents(lanes.names(), runtime.json()));
+        return builder -> builder.launcher().dryRunCheck(new WaitingEvents(lanes.names(), runtime.json()));
     }
 }

@@ -45,7 +45,7 @@ public final class KayEventsAutoConfiguration {
             if (!checked.getAndSet(true)) {
                 new Unheard(context).check(routes);
             }
-            builder.events(routes);
+            builder.launcher().events(routes);
         };
     }
 }

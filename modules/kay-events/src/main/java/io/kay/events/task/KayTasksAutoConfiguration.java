@@ -36,7 +36,7 @@ public final class KayTasksAutoConfiguration {
     @Bean
     @Conditional(OnCommits.class)
     ActorSystemBuilderCustomizer kayTaskDryRun(TaskMethods methods, EventsRuntime runtime) {
-        return builder -> builder.dryRunCheck(new WaitingTasks(methods.names(), runtime.json()));
+        return builder -> builder.launcher().dryRunCheck(new WaitingTasks(methods.names(), runtime.json()));
     }
 
     @Bean

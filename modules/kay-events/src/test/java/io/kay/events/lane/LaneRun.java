@@ -109,7 +109,7 @@ public final class LaneRun implements EventSink, Delivery, Account.Outside, Auto
 
     private ActorSystemBuilder builder() {
         ActorSystemBuilder builder =
-                new ActorSystemBuilder().workers(2).partitions(2).chunkBytes(4 << 10).events(this);
+                new ActorSystemBuilder().workers(2).partitions(2).chunkBytes(4 << 10).launcher(it -> it.events(this));
         Stream.of(Account.class, Lane.class, Page.class)
                 .forEach(type -> builder.actorType(ActorTypeDefinitions.of(type), new Dependencies() {
                     @Override

@@ -103,7 +103,7 @@ public final class SupervisionRun implements AutoCloseable {
         runtime.add(builder, Scribe.class);
         runtime.add(builder, OpenTask.class, methods, runtime);
         runtime.add(builder, WaitingRoom.class, methods, runtime);
-        return builder.events(new Routes(builder.actorTypes(), List.of(methods), runtime));
+        return builder.launcher(it -> it.events(new Routes(builder.actorTypes(), List.of(methods), runtime)));
     }
 
     private Actors<Scribe> scribes() {

@@ -64,6 +64,6 @@ class TaskClockTests {
         runtime.add(builder, Payer.class, (Payer.Stamps) () -> 1);
         runtime.add(builder, OpenTask.class, methods, runtime);
         runtime.add(builder, WaitingRoom.class, methods, runtime);
-        return builder.events(new Routes(builder.actorTypes(), List.of(methods), runtime));
+        return builder.launcher(it -> it.events(new Routes(builder.actorTypes(), List.of(methods), runtime)));
     }
 }

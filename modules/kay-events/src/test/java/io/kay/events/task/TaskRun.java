@@ -91,7 +91,7 @@ public final class TaskRun implements AutoCloseable {
         runtime.add(builder, Payer.class, (Payer.Stamps) () -> ++stamps);
         runtime.add(builder, OpenTask.class, methods, runtime);
         runtime.add(builder, WaitingRoom.class, methods, runtime);
-        return builder.events(new Routes(builder.actorTypes(), List.of(methods), runtime));
+        return builder.launcher(it -> it.events(new Routes(builder.actorTypes(), List.of(methods), runtime)));
     }
 
     /** Mostly just after a call, when a crash is most likely to contradict it. */

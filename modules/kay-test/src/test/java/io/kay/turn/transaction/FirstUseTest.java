@@ -229,7 +229,7 @@ class FirstUseTest {
         try (ActorSystem system = new ActorSystemBuilder().actorType(Guest.class)
                 .actorType(Tab.class)
                 .actorType(Diary.class)
-                .events(history)
+                .launcher(it -> it.events(history))
                 .failurePolicy(FailurePolicy.UNDO)
                 .workers(2)
                 .askTimeout(Duration.ofMinutes(1))

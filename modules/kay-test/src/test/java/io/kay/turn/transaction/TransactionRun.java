@@ -153,7 +153,7 @@ final class TransactionRun implements AutoCloseable {
                 return parameter.cast(witness);
             }
         });
-        builder.events(new EventSink() {
+        builder.launcher().events(new EventSink() {
             @Override
             public Set<Class<?>> publishers() {
                 return Set.of();

@@ -92,7 +92,7 @@ final class Loader implements ResidentJvm.Commands {
         if (side.needsDatabase) {
             PGSimpleDataSource source = new PGSimpleDataSource();
             source.setUrl(url);
-            builder.claimed(JdbcStore
+            builder.launcher().claimed(JdbcStore
                     .open(source, JdbcStoreSettings.of("products").domains(1).cache(directory.resolve("cache")))
                     .claim(0, 0));
         }

@@ -35,7 +35,7 @@ enum Setup {
                 yield new KayDirectory(Kay.builder(Customer.class)
                         .snapshots(SnapshotSettings.in(directory))
                         .commits(true)
-                        .claimed(store.claim(0, 0))
+                        .launcher(it -> it.claimed(store.claim(0, 0)))
                         .start(), false);
             }
             case EIGHT_DOMAINS -> {

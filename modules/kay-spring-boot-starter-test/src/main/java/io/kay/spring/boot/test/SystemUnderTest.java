@@ -35,7 +35,7 @@ final class SystemUnderTest implements SimulatedSystem, ApplicationListener<Cont
     public Engine build(Supplier<ActorSystemBuilder> builders) {
         Optional<SavedState> saved = SavedStateProperty.read(environment);
         if (!commits && saved.isEmpty()) {
-            return builders.get().buildUnclaimed();
+            return builders.get().launcher().buildUnclaimed();
         }
         crashing = new CrashingSystem(simulation,
                 directory -> builders.get()
@@ -43,7 +43,8 @@ final class SystemUnderTest implements SimulatedSystem, ApplicationListener<Cont
                                 .discarding(SnapshotSettings.in(directory).keep(1).onShutdown(false), environment)));
         saved.ifPresent(crashing::beginWith);
         // This builder's own system only describes the types until the start, so it stays out of the test's simulation.
-        return Simulation.inOrder().drive(builders.get()).buildRestarting(crashing::engine);
+        ActorSystemBuilder preview = Simulation.inOrder().drive(builders.get());
+        return preview.launcher().standIn(preview.build(), crashing::engine, true);
     }
 
     ActorTestKit kit(Engine engine, long seed) {

@@ -26,8 +26,6 @@ import io.kay.guard.Invariants;
  * <li>A successor runs no turn and makes no commit for 560 ms after its claim. It downloads and restores meanwhile.
  * <li>An owner that stops ends its lease, and records a release ({@code LeaseNote}). Its successor then does not wait.
  *     It records none before its own wait is over, or two quick claims would skip the first lease.
- * <li>Pods of Fir do not wait. So pods grant leases only while they know that no member is that old
- *     ({@code WaitingPods}).
  * </ol>
  */
 @Internal
@@ -85,11 +83,6 @@ public final class Lease {
         public boolean isWithin(Duration time, Moment now) {
             return Duration.ofNanos(now.nanos - nanos).compareTo(time) < 0
                     && Duration.ofMillis(now.millis - millis).compareTo(time) < 0;
-        }
-
-        /** The earlier time by each clock. */
-        public Moment orEarlier(Moment other) {
-            return new Moment(nanos - other.nanos < 0 ? nanos : other.nanos, Math.min(millis, other.millis));
         }
     }
 

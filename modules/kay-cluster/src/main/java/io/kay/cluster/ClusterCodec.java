@@ -62,8 +62,11 @@ import io.kay.storage.file.FileFormat;
 @Internal
 public final class ClusterCodec {
 
-    /** Raised with each change of the form. */
-    static final int VERSION = 3;
+    /**
+     * Raised with each change of the form, and with the version of the links. Pods on a database meet only in their entries,
+     * so this is what keeps a pod of an earlier release out. Versions 3 and 4 have the same form.
+     */
+    static final int VERSION = 4;
     /** The first version that was released. All from it up to {@link #VERSION} are read. */
     private static final int OLDEST = 2;
     private static final FileFormat FORMAT = new FileFormat("cluster table", VERSION);
@@ -96,6 +99,11 @@ public final class ClusterCodec {
         return read(bytes, in -> bytes[0] == OLDEST ? readTable(in) : readPods(readTable(in).with(readFacts(in)), in));
     }
 
+    /** Whether a table or an entry was written by a release whose machines cannot share a cluster with this one. */
+    public static boolean isOfEarlierRelease(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] >= OLDEST && bytes[0] < VERSION;
+    }
+
     /** Throws {@link ClusterException} if a table or an entry that is stored in this file has a newer version. */
     public static void requireKnownFormat(Path file, byte[] bytes) {
         int version = bytes.length == 0 ? 0 : Byte.toUnsignedInt(bytes[0]);
@@ -120,7 +128,8 @@ public final class ClusterCodec {
             int version = in.readUnsignedByte();
             if (version < OLDEST || version > VERSION) {
                 throw new IllegalArgumentException("The cluster uses version " + version + " of its entries, but this"
-                        + " machine knows version " + VERSION + ". Start all machines with the same version of kay");
+                        + " machine knows version " + VERSION + ". Start all machines with the same version of kay."
+                        + " To change that version, stop them all once");
             }
             T value = source.read(in);
             if (in.available() > 0) {

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.cluster.HostEntry.Arrive;
 import io.kay.cluster.HostEntry.Blocked;
@@ -97,10 +99,14 @@ class ClusterFormatsTest {
                 .toList();
     }
 
-    @Test
-    void theStoredFilesAreRead() throws IOException {
-        List<byte[]> samples =
-                Files.readAllLines(ROOT.resolve("table-3.txt")).stream().map(HexFormat.of()::parseHex).toList();
+    private static List<byte[]> samples(String file) throws IOException {
+        return Files.readAllLines(ROOT.resolve(file)).stream().map(HexFormat.of()::parseHex).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void theStoredFilesAreRead(int version) throws IOException {
+        List<byte[]> samples = samples("table-" + version + ".txt");
 
         assertThat(ClusterCodec.table(samples.getFirst())).isEqualTo(table());
         assertThat(samples.stream().skip(1).map(ClusterCodec::entry)).containsExactlyElementsOf(ENTRIES);
@@ -113,6 +119,8 @@ class ClusterFormatsTest {
 
         assertThat(Files.readAllLines(ROOT.resolve("table-" + ClusterCodec.VERSION + ".txt"))).as(ADVICE)
                 .isEqualTo(written(table(), ENTRIES));
+        assertThat(Files.readAllLines(ROOT.resolve("pods-" + ClusterCodec.VERSION + ".txt"))).as(ADVICE)
+                .isEqualTo(written(tableOfPods(), OF_PODS));
         assertThat(properties(ROOT.resolve("label-" + LabelFile.VERSION))).as(ADVICE)
                 .isEqualTo(properties(directory));
         assertThat(Stream.concat(ENTRIES.stream(), OF_PODS.stream()).map(entry -> entry.getClass().getName()))
@@ -128,14 +136,14 @@ class ClusterFormatsTest {
         return table;
     }
 
-    @Test
-    void theTableAndTheEntriesOfPodsKeepTheirBytes() throws IOException {
-        List<String> lines = Files.readAllLines(ROOT.resolve("pods-3.txt"));
-        List<byte[]> samples = lines.stream().map(HexFormat.of()::parseHex).toList();
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void theTableAndTheEntriesOfPodsAreRead(int version) throws IOException {
+        List<byte[]> samples = samples("pods-" + version + ".txt");
 
         assertThat(ClusterCodec.table(samples.getFirst())).isEqualTo(tableOfPods());
         assertThat(samples.stream().skip(1).map(ClusterCodec::entry)).containsExactlyElementsOf(OF_PODS);
-        assertThat(lines).as(ADVICE).isEqualTo(written(tableOfPods(), OF_PODS));
+        assertThat(samples).allMatch(bytes -> ClusterCodec.isOfEarlierRelease(bytes) == (version == 3));
     }
 
     /** Writes the files of the present versions. Run it in the directory of the module. */

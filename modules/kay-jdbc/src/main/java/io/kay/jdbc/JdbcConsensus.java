@@ -20,11 +20,10 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
 import io.kay.api.Internal;
+import io.kay.cluster.ClusterCodec;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
-import io.kay.door.Lease.Clocks;
-import io.kay.door.Lease.Moment;
 import io.kay.guard.Interrupts;
 
 /**
@@ -89,13 +88,10 @@ public final class JdbcConsensus implements Consensus {
     @SuppressWarnings("ArrayRecordComponent") // likewise
     private record Proposal(long token, byte[] body, long behind, long term, CompletableFuture<String> answer) {}
 
-    /**
-     * @param at when the heartbeat before it began
-     * @param allWait whether all machines are {@link WaitingPods}
-     */
-    private record View(Set<Peer> reachable, Leader leader, long at, boolean allWait) {}
+    /** @param at when the heartbeat before it began */
+    private record View(Set<Peer> reachable, Leader leader, long at) {}
 
-    private record Heartbeat(Peer peer, boolean recent, boolean waits) {}
+    private record Heartbeat(Peer peer, boolean recent) {}
 
     /**
      * Prepares the part of one machine.
@@ -109,16 +105,22 @@ public final class JdbcConsensus implements Consensus {
         this.session = store.session("membership");
         this.self = new Peer(settings.machine(), incarnation);
         this.detection = settings.detection();
-        store.pods().joinCluster();
     }
 
-    /** Returns when the replica has all entries so far. It writes nothing before the first proposal. */
+    /**
+     * Returns when the replica has all entries so far. It writes nothing before the first proposal.
+     *
+     * @throws ClusterException if pods of an earlier release of kay still run
+     */
     @Override
     public void start(Replica replica) {
         replica.clear();
         applied = Row.NONE;
         try {
             session.call("The cluster's table cannot be read", sql -> apply(unread(sql), replica));
+            if (applied.seq > 0 && ClusterCodec.isOfEarlierRelease(applied.content())) {
+                EarlierPods.requireStopped(session, detection);
+            }
         } catch (SnapshotException e) {
             throw new ClusterException(ClusterException.Reason.MAJORITY, String.valueOf(e.getMessage()), e);
         }
@@ -147,7 +149,6 @@ public final class JdbcConsensus implements Consensus {
 
     /** Returns whether it has tried to insert a row, whose fate only the next read tells. */
     private boolean poll(Sql sql, Replica replica) throws SQLException {
-        Moment begun = Clocks.SYSTEM.now();
         List<Row> rows = unread(sql);
         View last = view;
         if (last == null ? !proposals.isEmpty()
@@ -155,10 +156,6 @@ public final class JdbcConsensus implements Consensus {
             Row newest = rows.isEmpty() ? applied : rows.getLast();
             follow(store.history(), sql, newest.seq, newest.token);
             beat(sql); // before the entries, so that no machine is in the table without being seen
-        }
-        View present = view;
-        if (present != null && present.allWait) {
-            store.pods().allWaitedAt(begun);
         }
         var _ = apply(rows, replica);
         proposals.removeIf(one -> one.answer.isDone());
@@ -260,13 +257,9 @@ public final class JdbcConsensus implements Consensus {
                 + " on conflict (name, incarnation) do update set seen = excluded.seen", self.name(),
                 self.incarnation());
         List<Heartbeat> machines = sql.query(
-                "select name, incarnation, seen > now() - ? * interval '1 ms', " + WaitingPods.IS_MARKED
-                        + " from kay_machine m order by joined",
-                row -> new Heartbeat(new Peer(row.getString(1), row.getLong(2)), row.getBoolean(3), row.getBoolean(4)),
+                "select name, incarnation, seen > now() - ? * interval '1 ms' from kay_machine order by joined",
+                row -> new Heartbeat(new Peer(row.getString(1), row.getLong(2)), row.getBoolean(3)),
                 detection.toMillis());
-        if (machines.stream().anyMatch(machine -> machine.peer.equals(self) && !machine.waits)) {
-            WaitingPods.mark(sql, self.name(), self.incarnation());
-        }
         View last = view;
         boolean gap = last != null && !isFresh(last);
         if (gap) {
@@ -277,8 +270,7 @@ public final class JdbcConsensus implements Consensus {
         String leader = alive.isEmpty() ? self.name() : alive.getFirst().name();
         long term = last == null ? 1 : last.leader.term() + (gap || !last.leader.name().equals(leader) ? 1 : 0);
         view = new View(Set.copyOf(judges ? alive : machines.stream().map(Heartbeat::peer).toList()),
-                new Leader(leader, term), begun,
-                machines.stream().allMatch(machine -> machine.waits || machine.peer.equals(self)));
+                new Leader(leader, term), begun);
         if (judges && alive.size() < machines.size() && leader.equals(self.name())) {
             sql.update("delete from kay_machine where seen < now() - ? * interval '1 ms'", 2 * detection.toMillis());
         }

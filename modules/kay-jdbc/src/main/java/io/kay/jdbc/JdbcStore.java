@@ -113,10 +113,6 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         return writer.history();
     }
 
-    WaitingPods pods() {
-        return writer.pods();
-    }
-
     /** {@return the settings with which it was opened} */
     public JdbcStoreSettings settings() {
         return settings;

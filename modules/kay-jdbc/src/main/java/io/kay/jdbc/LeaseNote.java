@@ -9,7 +9,7 @@ import java.util.Arrays;
  *
  * <p>An owner that reads by a lease, or has to wait for one, writes {@code held} together with its claim. At its stop it
  * replaces that by {@code released} and the id of the server. The note counts only on that server, as another may have lost a
- * later claim. Releases without leases leave the row alone, so nobody waits for them.
+ * later claim. Without the row, nobody has had a lease.
  */
 final class LeaseNote {
 

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
-import io.kay.door.Lease.Moment;
 import io.kay.jdbc.Backlog.Step;
 
 /**
@@ -78,7 +77,6 @@ final class LogWriter implements AutoCloseable {
     private final Duration timeout;
     private final History history = new History();
     private final ClaimCheck claims = new ClaimCheck();
-    private final WaitingPods pods = new WaitingPods();
     private final Outage outage = new Outage();
     private final Thread thread = Thread.ofPlatform().name("kay-store").daemon().unstarted(this::run);
     /** Volatile: written before the thread is woken. */
@@ -144,10 +142,6 @@ final class LogWriter implements AutoCloseable {
 
     History history() {
         return history;
-    }
-
-    WaitingPods pods() {
-        return pods;
     }
 
     /** Why the last round failed. */
@@ -310,10 +304,8 @@ final class LogWriter implements AutoCloseable {
     }
 
     private void done(Step step) {
-        Moment start = pods.startOfLease(step.begun());
-        if (start != null) { // first, so that the next read of a caller that is released finds it
-            step.backlog().lease.grant(start);
-        }
+        // First, so that the next read of a caller that is released finds it.
+        step.backlog().lease.grant(step.begun());
         step.backlog().done(step);
     }
 

@@ -31,6 +31,8 @@ import io.kay.remote.ClaimedDomain;
 class JdbcConsensusTest extends StoreFixture {
 
     private static final String ACCEPT = "delete from kay_entry where token = 2";
+    /** An entry begins with its version. */
+    private static final String OF_EARLIER_RELEASE = "\3enters";
 
     private final class Machine implements Consensus.Replica {
 
@@ -187,6 +189,34 @@ class JdbcConsensusTest extends StoreFixture {
 
         a.propose("removes").join();
         assertThat(a.consensus.reachable()).map(Consensus.Peer::name).containsExactlyInAnyOrder("a", "punctual");
+    }
+
+    private ClusterSettings detectingIn(Duration time, String name) {
+        return ClusterSettings.of(name, List.of(name), "127.0.0.1", 7800, new Discovery.Jdbc(database), temp)
+                .times(Duration.ofMinutes(1), time, Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aPodStartsOnlyWhenThoseOfAnEarlierReleaseHaveStopped() {
+        Machine earlier = agreed(OF_EARLIER_RELEASE);
+
+        assertThatThrownBy(() -> new Machine(detectingIn(Duration.ofMinutes(1), "b")))
+                .isInstanceOf(ClusterException.class)
+                .hasMessageContainingAll("a runs an earlier release of kay", "Stop all pods once");
+        assertThat(count("kay_entry")).isOne();
+        assertThat(count("kay_machine where name = 'b'")).isZero();
+
+        earlier.consensus.close();
+        assertThat(agreed("enters").entries).containsExactly(OF_EARLIER_RELEASE, "enters");
+        assertThat(new Machine("c").entries).hasSize(2);
+    }
+
+    @Test
+    void theHeartbeatOfAKilledPodOfAnEarlierReleaseIsNoObstacle() {
+        agreed(OF_EARLIER_RELEASE).consensus.close();
+        sql("insert into kay_machine (name, incarnation, seen) values ('killed', 1, 'infinity')");
+
+        assertThat(new Machine(detectingIn(Duration.ofSeconds(1), "b")).propose("enters").join()).isEqualTo("enters");
     }
 
     @Test

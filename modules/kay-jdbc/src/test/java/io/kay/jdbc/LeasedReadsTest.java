@@ -130,20 +130,11 @@ class LeasedReadsTest extends StoreFixture {
     }
 
     @Test
-    void aPodUsesNoLeaseWhileAMemberWouldNotWaitForIt() {
+    void aPodReadsByItsLease() {
         Actors<Meter> meters = pod().system().actors(Meter.class);
         meters.of(1).advance();
-        assertNoStatement("alone", () -> meters.of(1).reading() == 1);
 
-        sql("insert into kay_machine (name, incarnation, seen) values ('older', 7, 'infinity')");
-        await().untilAsserted(() -> {
-            statements.set(0);
-            assertThat(IntStream.range(0, 20)).allMatch(_ -> meters.of(1).reading() == 1);
-            assertThat(statements).hasValueGreaterThanOrEqualTo(20);
-        });
-
-        sql("delete from kay_machine where name = 'older'");
-        assertNoStatement("alone again", () -> meters.of(1).reading() == 1);
+        assertNoStatement("a pod", () -> meters.of(1).reading() == 1);
     }
 
     @Test

@@ -13,8 +13,8 @@ import io.kay.cluster.transport.Network.Node;
 /** A member's address says who it is, so each view and each message does. */
 final class JGroupsAddresses {
 
-    /** Names the version of the membership protocol. */
-    private static final String KEY = "kay2";
+    /** Changes with the version of the links, so that machines which could not link do not meet at all. */
+    private static final String KEY = "kay3";
     /** Name and incarnation. It is text because JGroups prints it in logs and in the names of threads. */
     private static final Pattern VALUE = Pattern.compile("(.+)/(\\p{XDigit}{1,16})");
 

@@ -137,7 +137,7 @@ final class JGroupsDiscovery extends TCPPING {
         }
         String problem = other.getLogicalName() + " at " + other.getPhysicalAddr() + " runs a version of kay that"
                 + " cannot share the cluster " + settings.cluster() + " with this one. There is no rolling upgrade"
-                + " between them: stop all machines of the older version, then start them with the newer one";
+                + " between them: stop all machines once, then start them with the newer version";
         if (problems.report(Kind.VERSION, problem) && is_server) {
             LOG.warn("{}", problem);
         }

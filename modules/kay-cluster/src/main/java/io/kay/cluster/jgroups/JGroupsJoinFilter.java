@@ -65,7 +65,8 @@ final class JGroupsJoinFilter extends Protocol {
             return node != null;
         }
         if (node == null) {
-            reject(sender, "The cluster runs another version of kay. Start this machine with that version");
+            reject(sender, "The cluster runs another version of kay. Start this machine with that version, or stop all"
+                    + " machines once, then start them with the newer one");
             return false;
         }
         List<Address> view = members;

@@ -36,7 +36,7 @@ public final class JGroupsNetwork implements Network, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JGroupsNetwork.class);
     private static final Duration RETRY = Duration.ofMillis(200);
-    /** The first byte of a message, before its content. Released versions also send others, which are dropped. */
+    /** The first byte of a message, before its content. */
     private static final byte CONSENSUS = 0;
 
     private final ClusterSettings settings;

@@ -28,7 +28,6 @@ final class FrameReader implements AutoCloseable {
     private int from;
     private int to;
     private long bytes;
-    private boolean knowsCalls;
 
     FrameReader(Wire wire, BlockPool memory) {
         this.wire = wire;
@@ -50,13 +49,7 @@ final class FrameReader implements AutoCloseable {
     void readPreamble() throws IOException {
         require(Preamble.BYTES);
         Preamble.check(view.slice(from, Preamble.BYTES));
-        knowsCalls = Preamble.offersCalls(view.slice(from, Preamble.BYTES));
         from += Preamble.BYTES;
-    }
-
-    /** Whether the other side understands a {@link CallPiece}, by its preamble. */
-    boolean knowsCalls() {
-        return knowsCalls;
     }
 
     /**

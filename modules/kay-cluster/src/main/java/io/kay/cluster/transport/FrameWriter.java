@@ -22,7 +22,6 @@ final class FrameWriter {
     private final ByteBuffer[] buffers = new ByteBuffer[3 * MOST];
     private int count;
     private long bytes;
-    private boolean traces;
     private OneWayTags tags = OneWayTags.NONE;
 
     FrameWriter(Wire wire) {
@@ -31,12 +30,12 @@ final class FrameWriter {
 
     /** Writes the first bytes of a connection. */
     void writePreamble() throws IOException {
-        wire.write(new ByteBuffer[] {Preamble.withCalls()}, 1);
+        wire.write(new ByteBuffer[] {Preamble.ours()}, 1);
     }
 
     /** Adds a frame to those to be written; at most {@link #MOST}. */
     void add(Frame frame) {
-        if (traces && frame instanceof Frame.Messages messages) {
+        if (frame instanceof Frame.Messages messages) {
             addTrace(messages.block().trace());
         }
         ByteBuffer payload = FrameCodec.payload(frame);
@@ -50,11 +49,6 @@ final class FrameWriter {
         if (payload.hasRemaining()) {
             buffers[count++] = payload;
         }
-    }
-
-    /** Says whether the other side understands trace contexts. Before the first messages. */
-    void sendTraces(boolean understood) {
-        traces = understood;
     }
 
     /** Says which tags the other side needs replaced. Before the first messages. */

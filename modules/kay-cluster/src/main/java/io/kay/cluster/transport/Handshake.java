@@ -129,7 +129,6 @@ final class Handshake {
 
     private Hello greeting(Connection connection) throws IOException {
         connection.reader().readPreamble();
-        connection.writer().sendTraces(connection.reader().knowsCalls()); // one option stands for both
         if (!(connection.reader().next() instanceof Hello hello)) {
             throw new MalformedFrameException("The other side did not say who it is");
         }

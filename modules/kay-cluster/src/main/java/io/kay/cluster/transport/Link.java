@@ -165,7 +165,7 @@ final class Link implements AutoCloseable {
             greeted.connection().writer().replace(OneWayTags.between(greeted.hello().classes(), classes));
         }
         Exchange exchange = new Exchange(peer.name(), domains, theirs, bell::ring);
-        PeerCalls calls = new PeerCalls(peer.name(), greeted.connection().reader().knowsCalls(), domains, bell::ring);
+        PeerCalls calls = new PeerCalls(peer.name(), domains, bell::ring);
         Session next = new Session(peer.name(), greeted.connection(), exchange, calls, bell, counters);
         session = next;
         if (closed || accepted.get() != null) { // close() or accept() may have missed this session

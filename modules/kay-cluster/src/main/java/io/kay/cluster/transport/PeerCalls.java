@@ -39,7 +39,6 @@ final class PeerCalls {
     private record Unsent(long number, int kind, ByteBuffer rest) {}
 
     private final String peer;
-    private final boolean understood;
     private final Domains domains;
     private final Runnable wake;
     private final Map<Long, CompletableFuture<byte[]>> open = new ConcurrentHashMap<>();
@@ -54,23 +53,15 @@ final class PeerCalls {
     /** Only for the reader. */
     private ByteArrayOutputStream arriving = new ByteArrayOutputStream();
 
-    /**
-     * @param understood whether the peer knows calls; else it would close the connection at the first one
-     * @param wake tells the writer of {@link #next}
-     */
-    PeerCalls(String peer, boolean understood, Domains domains, Runnable wake) {
+    /** @param wake tells the writer of {@link #next} */
+    PeerCalls(String peer, Domains domains, Runnable wake) {
         this.peer = peer;
-        this.understood = understood;
         this.domains = domains;
         this.wake = wake;
     }
 
     /** Cancelling the result forgets the call. */
     CompletableFuture<byte[]> call(int domain, String service, byte[] request) {
-        if (!understood) {
-            return CompletableFuture.failedFuture(new DomainCallException(Reason.UNSUPPORTED,
-                    peer + " has an older version of kay, which does not offer " + service + ". Upgrade it"));
-        }
         long number = numbers.incrementAndGet();
         CompletableFuture<byte[]> response = new CompletableFuture<>();
         open.put(number, response);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.stack.Protocol;
+import org.jgroups.util.ExtendedUUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -222,7 +224,7 @@ class JGroupsNetworkTest {
         aMachineOfAnOlderVersionIsRefusedInsteadOfFoundingItsOwnCluster();
     }
 
-    /** Discovers and joins by JGroups' own protocols, and its address does not say who it is. */
+    /** Discovers and joins by JGroups' own protocols, and its address names an earlier version. */
     private JChannel olderVersion(int own) throws Exception {
         TCP tcp = new JGroupsTransport(5_000);
         tcp.setBindAddress(InetAddress.ofLiteral("127.0.0.1")).setBindPort(own + 1).setPortRange(0);
@@ -230,6 +232,8 @@ class JGroupsNetworkTest {
                 ? new JDBC_PING2().setDataSource(database)
                 : new TCPPING().setInitialHosts(List.of(new InetSocketAddress("127.0.0.1", port + 1)));
         return new JChannel(tcp, ping, new NAKACK2(), new UNICAST3(),
-                new GMS().setJoinTimeout(own == port ? 1 : 3_000).printLocalAddress(false)).name("old");
+                new GMS().setJoinTimeout(own == port ? 1 : 3_000).printLocalAddress(false)).name("old")
+                .addAddressGenerator(
+                        () -> ExtendedUUID.randomUUID("old").put("kay2", "old/1".getBytes(StandardCharsets.UTF_8)));
     }
 }

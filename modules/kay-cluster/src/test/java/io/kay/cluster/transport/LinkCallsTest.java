@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.kay.link.DomainCallException;
-import io.kay.link.stream.Domains;
 
 /** Calls between domains, with real sockets. */
 @Timeout(300)
@@ -86,13 +85,5 @@ class LinkCallsTest {
                 .startsWith("FAILED m2 did not answer within 1 ms");
         two.links.close();
         assertThat(failure(open)).startsWith("FAILED The link to m2 broke");
-    }
-
-    @Test
-    void aMachineWithoutTheOptionGetsNoFrameOfACall() {
-        PeerCalls calls = new PeerCalls("old", Preamble.offersCalls(Preamble.ours()), new Domains("m1"), () -> {});
-
-        assertThat(failure(calls.call(2, "echo", new byte[1]))).startsWith("UNSUPPORTED old has an older version");
-        assertThat(calls.next()).isNull();
     }
 }

@@ -18,7 +18,7 @@ import io.kay.link.stream.Frame;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 
-/** The bytes of version 3 of links, little-endian. Whoever changes them must raise the version in {@link Preamble}. */
+/** The bytes of version 4 of links, little-endian. Whoever changes them must raise the version in {@link Preamble}. */
 class LinkFormatTest {
 
     private static final StreamId STREAM = new StreamId(1, 2, Channel.USER);
@@ -39,14 +39,14 @@ class LinkFormatTest {
     }
 
     @Test
-    void thePreambleStatesVersionThree() {
-        assertThat(hex(Preamble.ours())).isEqualTo("4b4159034c000000");
+    void thePreambleStatesVersionFour() {
+        assertThat(hex(Preamble.ours())).isEqualTo("4b4159044c000000");
     }
 
     @Test
-    void aMachineWithVersionTwoIsRefusedByName() {
-        assertThatThrownBy(() -> Preamble.check(ByteBuffer.wrap(HexFormat.of().parseHex("4b4159024c000000"))))
-                .hasMessageContainingAll("speaks version 2", "this one version 3", "use builds that share a version");
+    void aMachineWithVersionThreeIsRefusedByName() {
+        assertThatThrownBy(() -> Preamble.check(ByteBuffer.wrap(HexFormat.of().parseHex("4b4159034c010000"))))
+                .hasMessageContainingAll("speaks version 3", "this one version 4", "Stop all machines once");
     }
 
     @Test

@@ -53,8 +53,7 @@ class PortableCoreTest {
             "io.kay.SlowCall", "io.kay.Snapshot", "io.kay.SnapshotException", "io.kay.DirectoryInUseException",
             "io.kay.SnapshotSettings",
             "io.kay.dispatch.ActorTypeDefinitions", "io.kay.dispatch.RefusalCodecs", "io.kay.dispatch.ClassDescription",
-            "io.kay.dispatch.DefinitionCheck", "io.kay.dispatch.LoadedType", "io.kay.dispatch.SchemaCheck",
-            "io.kay.dispatch.StaleDefinitionException",
+            "io.kay.dispatch.DefinitionCheck", "io.kay.dispatch.StaleDefinitionException",
             "io.kay.dispatch.MissingDefinitionException", "io.kay.state.KeyFormat", "io.kay.state.RequestTable",
             "io.kay.state.InstanceBytes", "io.kay.state.ValuePieces", "io.kay.state.ElementChanges",
             "io.kay.state.StoredElements");

@@ -1,7 +1,5 @@
 package io.kay.dispatch;
 
-import java.util.Optional;
-
 import io.kay.annotation.ActorType;
 import io.kay.annotation.InBrowser;
 import io.kay.api.Internal;
@@ -72,16 +70,6 @@ public final class ActorTypeDefinitions {
         DefinitionCheck.require(definition);
     }
 
-    /** The name of the key of an actor class. It leaves out the check of schemas, which is what asks for it. */
-    static Optional<String> keyName(Class<?> type) {
-        try {
-            return Optional.ofNullable(generated(type, ActorTypeDefinition.SUFFIX, ActorTypeDefinition.class).key())
-                    .map(KeyDefinition::name);
-        } catch (ClassNotFoundException | IllegalArgumentException _) {
-            return Optional.empty();
-        }
-    }
-
     /** Whether the instances of an actor class or trait live in pages of browsers. */
     public static boolean livesInPages(Class<?> type) {
         return type.isAnnotationPresent(InBrowser.class);
@@ -105,10 +93,13 @@ public final class ActorTypeDefinitions {
         GeneratedVersion marked = definition.getAnnotation(GeneratedVersion.class);
         int version = marked != null ? marked.value() : 0;
         if (version != GeneratedVersion.CURRENT) {
-            throw new IllegalStateException(type.getName() + " was compiled with "
-                    + (version < GeneratedVersion.CURRENT ? "an older" : "a newer") + " kay-processor; compile it"
-                    + " again, with the kay-processor of the same version as kay-engine");
+            throw otherProcessor(type, version < GeneratedVersion.CURRENT ? "an older" : "a newer");
         }
+    }
+
+    static IllegalStateException otherProcessor(Class<?> type, String which) {
+        return new IllegalStateException(type.getName() + " was compiled with " + which + " kay-processor; compile it"
+                + " again, with the kay-processor of the same version as kay-engine");
     }
 
     private static String nameOf(Class<?> type, String suffix) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,7 @@ import io.kay.message.CompiledAgainst.Role;
  */
 final class ClassDescription {
 
-    /** No generated code depends on these, so a newer kay may add them to a trait that users have compiled against. */
+    /** The engine reads these itself, so no generated code depends on them. */
     private static final Set<String> READ_AT_RUN_TIME =
             Set.of("io.kay.api.DeathGuard", "io.kay.api.TaggedKeys", "io.kay.api.UsesReserve");
 
@@ -56,7 +57,7 @@ final class ClassDescription {
     /** The constants of an enum, or the components of a record with their types. */
     List<String> parts(Class<?> type) {
         if (type.isEnum()) {
-            return LoadedType.constants(type);
+            return Arrays.stream(type.getEnumConstants()).map(constant -> ((Enum<?>) constant).name()).toList();
         }
         return type.isRecord() ? Arrays.stream(type.getRecordComponents()).map(this::component).toList()
                 : List.of("neither an enum nor a record");
@@ -71,7 +72,7 @@ final class ClassDescription {
     /** The declarations that count for a role, sorted; empty if the class loader does not show the class files. */
     Optional<List<String>> declarations(Class<?> type, Role role) {
         Map<Class<?>, ClassModel> files = new LinkedHashMap<>();
-        for (Class<?> each : LoadedType.hierarchy(type)) {
+        for (Class<?> each : supertypes(type)) {
             boolean counts = (role == Role.CLASS && !each.isInterface()) || role == Role.ACTOR || role == Role.ADDRESSED
                     || each == type || isMessage(each);
             if (counts && !isPlatform(each)) {
@@ -202,6 +203,16 @@ final class ClassDescription {
             all.add(generic.asClassSignature().superclassSignature());
             all.addAll(generic.asClassSignature().superinterfaceSignatures());
         }, () -> file.interfaces().forEach(each -> all.add(Signature.ClassTypeSig.of(each.asSymbol()))));
+        return all;
+    }
+
+    /** A class and all that it extends and implements. */
+    private static Set<Class<?>> supertypes(Class<?> type) {
+        Set<Class<?>> all = new LinkedHashSet<>(List.of(type));
+        if (type.getSuperclass() != null) {
+            all.addAll(supertypes(type.getSuperclass()));
+        }
+        Arrays.stream(type.getInterfaces()).forEach(each -> all.addAll(supertypes(each)));
         return all;
     }
 

@@ -31,6 +31,9 @@ final class DefinitionCheck {
     static void requireRecorded(Class<?> origin, Class<?> generated) {
         CompiledAgainst recorded = generated.getAnnotation(CompiledAgainst.class);
         Mark mark = CHECKED.get(generated);
+        if (recorded == null && generated.getName().endsWith("__Codec")) { // the engine has codecs of its own
+            throw ActorTypeDefinitions.otherProcessor(origin, "an older");
+        }
         if (recorded == null || mark.fits) {
             return;
         }
@@ -66,25 +69,13 @@ final class DefinitionCheck {
         return all.stream().filter(each -> !others.contains(each)).toList();
     }
 
-    /** Checks a definition and its codecs. Each of these may come from another jar and another processor. */
+    /** Checks a definition and its codecs. Each of these may come from another jar. */
     static void require(ActorTypeDefinition<?> definition) {
         requireRecorded(definition.type(), definition.getClass());
-        Mark mark = CHECKED.get(definition.getClass());
-        if (!mark.fits) {
-            SchemaCheck.requireState(definition);
-            mark.fits = true;
-        }
         require(definition.handled());
     }
 
     static void require(List<MessageCodec<?>> codecs) {
-        for (MessageCodec<?> codec : codecs) {
-            requireRecorded(codec.type(), codec.getClass());
-            Mark mark = CHECKED.get(codec.getClass());
-            if (!mark.fits && codec.getClass().getName().endsWith("__Codec")) { // the engine has codecs of its own
-                SchemaCheck.requireMessage(codec);
-            }
-            mark.fits = true;
-        }
+        codecs.forEach(codec -> requireRecorded(codec.type(), codec.getClass()));
     }
 }

@@ -18,10 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <li>the messages inside a trait, and inside a sealed interface of messages.
  * </ul>
  *
- * <p>With a class loader that does not show its class files, only constants and components are compared. Of code from a
- * processor that recorded less, the state, the constants and the names, order and stored form of components are
- * compared, but not handlers and annotations. Java actors in a browser's page are not checked there, so build the page
- * together with the server.
+ * <p>With a class loader that does not show its class files, only constants and components are compared. Java actors in
+ * a browser's page are not checked there, so build the page together with the server.
  *
  * <p>A library of messages that is built with {@code kay-processor} brings its own generated code, so its messages may
  * gain components without a new build of your actor types.

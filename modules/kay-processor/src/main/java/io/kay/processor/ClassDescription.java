@@ -36,7 +36,7 @@ import io.kay.processor.Assumptions.Role;
  */
 record ClassDescription(Mirrors mirrors, List<String> listed) {
 
-    /** No generated code depends on these, so a newer kay may add them to a trait that users have compiled against. */
+    /** The engine reads these itself, so no generated code depends on them. */
     private static final Set<String> READ_AT_RUN_TIME =
             Set.of("io.kay.api.DeathGuard", "io.kay.api.TaggedKeys", "io.kay.api.UsesReserve");
 

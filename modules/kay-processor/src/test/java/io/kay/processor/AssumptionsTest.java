@@ -1,6 +1,7 @@
 package io.kay.processor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -88,14 +89,12 @@ class AssumptionsTest {
     @TempDir static Path temp = Path.of("set by JUnit");
 
     private List<Compiler.Outcome> current = List.of();
-    private List<Compiler.Outcome> released = List.of();
 
     @BeforeAll
     void compile() throws IOException {
         Compiler.Outcome library = succeeded(new Compiler(temp).compile(library(LIBRARY)));
         Compiler.Outcome application = succeeded(new Compiler(temp).seeing(library).compile(application(ORDER)));
         current = List.of(application, library);
-        released = List.of(withoutAssumptions(application), withoutAssumptions(library));
     }
 
     private static Map<String, String> library(Map<String, String> types) {
@@ -113,9 +112,9 @@ class AssumptionsTest {
         return outcome;
     }
 
-    /** The classes as released processors wrote them. */
+    /** The classes as the first processor wrote them. */
     private static Compiler.Outcome withoutAssumptions(Compiler.Outcome outcome) throws IOException {
-        Path copy = Files.createTempDirectory(temp, "released");
+        Path copy = Files.createTempDirectory(temp, "older");
         ClassTransform dropping = (builder, element) -> builder.with(
                 element instanceof RuntimeVisibleAnnotationsAttribute all
                         ? RuntimeVisibleAnnotationsAttribute.of(all.annotations()
@@ -152,12 +151,18 @@ class AssumptionsTest {
                 Stream.concat(Stream.of(first), others.stream()).toArray(Compiler.Outcome[]::new));
     }
 
-    /** Why the engine refuses a type, or {@link #FITS}. */
-    private static String start(String method, String type, Compiler.Outcome... classPath) throws Exception {
+    private static void definition(String method, String type, Compiler.Outcome... classPath) throws Exception {
         try (URLClassLoader loader = (URLClassLoader) Compiler.loader(classPath)) {
             loader.loadClass("io.kay.dispatch.ActorTypeDefinitions")
                     .getMethod(method, Class.class)
                     .invoke(null, loader.loadClass(type));
+        }
+    }
+
+    /** Why the engine refuses a type, or {@link #FITS}. */
+    private static String start(String method, String type, Compiler.Outcome... classPath) throws Exception {
+        try {
+            definition(method, type, classPath);
             return FITS;
         } catch (InvocationTargetException e) {
             assertThat(e.getCause().getClass().getSimpleName()).as("%s", e.getCause())
@@ -184,12 +189,9 @@ class AssumptionsTest {
             Tree   | size, int age   | age, int size
             Line   | Unit unit       | Day unit
             """)
-    void aChangedEnumOrRecordIsRefusedWhereverItIsUsedAndWhicheverProcessorWroteTheCode(String type, String before,
-            String after) throws Exception {
-        Compiler.Outcome changed = changed(type, before, after, false);
-
-        assertThat(start(changed, current)).contains("does not fit the loaded class lib." + type + ".\n");
-        assertThat(start(changed, released)).contains("does not fit the loaded class lib.");
+    void aChangedEnumOrRecordIsRefusedWhereverItIsUsed(String type, String before, String after) throws Exception {
+        assertThat(start(changed(type, before, after, false), current))
+                .contains("does not fit the loaded class lib." + type + ".\n");
     }
 
     @ParameterizedTest
@@ -222,9 +224,11 @@ class AssumptionsTest {
     }
 
     @Test
-    void releasedCodeIsRefusedForNewState() throws Exception {
-        assertThat(start(changed("Base", "void help() {}", "abstract int help();", false), released))
-                .contains("loaded:        help int");
+    void aLibraryWhoseCodecsRecordNoAssumptionsIsRefused() throws IOException {
+        Compiler.Outcome library = withoutAssumptions(current.getLast());
+
+        assertThatThrownBy(() -> definition("of", "app.Order", current.getFirst(), library)).cause()
+                .hasMessageContainingAll("lib.Payable", "was compiled with an older kay-processor; compile it again");
     }
 
     @Test
@@ -244,10 +248,7 @@ class AssumptionsTest {
             """)
     void aChangeOnWhichNoGeneratedCodeDependsIsAccepted(String type, String before, String after,
             boolean withProcessor) throws Exception {
-        Compiler.Outcome changed = changed(type, before, after, withProcessor);
-
-        assertThat(start(changed, current)).isEqualTo(FITS);
-        assertThat(start(changed, released)).isEqualTo(FITS);
+        assertThat(start(changed(type, before, after, withProcessor), current)).isEqualTo(FITS);
     }
 
     @Test
@@ -266,11 +267,10 @@ class AssumptionsTest {
 
     @Test
     void aClassThatIsGoneIsNamed() throws Exception {
-        Compiler.Outcome library = withoutAssumptions(current.getLast());
+        Compiler.Outcome library = succeeded(new Compiler(temp).compile(library(LIBRARY)));
         Files.delete(library.classes().resolve("lib/Unit.class"));
 
         assertThat(start(current.getFirst(), List.of(library))).contains("the loaded classes lack", "lib/Unit");
-        assertThat(start(released.getFirst(), List.of(library))).contains("the loaded classes lack", "lib/Unit");
     }
 
     @Test

@@ -185,29 +185,14 @@ public record SnapshotSettings(Path directory, Duration interval, int keep, bool
     }
 
     /**
-     * Settings that discard no messages.
-     *
-     * @param directory as {@link #directory()}
-     * @param interval as {@link #interval()}
-     * @param keep as {@link #keep()}
-     * @param onShutdown as {@link #onShutdown()}
-     * @param verification as {@link #verification()}
-     * @param patience as {@link #patience()}
-     * @param discardTypes as {@link #discardTypes()}
-     */
-    public SnapshotSettings(Path directory, Duration interval, int keep, boolean onShutdown, Verification verification,
-            Duration patience, Set<String> discardTypes) {
-        this(directory, interval, keep, onShutdown, verification, patience, discardTypes, Set.of());
-    }
-
-    /**
      * Snapshots on request, when the system stops, and with commits daily; the last two are kept.
      *
      * @param directory directory of the snapshots; created if missing
      * @return the settings
      */
     public static SnapshotSettings in(Path directory) {
-        return new SnapshotSettings(directory, Duration.ZERO, 2, true, Verification.START, PATIENCE, Set.of());
+        return new SnapshotSettings(directory, Duration.ZERO, 2, true, Verification.START, PATIENCE, Set.of(),
+                Set.of());
     }
 
     /**

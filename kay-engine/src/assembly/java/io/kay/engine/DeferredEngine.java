@@ -98,7 +98,6 @@ final class DeferredEngine extends Engine {
      * @param claiming claims the state and builds the real system; called at most once, unless the system restarts
      * @param restarts whether the real system may be replaced, so that each call must ask {@code claiming} for it
      */
-    @SuppressWarnings("deprecation") // the second handle, whose methods are all overridden here
     DeferredEngine(Engine preview, Map<ActorTypeDefinition<?>, Dependencies> types, Supplier<Engine> claiming,
             boolean restarts) {
         super(preview);

@@ -13,11 +13,6 @@ public final class UnknownActorTypeException extends IllegalArgumentException {
     private final String name;
     private final transient List<String> known;
 
-    /** Earlier releases have this constructor. */
-    UnknownActorTypeException(String name, List<String> known) {
-        this("A panic scope", name, known);
-    }
-
     UnknownActorTypeException(String setting, String name, List<String> known) {
         super(setting + " is set for the unknown actor type " + name + Spelling.hint(name, known)
                 + "; the actor types are " + known);

@@ -19,13 +19,4 @@ package io.kay.link;
  */
 public record LinkView(String machine, boolean connected, long framesSent, long bytesSent, long framesReceived,
         long bytesReceived, long unconfirmedBytes, long roundTripNanos, long reconnects, long resentFrames,
-        long missingMessages, String problem) {
-
-    /** A view that names no problem. */
-    public LinkView(String machine, boolean connected, long framesSent, long bytesSent, long framesReceived,
-            long bytesReceived, long unconfirmedBytes, long roundTripNanos, long reconnects, long resentFrames,
-            long missingMessages) {
-        this(machine, connected, framesSent, bytesSent, framesReceived, bytesReceived, unconfirmedBytes, roundTripNanos,
-                reconnects, resentFrames, missingMessages, "");
-    }
-}
+        long missingMessages, String problem) {}

@@ -37,39 +37,6 @@ import io.kay.turn.HandlerCall;
 public record WatchedMessage(long number, Duration at, Object message, Outcome outcome, @Nullable Throwable thrown,
         List<FieldChange> changes, Party sender, List<SentMessage> sent, long sentCount, List<FieldChange> undone) {
 
-    /**
-     * A message of which nothing was undone.
-     *
-     * @param number 1 for the first since the watch began
-     * @param at when it was handled, since the watch began
-     * @param message the record
-     * @param outcome what happened to the instance
-     * @param thrown what the handler threw, null if nothing
-     * @param changes what the handler changed
-     * @param sender who sent the message
-     * @param sent up to 32 messages that the handler sent
-     * @param sentCount how many it sent
-     */
-    public WatchedMessage(long number, Duration at, Object message, Outcome outcome, @Nullable Throwable thrown,
-            List<FieldChange> changes, Party sender, List<SentMessage> sent, long sentCount) {
-        this(number, at, message, outcome, thrown, changes, sender, sent, sentCount, List.of());
-    }
-
-    /**
-     * A message of an unknown sender, whose handler sent nothing.
-     *
-     * @param number 1 for the first since the watch began
-     * @param at when it was handled, since the watch began
-     * @param message the record
-     * @param outcome what happened to the instance
-     * @param thrown what the handler threw, null if nothing
-     * @param changes what the handler changed
-     */
-    public WatchedMessage(long number, Duration at, Object message, Outcome outcome, @Nullable Throwable thrown,
-            List<FieldChange> changes) {
-        this(number, at, message, outcome, thrown, changes, Party.UNKNOWN, List.of(), 0);
-    }
-
     /** What happened to the instance. */
     public enum Outcome {
         /** The handler returned, and the instance is alive. */

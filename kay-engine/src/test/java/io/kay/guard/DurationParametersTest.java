@@ -121,7 +121,7 @@ class DurationParametersTest {
         });
         CALLS.put("io.kay.SnapshotSettings.<init>",
                 time -> new SnapshotSettings(Path.of("none"), time, 1, true,
-                        SnapshotSettings.Verification.START, SnapshotSettings.PATIENCE, Set.of()));
+                        SnapshotSettings.Verification.START, SnapshotSettings.PATIENCE, Set.of(), Set.of()));
         CALLS.put("io.kay.SnapshotSettings.patience",
                 time -> SnapshotSettings.in(Path.of("none")).patience(time));
         CALLS.put("io.kay.SnapshotSettings.interval",

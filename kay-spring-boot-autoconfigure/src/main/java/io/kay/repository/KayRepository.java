@@ -119,9 +119,7 @@ public interface KayRepository<A, K> {
      * @param id an {@code Id<A>}. The parameter is wider, as calls would otherwise be ambiguous where {@code K} is an id
      * @param projection a record or an interface
      */
-    default <R> Optional<R> findById(Record id, Class<R> projection) {
-        throw new UnsupportedOperationException("Only a repository that kay implements finds by id and by key");
-    }
+    <R> Optional<R> findById(Record id, Class<R> projection);
 
     /**
      * {@return the instances with some keys, each once, in no particular order} Keys that nobody has are left out.

@@ -92,7 +92,7 @@ public final class InstanceProbe {
     /** Overtakes queued messages, also during a panic. It waits for a handler that runs in the partition. */
     public CompletableFuture<InstanceView> look() {
         return owner.apply(_ -> abandoned
-                ? new InstanceView(null, false, false, Listing.unread("Abandoned"), Listing.unread("Abandoned"))
+                ? new InstanceView(null, false, false, Listing.unread("Abandoned"), Listing.unread("Abandoned"), null)
                 : see());
     }
 

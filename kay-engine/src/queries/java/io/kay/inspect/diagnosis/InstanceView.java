@@ -22,12 +22,6 @@ import io.kay.turn.LockView;
 public record InstanceView(@Nullable Instance<?> instance, boolean unborn,
         boolean paused, Listing<Waiting> waiting, Listing<Owed> answers, @Nullable LockView lock) {
 
-    /** An instance that no transaction has locked. */
-    public InstanceView(@Nullable Instance<?> instance, boolean unborn, boolean paused, Listing<Waiting> waiting,
-            Listing<Owed> answers) {
-        this(instance, unborn, paused, waiting, answers, null);
-    }
-
     /**
      * A message that waits.
      *

@@ -8,7 +8,6 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 import org.springframework.validation.Errors;
@@ -209,28 +208,6 @@ public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0")
         private static final int INTERVALS = 3;
         /** A snapshot may take longer than the interval. */
         private static final Duration SHORTEST = Duration.ofMinutes(1);
-
-        /** The constructor that Spring binds. */
-        @ConstructorBinding
-        public Snapshot {}
-
-        /**
-         * Properties that discard no messages.
-         *
-         * @param directory as {@link #directory()}
-         * @param interval as {@link #interval()}
-         * @param keep as {@link #keep()}
-         * @param onShutdown as {@link #onShutdown()}
-         * @param verify as {@link #verify()}
-         * @param patience as {@link #patience()}
-         * @param maxAge as {@link #maxAge()}
-         * @param dryRun as {@link #dryRun()}
-         * @param discardTypes as {@link #discardTypes()}
-         */
-        public Snapshot(@Nullable Path directory, Duration interval, int keep, boolean onShutdown, Verification verify,
-                Duration patience, @Nullable Duration maxAge, boolean dryRun, Set<String> discardTypes) {
-            this(directory, interval, keep, onShutdown, verify, patience, maxAge, dryRun, discardTypes, Set.of());
-        }
 
         /** {@return the age above which the last snapshot is too old; null if any age is fine} */
         public @Nullable Duration oldest() {

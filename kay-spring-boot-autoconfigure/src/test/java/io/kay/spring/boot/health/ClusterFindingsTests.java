@@ -149,7 +149,7 @@ class ClusterFindingsTests {
     @Test
     void noLinkIsExpectedToAMachineThatComesOrGoes() {
         ExpectedLinks expected = new ExpectedLinks(() -> now);
-        List<LinkView> dead = List.of(new LinkView("b", false, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+        List<LinkView> dead = List.of(new LinkView("b", false, 0, 0, 0, 0, 0, 0, 0, 0, 0, ""));
         ClusterTable table = afterACrashOfB();
         List<Integer> counts = new ArrayList<>();
         for (ClusterEntry entry : List.of(
@@ -188,7 +188,7 @@ class ClusterFindingsTests {
 
     @Test
     void aDeadLinkIsNamedWithItsReason() {
-        findings.links(List.of(new LinkView("b", true, 0, 0, 0, 0, 0, 0, 0, 0, 0),
+        findings.links(List.of(new LinkView("b", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, ""),
                 new LinkView("c", false, 0, 0, 0, 0, 0, 0, 0, 0, 0, "Connection refused")));
 
         assertThat(is(DEGRADED, "link to c", "Connection refused", "kay.cluster.port")).containsEntry("disconnected",

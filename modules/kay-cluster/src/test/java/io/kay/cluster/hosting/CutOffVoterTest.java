@@ -29,7 +29,7 @@ class CutOffVoterTest {
 
     private Optional<String> withoutLinksTo(String... machines) {
         return MachineHost.whyCutOff(table, VOTERS,
-                Stream.of(machines).map(name -> new LinkView(name, false, 0, 0, 0, 0, 0, 0, 0, 0, 0)).toList());
+                Stream.of(machines).map(name -> new LinkView(name, false, 0, 0, 0, 0, 0, 0, 0, 0, 0, "")).toList());
     }
 
     @Test

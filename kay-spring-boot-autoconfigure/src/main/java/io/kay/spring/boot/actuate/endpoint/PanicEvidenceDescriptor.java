@@ -17,11 +17,4 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  */
 public record PanicEvidenceDescriptor(PanicDescriptor panic, @WithNulls Map<String, @Nullable Object> before,
         @WithNulls Map<String, @Nullable Object> after, List<String> stackTrace, List<CauseDescriptor> causes,
-        List<String> actions) implements OperationResponseBody {
-
-    /** The evidence of an exception without a cause. */
-    public PanicEvidenceDescriptor(PanicDescriptor panic, Map<String, @Nullable Object> before,
-            Map<String, @Nullable Object> after, List<String> stackTrace, List<String> actions) {
-        this(panic, before, after, stackTrace, List.of(), actions);
-    }
-}
+        List<String> actions) implements OperationResponseBody {}

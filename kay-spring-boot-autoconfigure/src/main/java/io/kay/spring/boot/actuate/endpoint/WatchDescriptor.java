@@ -42,19 +42,6 @@ public record WatchDescriptor(String type, String id, String end,
             String outcome, @Nullable String exception, List<Change> changes, Party sender, List<Sent> sent,
             long sentCount, List<Change> undone) {
 
-        /** A message of which nothing was undone. */
-        public Message(long number, double millis, String type, @Nullable Object message, String outcome,
-                @Nullable String exception, List<Change> changes, Party sender, List<Sent> sent, long sentCount) {
-            this(number, millis, type, message, outcome, exception, changes, sender, sent, sentCount, List.of());
-        }
-
-        /** A message of an unknown sender, whose handler sent nothing. */
-        public Message(long number, double millis, String type, @Nullable Object message, String outcome,
-                @Nullable String exception, List<Change> changes) {
-            this(number, millis, type, message, outcome, exception, changes, new Party(Party.Kind.UNKNOWN, null, null),
-                    List.of(), 0);
-        }
-
         /**
          * A message that the handler sent.
          *

@@ -22,7 +22,8 @@ class CausesTests {
 
     private static final Instance<?> CAR = new Instance<>(Id.parse("0.1.5.1"), new TreeMap<>());
 
-    private final InstanceView idle = new InstanceView(CAR, false, false, Listing.of(List.of()), Listing.of(List.of()));
+    private final InstanceView idle =
+            new InstanceView(CAR, false, false, Listing.of(List.of()), Listing.of(List.of()), null);
 
     private Causes.Conclusion withTasks(Listing<?> tasks) {
         return new Causes(Instant.EPOCH, 0).conclude("Car", idle, Map.of("tasks", tasks), false);
@@ -36,7 +37,7 @@ class CausesTests {
     }
 
     private static String summaryOf(Listing<InstanceView.Waiting> waiting) {
-        InstanceView view = new InstanceView(CAR, false, false, waiting, Listing.of(List.of()));
+        InstanceView view = new InstanceView(CAR, false, false, waiting, Listing.of(List.of()), null);
         Causes causes = new Causes(Instant.EPOCH, 0);
         causes.seen(view);
         return causes.conclude("Car", view, Map.of("waiting", waiting), false).summary();

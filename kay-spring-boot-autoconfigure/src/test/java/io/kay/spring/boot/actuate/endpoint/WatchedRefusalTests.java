@@ -10,6 +10,7 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 
 import io.kay.RefusedException;
 import io.kay.failure.Refusal;
+import io.kay.inspect.Party;
 import io.kay.inspect.WatchedMessage;
 
 class WatchedRefusalTests {
@@ -20,7 +21,8 @@ class WatchedRefusalTests {
     record TooLittle(long balance) {}
 
     private static WatchDescriptor.Message shown(Throwable thrown, boolean showValues, String maskedEnding) {
-        var seen = new WatchedMessage(1, Duration.ZERO, new Pay(5), WatchedMessage.Outcome.PANICKED, thrown, List.of());
+        var seen = new WatchedMessage(1, Duration.ZERO, new Pay(5), WatchedMessage.Outcome.PANICKED, thrown, List.of(),
+                new Party(Party.Kind.UNKNOWN, null, null), List.of(), 0, List.of());
         return new StateSanitizer(List.of(SanitizingFunction.sanitizeValue().ifKeyEndsWith(maskedEnding)))
                 .describe("Wallet", seen, showValues);
     }

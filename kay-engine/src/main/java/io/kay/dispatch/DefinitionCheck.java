@@ -31,7 +31,7 @@ final class DefinitionCheck {
     static void requireRecorded(Class<?> origin, Class<?> generated) {
         CompiledAgainst recorded = generated.getAnnotation(CompiledAgainst.class);
         Mark mark = CHECKED.get(generated);
-        if (recorded == null && generated.getName().endsWith("__Codec")) { // the engine has codecs of its own
+        if (recorded == null && isGeneratedCodec(generated.getName())) {
             throw ActorTypeDefinitions.otherProcessor(origin, "an older");
         }
         if (recorded == null || mark.fits) {
@@ -48,6 +48,11 @@ final class DefinitionCheck {
             }
         }
         mark.fits = true;
+    }
+
+    /** The engine's own codecs are written by hand, some under the names that the processor would give them. */
+    private static boolean isGeneratedCodec(String name) {
+        return name.endsWith("__Codec") && !name.startsWith("io.kay.");
     }
 
     private static void compare(Class<?> origin, CompiledAgainst.Type expected, Class<?> loaded,

@@ -39,6 +39,12 @@ public final class Rollout {
 
     /** The lines for the snapshot of one domain, which this version has opened. */
     public static List<String> of(SnapshotReader snapshot, StoredMessages messages) {
+        if (snapshot.isOfEarlierRelease()) {
+            return List.of(
+                    MEANWHILE + "no new pod starts, as the old ones have an earlier release of kay. Remedy: stop all"
+                            + " pods once",
+                    CANNOT + "the earlier release of kay cannot read what this one stores");
+        }
         Registry registry = messages.keys().registry();
         MigrationHistory history = new MigrationHistory(registry, snapshot);
         Rollout rollout = new Rollout();

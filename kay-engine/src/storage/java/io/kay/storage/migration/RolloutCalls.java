@@ -7,7 +7,6 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.message.MessageCodec;
 import io.kay.route.HandlerLists;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -19,25 +18,15 @@ final class RolloutCalls {
     private static final String TO_OLD = "from a new pod to an old one";
     private static final String TO_NEW = "from an old pod to a new one";
 
-    private final List<Signature> own;
-    private final List<Signature> stored;
-    private final boolean converts;
     private final List<String> failures = new ArrayList<>();
     private final List<String> changed = new ArrayList<>();
     private final List<String> changedAnswers = new ArrayList<>();
 
     RolloutCalls(SnapshotReader snapshot, Registry registry) {
-        List<Signature> described = StoredCalls.signatures(snapshot);
-        converts = !described.isEmpty();
-        own = StoredCalls.signatures(registry);
+        List<Signature> stored = StoredCalls.signatures(snapshot);
+        List<Signature> own = StoredCalls.signatures(registry);
         Map<String, String> entries = new LinkedHashMap<>();
         snapshot.manifest().messageTypes().forEach(entry -> entries.put(entry.className(), entry.schema()));
-        stored = converts ? described : listed(entries);
-        if (!converts) {
-            failures.add("no call is converted, as the stored state is from Elm or an earlier release of kay. So a"
-                    + " call also fails if its answer has changed, which this list may not show. Remedy: update kay"
-                    + " in a rollout of its own");
-        }
         for (Signature mine : own) {
             Signature old = partner(mine, own, stored);
             if (old == null) {
@@ -50,20 +39,10 @@ final class RolloutCalls {
         }
         for (Signature old : stored) {
             if (partner(old, stored, own) == null) {
-                fails(old, TO_NEW, "because it is gone", "keep it until no running version calls it"
-                        + (converts ? ", or give its successor @Formerly" : ""));
+                fails(old, TO_NEW, "because it is gone",
+                        "keep it until no running version calls it, or give its successor @Formerly");
             }
         }
-    }
-
-    /** The manifest has no kinds, and only the answers of calls with a request id. */
-    private static List<Signature> listed(Map<String, String> schemas) {
-        return schemas.entrySet()
-                .stream()
-                .filter(entry -> !entry.getKey().contains(" ") && !StoredCalls.isOfParking(entry.getKey()))
-                .map(entry -> Signature.stored(entry.getKey(), MessageCodec.Kind.QUESTION, entry.getValue(),
-                        schemas.get(KeptAnswers.ANSWER_TO + entry.getKey())))
-                .toList();
     }
 
     private static @Nullable Signature partner(Signature one, List<Signature> itsBuild, List<Signature> others) {
@@ -80,11 +59,9 @@ final class RolloutCalls {
         if (!mine.requestId().isEmpty() && !(sameAnswer && old.name().equals(mine.name()))) {
             changedAnswers.add(shown(mine));
         }
-        if (converts && !old.isSameAs(mine)) {
+        if (!old.isSameAs(mine)) {
             obstacles(mine, old, TO_OLD);
             obstacles(old, mine, TO_NEW);
-        } else if (!(sameCall && sameAnswer)) {
-            fails(mine, "between old and new pods", "because it has changed", "change it in the next rollout");
         }
     }
 

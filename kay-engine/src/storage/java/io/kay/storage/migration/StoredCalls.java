@@ -73,11 +73,11 @@ public final class StoredCalls {
                 codecs);
     }
 
-    static boolean isOfParking(String messageClass) {
+    private static boolean isOfParking(String messageClass) {
         return messageClass.startsWith("io.kay.parking.");
     }
 
-    /** Is empty if the release that wrote the snapshot converts no calls. */
+    /** Is empty if the release that wrote the snapshot did not store them. */
     static List<Signature> signatures(SnapshotReader snapshot) {
         return read(SIGNATURES, snapshot).stream().map(Signature::parse).toList();
     }

@@ -59,6 +59,12 @@ final class ManifestReader {
         }
     }
 
+    /** Whether an intact manifest has an earlier format than this release writes. */
+    static boolean isEarlier(byte[] bytes) {
+        Matcher first = FIRST_LINE.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
+        return first.lookingAt() && Integer.parseInt(first.group(1)) < ManifestWriter.VERSION;
+    }
+
     private static boolean isIntactAs(int version, String rest) {
         return isIntact((ManifestWriter.FORMAT + " " + version + rest).getBytes(StandardCharsets.ISO_8859_1));
     }

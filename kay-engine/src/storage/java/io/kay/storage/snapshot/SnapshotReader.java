@@ -32,11 +32,13 @@ public final class SnapshotReader {
     private final Disk disk;
     private final Path path;
     private final Manifest manifest;
+    private final boolean earlier;
 
-    private SnapshotReader(Disk disk, Path path, Manifest manifest) {
+    private SnapshotReader(Disk disk, Path path, Manifest manifest, boolean earlier) {
         this.disk = disk;
         this.path = path;
         this.manifest = manifest;
+        this.earlier = earlier;
     }
 
     /**
@@ -81,7 +83,7 @@ public final class SnapshotReader {
             throw damaged(path, SnapshotWriter.MANIFEST, "it belongs to snapshot " + manifest.name()
                     + "; snapshots must not be renamed", null);
         }
-        SnapshotReader reader = new SnapshotReader(disk, path, manifest);
+        SnapshotReader reader = new SnapshotReader(disk, path, manifest, ManifestReader.isEarlier(bytes));
         reader.checkLengths();
         return reader;
     }
@@ -107,6 +109,11 @@ public final class SnapshotReader {
     /** {@return what the snapshot contains} */
     public Manifest manifest() {
         return manifest;
+    }
+
+    /** {@return whether an earlier release of kay has written it, which cannot read the snapshots of this one} */
+    public boolean isOfEarlierRelease() {
+        return earlier;
     }
 
     /** {@return the path of the snapshot} */

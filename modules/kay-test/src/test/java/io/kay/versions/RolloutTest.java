@@ -3,9 +3,13 @@ package io.kay.versions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -20,6 +24,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.link.DomainIdentity;
 import io.kay.migration.Migration;
+import io.kay.storage.file.Checksum;
 import io.kay.storage.migration.Rollout;
 import io.kay.upgrade.Backfill;
 
@@ -148,6 +153,24 @@ class RolloutTest {
     void anEqualVersionHasNoObstacle() {
         assertThat(dryRun(Migrated.class, Migrated.class)).containsExactly("While both versions run, no call fails",
                 "The rollout can be undone");
+    }
+
+    @Test
+    void theStateOfAnEarlierReleaseOfKayNeedsAStopOfAllPods() throws IOException {
+        builder(First.class).start().close();
+        try (Stream<Path> manifests = Files.find(directory, 2, (file, _) -> file.endsWith("manifest"))) {
+            for (Path manifest : manifests.toList()) {
+                String text = Files.readString(manifest).replaceFirst("kay-snapshot \\d+", "kay-snapshot 7");
+                byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+                int checksum = Checksum.of(bytes, text.lastIndexOf('\n', text.length() - 2) + 1);
+                Files.writeString(manifest, text.replaceFirst("\\w+\n\\z", Checksum.show(checksum) + "\n"));
+            }
+        }
+
+        assertLinesMatch(
+                List.of("While both versions run, no new pod starts, .* stop all pods once",
+                        "The rollout cannot be undone: the earlier release of kay .*"),
+                builder(Grown.class).dryRun().stream().filter(Rollout::isItsLine).toList());
     }
 
     @Test

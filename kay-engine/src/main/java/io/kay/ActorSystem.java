@@ -417,7 +417,7 @@ public interface ActorSystem extends AutoCloseable {
      * <p>The future fails with an {@link AskTimeoutException} after the limit, as for an endless chain of messages;
      * with a {@link PanickedException} if the step meets a paused type; with a {@link DomainLostException} if a domain
      * moves or is lost; and with an {@link ActorSystemStoppedException}. The broadcast may then have reached only some
-     * instances. After an {@link UnknownMessageException}, as from a machine with another release, it has reached none.
+     * instances. After an {@link UnknownMessageException}, as from a machine with another version, it has reached none.
      *
      * @param <A> an actor type or a trait
      * @param all its instances, from {@link #all}

@@ -86,11 +86,6 @@ final class RemoteFeed implements FeedSource {
 
     private FeedEvent.Lost lost(@Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        if (cause instanceof DomainCallException known && known.reason() == DomainCallException.Reason.UNSUPPORTED) {
-            return new FeedEvent.Lost(Reason.UNREADABLE,
-                    "Domain " + domain + " runs on a pod whose release of kay has no"
-                            + " subscriptions; they work once all pods are updated");
-        }
         return new FeedEvent.Lost(Reason.INTERRUPTED, "The link to domain " + domain + " is lost"
                 + (cause instanceof DomainCallException ? ": " + cause.getMessage() : ""));
     }

@@ -9,7 +9,7 @@ public final class DomainCallException extends RuntimeException {
     public enum Reason {
         /** No service has seen the request: the domain does not run, or its machine is not connected. */
         UNREACHABLE,
-        /** The machine has an older version, or the domain has no such service. */
+        /** The domain has no such service, as its machine has another version or configuration of the application. */
         UNSUPPORTED,
         /** The service has failed, or its response did not come. */
         FAILED

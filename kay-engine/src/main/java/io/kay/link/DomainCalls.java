@@ -62,7 +62,7 @@ public final class DomainCalls {
     /** Volatile: set by the thread that connects the domain, read by callers. */
     private volatile @Nullable Carrier carrier;
 
-    /** Offers a service. A change of its bytes needs a new name, as machines may have different versions. */
+    /** Offers a service. All machines have one release of kay, but may differ in the services that they offer. */
     public void serve(String name, Service service) {
         services.put(name, service);
     }

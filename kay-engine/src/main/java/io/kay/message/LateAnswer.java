@@ -20,16 +20,9 @@ public record LateAnswer(Answer<?> handle, byte[] outcome) implements Message<Ob
     public static final MessageCodec<LateAnswer> CODEC = new Codec();
 
     /**
-     * The same in a form that a machine on Cedar drops, for an outcome that it would misread: the ticket and the
-     * question move from the handle to the end of the outcome.
+     * Itself, unless it is a typed refusal for another domain as releases up to Ginkgo have stored it. That has the
+     * ticket and the question at the end of the outcome instead of in the handle.
      */
-    public LateAnswer hidden() {
-        byte[] longer = Arrays.copyOf(outcome, outcome.length + Long.BYTES);
-        new Block(MemorySegment.ofArray(longer)).putLong(outcome.length, handle.low());
-        return new LateAnswer(Answer.ofBits(handle.high(), 0), longer);
-    }
-
-    /** What was {@link #hidden}; itself if it is not. */
     public LateAnswer revealed() {
         if (handle.low() != 0) {
             return this;

@@ -27,14 +27,14 @@ import io.kay.route.EncodedMessage;
  * class, and the frames of the handlers.
  *
  * <pre>
- * | MARK: long | FOR_OLDER_BUILDS | in doubt: byte | millis: long | instance: long | text | type | message | cause |
+ * | MARK: long | AS_REFUSAL | in doubt: byte | millis: long | instance: long | text | type | message | cause |
  * | number of frames: int | for each: class, method, file, line: int |
  * </pre>
  *
- * <p>The frames are not kept for request ids. The release Fir neither writes nor reads them.
+ * <p>The frames are not kept for request ids.
  *
- * <p>A machine on Cedar takes an outcome that it does not know for a dead instance. So a failure has one of the
- * outcomes that it knows, chosen to give it the right {@code mayTakeEffect}, and the mark tells it from those.
+ * <p>A failure has no outcome of its own, as frames with these bytes are stored. The mark tells it from the outcome
+ * that it uses.
  */
 public final class FailureSummary {
 
@@ -45,8 +45,8 @@ public final class FailureSummary {
 
     /** Stands where an {@link InstanceOutcome} has its id. Too long for an unreadable answer to begin so by chance. */
     private static final long MARK = 0xFA11_ED00_5A3C_96E1L;
-    /** What such a machine takes for the reason of a refusal, and sends to its client. */
-    private static final String FOR_OLDER_BUILDS = "The request has failed on the server, and nothing was changed.";
+    /** Stands where a refusal has its reason. It is a part of the stored form, which {@link #read} passes over. */
+    private static final String AS_REFUSAL = "The request has failed on the server, and nothing was changed.";
 
     /** Of one stack trace, the outermost frames travel, which include the handler. */
     private static final int FRAMES_OF_TRACE = 32;
@@ -145,12 +145,12 @@ public final class FailureSummary {
         Panic where = failure.panic();
         String[] texts = {String.valueOf(failure.getMessage()), where.type(), where.subject(),
                 hasTooManyCalls(failure) ? TOO_MANY_CALLS : nameOf(where.cause())};
-        byte[] bytes = new byte[3 * Long.BYTES + 1 + Block.stringBound(FOR_OLDER_BUILDS)
+        byte[] bytes = new byte[3 * Long.BYTES + 1 + Block.stringBound(AS_REFUSAL)
                 + Arrays.stream(texts).mapToInt(Block::stringBound).sum()];
         Block block = EncodedMessage.open(bytes);
         block.seek(0);
         block.putLong(MARK);
-        block.putString(failure.mayTakeEffect() ? "" : FOR_OLDER_BUILDS);
+        block.putString(failure.mayTakeEffect() ? "" : AS_REFUSAL);
         block.putBoolean(failure.mayTakeEffect());
         block.putLong(where.time().toEpochMilli());
         block.putLong(where.id().bits());

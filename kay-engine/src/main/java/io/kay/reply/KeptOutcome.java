@@ -22,8 +22,7 @@ import io.kay.route.PayloadConverter;
  * | question: int | format: int | refused: byte | payload |
  * </pre>
  *
- * <p>Some formats are marks instead of hashes. So a machine on Cedar takes a failure for an answer that it cannot read,
- * which also may take effect.
+ * <p>Some formats are marks instead of hashes.
  *
  * @param question {@linkplain AnswerHandles#hash hash} of the name of the question's class
  * @param format hash of the schema of its answers
@@ -56,8 +55,7 @@ public record KeptOutcome(int question, int format, boolean refused, byte[] payl
                 : new KeptOutcome(asked.codec().nameHash(), TYPED, true, EncodedRefusal.of(refusal));
     }
 
-    /** Keeps only its text. */
-    public static KeptOutcome ofText(MessageType asked, RefusedException refusal) {
+    private static KeptOutcome ofText(MessageType asked, RefusedException refusal) {
         return new KeptOutcome(asked.codec().nameHash(), format(asked), true,
                 String.valueOf(Text.messageAsThrown(refusal)).getBytes(StandardCharsets.UTF_8));
     }

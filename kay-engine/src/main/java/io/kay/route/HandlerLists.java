@@ -12,7 +12,7 @@ import io.kay.message.MessageTypes;
  * Which message classes each actor type handles, as machines tell each other. Two builds may both know a class, while
  * only one has a handler for it in some type. Without these lists, such a message would look like one to a forged id.
  *
- * <p>They travel among the {@linkplain MessageTypes#keys keys}, where each version of kay ignores what it does not know.
+ * <p>They travel among the {@linkplain MessageTypes#keys keys}.
  */
 public final class HandlerLists {
 

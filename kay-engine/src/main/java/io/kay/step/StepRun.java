@@ -12,9 +12,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 import io.kay.AskTimeoutException;
-import io.kay.UnknownMessageException;
 import io.kay.guard.UserCode;
-import io.kay.link.DomainCallException;
 import io.kay.message.MessageType;
 import io.kay.step.StepProtocol.Announce;
 import io.kay.step.StepProtocol.Begin;
@@ -169,19 +167,14 @@ final class StepRun {
         return host.calls()
                 .call(domain, StepProtocol.SERVICE, StepProtocol.write(request), host.callTimeout())
                 .handle((response, failure) -> failure == null ? StepProtocol.readReport(domain, response)
-                        : Report.of(whyNoResponse(domain, request, failure)));
+                        : Report.of(whyNoResponse(domain, failure)));
     }
 
-    private RuntimeException whyNoResponse(int domain, Request request, Throwable failure) {
+    private RuntimeException whyNoResponse(int domain, Throwable failure) {
         Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause()
                 : failure;
         if (!host.lifeCycle().accepting()) {
             return host.stopped();
-        }
-        if (request instanceof Announce && cause instanceof DomainCallException known
-                && known.reason() == DomainCallException.Reason.UNSUPPORTED) {
-            return new UnknownMessageException("Domain " + domain + " runs another release of kay, so "
-                    + name(message) + " was not sent. Try again when all machines have this release");
         }
         return StepProtocol.lost(domain, cause.getMessage());
     }

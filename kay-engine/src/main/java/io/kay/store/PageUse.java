@@ -1,8 +1,8 @@
 package io.kay.store;
 
 /**
- * Whether the large collections of a domain may have pages, and whether any ever had. Elm would take pages for elements,
- * so from then on the domain's snapshots have a version that it refuses. Any thread.
+ * Whether the large collections of a domain may have pages, and whether any ever had. From then on its snapshots say
+ * so, and have a version that a release without pages refuses. Any thread.
  */
 public final class PageUse {
 

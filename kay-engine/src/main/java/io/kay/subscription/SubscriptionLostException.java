@@ -18,7 +18,7 @@ public final class SubscriptionLostException extends RuntimeException {
         TOO_MANY,
         /** The subscriber's own system has stopped. */
         STOPPED,
-        /** A value could not be written or converted, or the pod of the instance has a release without subscriptions. */
+        /** A value could not be written or converted. */
         UNREADABLE
     }
 

@@ -2,9 +2,6 @@ package io.kay.scan;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +10,12 @@ import io.kay.message.schema.FieldForms;
 import io.kay.query.Condition;
 import io.kay.query.Condition.AllOf;
 import io.kay.query.Condition.Comparison;
-import io.kay.query.FieldPath;
 import io.kay.query.Operator;
 import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
 import io.kay.query.QuerySource.Scope;
 import io.kay.state.FieldForm;
-import io.kay.state.FieldKind;
 import io.kay.state.StateField;
 
 /**
@@ -51,35 +46,8 @@ record Plan(Kind kind, Scope scope, List<Ordering<?>> keys, List<String> fields,
         return Optional.empty();
     }
 
-    /** What two machines must agree on for their results to merge. */
-    String signature(QuerySchema schema) {
-        return Stream.concat(IntStream.range(0, keys.size()).mapToObj(key -> signatureOfKey(schema, key)),
-                fields.stream().map(name -> signature(schema.path(name), kind == Kind.GROUPS)))
-                .collect(Collectors.joining(", "));
-    }
-
-    /** A machine on which a field is not yet nullable can take part, but cannot go on after an absent value. */
-    private String signatureOfKey(QuerySchema schema, int key) {
-        FieldPath field = schema.path(keys.get(key).field());
-        boolean afterAbsent = field.mayBeAbsent() && key < after.size() && after.get(key) == null;
-        return signature(field, true) + (afterAbsent ? " or null" : "");
-    }
-
     static String nameOfForm(StateField field) {
         FieldForm form = field.form();
         return form == null || form instanceof FieldForms.Keys ? "" : " for " + form.name();
-    }
-
-    private static String signature(FieldPath field, boolean ordered) {
-        List<String> components = field.value()
-                .element()
-                .stream()
-                .filter(part -> !part.isHidden())
-                .map(part -> part.name() + nameOfForm(part))
-                .sorted()
-                .toList();
-        return field.name() + " as " + field.type().getSimpleName() + nameOfForm(field.value())
-                + (components.isEmpty() ? "" : components)
-                + (ordered && field.kind() == FieldKind.ENUM ? field.value().constants() : "");
     }
 }

@@ -77,7 +77,7 @@ public final class Queries implements DomainCalls.Service, FanOut.Neighbour {
         Lease ofAsker = ofView != null ? ofView : host.budget.find(terms.lease());
         Attempt attempt = new Attempt(ofAsker == null ? host.budget.open() : ofAsker, terms.serial());
         HeapAccount buffers = attempt.account();
-        List<Integer> domains = QueryProtocol.domains(request, host.registry.domain());
+        List<Integer> domains = QueryProtocol.domains(request);
         return CompletableFuture.completedFuture(request)
                 .thenCompose(_ -> run(request, domains, sight, attempt,
                         new ValueBytes(terms.responseBytes(), buffers)))

@@ -17,7 +17,6 @@ import io.kay.InspectionException;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.link.DomainCallException;
-import io.kay.link.DomainCalls;
 import io.kay.panic.PanicSummary;
 import io.kay.query.Condition;
 import io.kay.query.Condition.AllOf;
@@ -35,18 +34,17 @@ import io.kay.query.QuerySource.Scope;
 @SuppressWarnings("unchecked") // each reader stands beside its writer
 final class QueryProtocol {
 
-    /** A change of the bytes needs a new name, except for more values at the end of a list, which are ignored. */
     static final String SERVICE = "query/2";
-    /** The same for all domains in the request. An earlier version would answer for the called one alone. */
+    /** The same for all domains in the request. */
     static final String SERVICE_OF_MACHINE = "query-machine/2";
 
-    private static final int TERMS_INDEX = 10;
-    private static final int STALENESS_INDEX = 13;
-    private static final int COUNTS_INDEX = 14;
-    private static final int DOMAINS_INDEX = 15;
-    private static final int TRANSACTION_INDEX = 16;
-    private static final int VERSION_INDEX = 17;
-    private static final int SIGHT_INDEX = 18;
+    private static final int TERMS_INDEX = 9;
+    private static final int STALENESS_INDEX = 12;
+    private static final int COUNTS_INDEX = 13;
+    private static final int DOMAINS_INDEX = 14;
+    private static final int TRANSACTION_INDEX = 15;
+    private static final int VERSION_INDEX = 16;
+    private static final int SIGHT_INDEX = 17;
     private static final String OTHER_FIELDS = "other fields";
     /** The values of a response that has found something. */
     private static final int FOUND_VALUES = 7;
@@ -62,11 +60,10 @@ final class QueryProtocol {
 
     private QueryProtocol() {}
 
-    /** The release Elm checks the signature, and later ones the fingerprint of the {@link TypeVersion} instead. */
-    static byte[] request(String type, String signature, Plan plan, Sight sight, Terms terms, List<Integer> domains,
-            @Nullable Long version) {
+    /** @param version the fingerprint of the {@link TypeVersion} for which it is meant */
+    static byte[] request(String type, Plan plan, Sight sight, Terms terms, List<Integer> domains, long version) {
         Scope scope = plan.scope();
-        return ValueBytes.of(Arrays.asList(type, signature, plan.kind().name(), tree(scope.where()),
+        return ValueBytes.of(Arrays.asList(type, plan.kind().name(), tree(scope.where()),
                 scope.inspecting(), scope.timeout(),
                 plan.keys().stream().map(key -> List.of(key.field(), key.descending())).toList(), plan.fields(),
                 plan.after(), plan.limit(), terms.lease, terms.serial, terms.responseBytes, scope.staleness(),
@@ -76,21 +73,14 @@ final class QueryProtocol {
 
     /** The sight of a request that has arrived at a time in nanoseconds. */
     static Sight sight(List<?> request, long now) {
-        if (request.size() <= SIGHT_INDEX) {
-            return Sight.ANY;
-        }
         List<?> values = (List<?>) request.get(SIGHT_INDEX);
         return new Sight(Sight.Step.valueOf((String) values.get(0)), (Long) values.get(1), (Boolean) values.get(2),
                 (List<Long>) values.get(3), now);
     }
 
-    private static @Nullable Object version(List<?> request) {
-        return request.size() > VERSION_INDEX ? request.get(VERSION_INDEX) : null;
-    }
-
     /** The response to a request that is meant for other fields; null for any other request. */
     static byte @Nullable [] ifForOtherFields(List<?> request, TypeVersion own) {
-        return version(request) instanceof Long meant && meant != own.fingerprint()
+        return (Long) request.get(VERSION_INDEX) != own.fingerprint()
                 ? ValueBytes.of(List.of(OTHER_FIELDS, own.values()))
                 : null;
     }
@@ -103,15 +93,13 @@ final class QueryProtocol {
                 : null;
     }
 
-    /** Machines of an earlier version send none. */
     static Terms terms(List<?> request) {
-        return request.size() == TERMS_INDEX ? new Terms(0, false, DomainCalls.MAX_BYTES)
-                : new Terms((Long) request.get(TERMS_INDEX), (Boolean) request.get(TERMS_INDEX + 1),
-                        (Integer) request.get(TERMS_INDEX + 2));
+        return new Terms((Long) request.get(TERMS_INDEX), (Boolean) request.get(TERMS_INDEX + 1),
+                (Integer) request.get(TERMS_INDEX + 2));
     }
 
-    static List<Integer> domains(List<?> request, int called) {
-        return request.size() > DOMAINS_INDEX ? (List<Integer>) request.get(DOMAINS_INDEX) : List.of(called);
+    static List<Integer> domains(List<?> request) {
+        return (List<Integer>) request.get(DOMAINS_INDEX);
     }
 
     /** The response that has the asker call each domain by itself. */
@@ -126,23 +114,15 @@ final class QueryProtocol {
     /** Checks the plan against this machine's version of the type. */
     static Plan plan(QuerySchema schema, List<?> request) {
         Iterator<?> next = request.listIterator(1);
-        String signature = (String) next.next();
-        Plan plan = new Plan(Plan.Kind.valueOf((String) next.next()),
+        return new Plan(Plan.Kind.valueOf((String) next.next()),
                 new Scope(schema.checked(condition(next.next())), Id.HERE, (Boolean) next.next(),
-                        (Duration) next.next(),
-                        request.size() > STALENESS_INDEX ? (Duration) request.get(STALENESS_INDEX) : Duration.ZERO,
-                        request.size() <= COUNTS_INDEX || (Boolean) request.get(COUNTS_INDEX), "",
-                        request.size() > TRANSACTION_INDEX && (Boolean) request.get(TRANSACTION_INDEX)
-                                ? InTransaction.ELSEWHERE
-                                : null),
+                        (Duration) next.next(), (Duration) request.get(STALENESS_INDEX),
+                        (Boolean) request.get(COUNTS_INDEX), "",
+                        (Boolean) request.get(TRANSACTION_INDEX) ? InTransaction.ELSEWHERE : null),
                 ((List<List<?>>) next.next()).stream()
                         .<Ordering<?>>map(key -> new Ordering<>((String) key.get(0), (Boolean) key.get(1)))
                         .toList(),
                 (List<String>) next.next(), (List<@Nullable Object>) next.next(), (Integer) next.next());
-        if (version(request) == null && !plan.signature(schema).equals(signature)) {
-            throw new InvalidQueryException("It has " + plan.signature(schema) + ", not " + signature, null);
-        }
-        return plan;
     }
 
     static List<?> tree(Condition<?> condition) {

@@ -4,8 +4,6 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.query.QuerySchema;
-
 /**
  * A plan on its way to another domain. Its request says for which {@link TypeVersion} it is meant. A domain with other
  * fields responds with its own, and is asked again in those. One thread at a time.
@@ -26,8 +24,7 @@ final class RemotePlan {
         this.sight = sight;
         this.terms = terms;
         this.domains = domains;
-        QuerySchema schema = asker.filters().schema();
-        request = QueryProtocol.request(schema.type(), plan.signature(schema), plan, sight, terms, domains,
+        request = QueryProtocol.request(asker.filters().schema().type(), plan, sight, terms, domains,
                 asker.version().get().fingerprint());
     }
 
@@ -46,9 +43,8 @@ final class RemotePlan {
                     report -> sight.heard(report, asker.host().time.nanoTime()));
         }
         translation = new PlanTranslation(asker, plan, theirs, domain);
-        // The domain may move to the release Elm meanwhile, which checks only the signature, and refuses this one.
-        request = QueryProtocol.request(asker.filters().schema().type(), "the fields of a third version",
-                translation.plan, sight, terms, domains, theirs.fingerprint());
+        request = QueryProtocol.request(asker.filters().schema().type(), translation.plan, sight, terms, domains,
+                theirs.fingerprint());
         return null;
     }
 }

@@ -3,11 +3,13 @@ package io.kay.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.Answer;
 import io.kay.AskTimeoutException;
 import io.kay.KayException;
 import io.kay.failure.HandlerFailedException;
@@ -55,6 +57,18 @@ class FailureSummaryTest {
                 .matches(cause -> ((KayException) cause).mayTakeEffect())
                 .hasCauseInstanceOf(ArithmeticException.class);
         assertThat(undone.mayTakeEffect()).isFalse();
+    }
+
+    /** Up to Ginkgo, a typed refusal for another domain had a part of its handle behind the outcome. */
+    @Test
+    void aStoredLateAnswerGetsItsWholeHandleBack() {
+        byte[] stored = HexFormat.of().parseHex("0a0b0c" + "0900000007000000");
+
+        LateAnswer late = new LateAnswer(Answer.ofBits(5, 0), stored).revealed();
+
+        assertThat(late.handle()).isEqualTo(Answer.ofBits(5, 7L << 32 | 9));
+        assertThat(late.outcome()).containsExactly(10, 11, 12);
+        assertThat(late.revealed()).isSameAs(late);
     }
 
     @Test

@@ -27,6 +27,7 @@ import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
 import io.kay.InspectionException;
+import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
@@ -269,15 +270,17 @@ class QueryHeapTest {
                     new QuerySource.Scope(Condition.always(), Id.HERE, false, Duration.ofSeconds(30)),
                     List.of(RANK.ascending()), List.of(), List.of(), 0);
             var schema = all(kit.system()).schema();
-            List<?> request = ValueBytes.read(QueryProtocol.request(schema.type(), plan.signature(schema), plan,
-                    Sight.ANY, new QueryProtocol.Terms(asker.number, false, 1 << 20), List.of(0), null));
-            List<?> ofEarlierVersion = request.subList(0, 10);
+            long version = new TypeVersion.Lazy(ActorTypeDefinitions.of(Article.class)).get().fingerprint();
+            List<?> request = ValueBytes.read(QueryProtocol.request(schema.type(), plan, Sight.ANY,
+                    new QueryProtocol.Terms(asker.number, false, 1 << 20), List.of(0), version));
+            List<?> ofAnotherProcess = ValueBytes.read(QueryProtocol.request(schema.type(), plan, Sight.ANY,
+                    new QueryProtocol.Terms(0, false, 1 << 20), List.of(0), version));
 
             assertThat(outcome(kit, request)).isEqualTo("found");
-            assertThat(outcome(kit, ofEarlierVersion)).isEqualTo("busy");
+            assertThat(outcome(kit, ofAnotherProcess)).isEqualTo("busy");
             asker.take(budget(kit.system()).forOneQuery());
             asker.close();
-            assertThat(outcome(kit, ofEarlierVersion)).isEqualTo("found");
+            assertThat(outcome(kit, ofAnotherProcess)).isEqualTo("found");
             assertNothingIsHeld(kit.system());
         }
     }

@@ -15,7 +15,6 @@ import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.link.DomainCalls;
 import io.kay.subscribing.Room.Left;
 import io.kay.subscribing.Room.Line;
 import io.kay.subscribing.Room.News;
@@ -203,24 +202,6 @@ class EmissionsTest {
                 assertThat(rooms.of(name).present()).isEmpty();
             }
             assertThat(kay.system().timers()).isEmpty();
-        });
-    }
-
-    @Test
-    void aMachineWithoutSubscriptionsIsNamed() {
-        builder.machines(2).seeds(1, kay -> {
-            Actors<Room> rooms = kay.actors(Room.class);
-            rooms.of("a").say("before");
-            ActorTestKit other = kay.machine(1 - Id.domain(kay.find(rooms.key("a")).orElseThrow().bits()));
-            ((Engine) other.system()).endpoint()
-                    .calls()
-                    .connect(
-                            (_, service, request, _) -> new DomainCalls().answer("an older pod", service, request));
-
-            Listener<Line> lines = lines(other, "a");
-
-            assertThat(lines.lost()).isEqualTo(Reason.UNREADABLE);
-            assertThat(lines.failure).hasMessageContaining("release of kay has no subscriptions");
         });
     }
 

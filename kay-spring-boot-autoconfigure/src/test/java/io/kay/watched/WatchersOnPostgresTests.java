@@ -309,7 +309,6 @@ class WatchersOnPostgresTests {
                 .verify(LONG);
     }
 
-    /** To the front, a pod of an older version is one whose call fails. */
     @Test
     void aFrontAsksThroughItsStreamIfTheCallFails() {
         ClusteredSystem pod = pod("a");
@@ -317,7 +316,7 @@ class WatchersOnPostgresTests {
         AtomicInteger calls = new AtomicInteger();
         pod.systems().forEach(domain -> domain.endpoint().calls().serve("kay.recheck", _ -> {
             calls.incrementAndGet();
-            throw new DomainCallException(DomainCallException.Reason.UNSUPPORTED, "an older version");
+            throw new DomainCallException(DomainCallException.Reason.UNSUPPORTED, "It fails");
         }));
         Engine front = pod.system();
 

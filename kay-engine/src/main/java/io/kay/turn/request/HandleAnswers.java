@@ -95,13 +95,7 @@ public final class HandleAnswers {
         EncodedRefusal.requireEncodable(refusal);
         MessageType asked = question(handle);
         if (asked != null && AnswerHandles.leadsToRecord(handle)) {
-            KeptOutcome outcome = KeptOutcome.of(asked, refusal);
-            if (refusal.reason() == null || registry.isHere(AwaitedRequests.recipient(handle))) {
-                send(handle, outcome);
-            } else { // Cedar passes over the first, and any other over the second
-                send(handle, new LateAnswer(handle, outcome.bytes()).hidden());
-                send(handle, KeptOutcome.ofText(asked, refusal));
-            }
+            send(handle, KeptOutcome.of(asked, refusal));
         } else if (asked != null) {
             answers.refused(asked, asker(handle), handle.high(), refusal);
         }
@@ -161,10 +155,7 @@ public final class HandleAnswers {
     }
 
     private void send(Answer<?> handle, KeptOutcome outcome) {
-        send(handle, new LateAnswer(handle, outcome.bytes()));
-    }
-
-    private void send(Answer<?> handle, LateAnswer late) {
+        LateAnswer late = new LateAnswer(handle, outcome.bytes());
         Outbox outbox = turn.runner().outbox();
         outbox.send(AwaitedRequests.recipient(handle), outbox.find(late), late);
     }

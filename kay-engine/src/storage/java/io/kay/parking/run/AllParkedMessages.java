@@ -258,7 +258,7 @@ final class AllParkedMessages implements ParkedMessages {
     /**
      * Completes on a thread that may run users' code.
      *
-     * @param none the response of a domain that parks nothing, such as one of an earlier version
+     * @param none the response of a domain that parks nothing
      */
     private <T> CompletableFuture<T> call(int domain, Request request, Bytes.Reader<T> reader, T none) {
         if (domain == registry.domain() && own == null) {

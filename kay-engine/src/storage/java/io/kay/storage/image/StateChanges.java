@@ -23,7 +23,7 @@ public final class StateChanges implements CommitPart {
 
     @Override
     public void write(CommitOutput out) {
-        if (!marked && mayHavePages()) { // commits have no version by which Elm could refuse them
+        if (!marked && mayHavePages()) { // commits have no version that could say so
             throw new CommitOutput.TooLargeException("The first large collection needs a newer snapshot format");
         }
         for (Partition partition : partitions.all()) {

@@ -91,7 +91,7 @@ public record Signature(String name, List<String> formerNames, MessageCodec.Kind
                 && schema.equals(other.schema) && answerSchema.equals(other.answerSchema);
     }
 
-    /** The components with tabs between them. A later release may add more. */
+    /** The components with tabs between them. */
     String line() {
         return String.join("\t", name, String.join(" ", formerNames).replaceAll("\\s", " "), kind.name(),
                 Boolean.toString(essential), requestId, schema, answerSchema, call, answer);

@@ -23,7 +23,7 @@ import io.kay.storage.snapshot.SnapshotWriter;
  *
  * <p>The section has a line of UTF-8 for each, such as {@code Wallet.overdraft}. It is left out if it has no line.
  * {@link StoredSets}, {@link StoredCalls}, {@link StoredZones} and {@link ValueDemands} add lines of their own, which
- * begin with a word and a blank. Older releases ignore those, whereas they would refuse another section.
+ * begin with a word and a blank.
  */
 public final class StoredBackfills {
 

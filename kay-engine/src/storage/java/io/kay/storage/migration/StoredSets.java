@@ -11,8 +11,7 @@ import io.kay.storage.snapshot.SnapshotReader;
  * The fields that were declared as {@code Set} when a snapshot was written. Sets and lists have the same layout, so any
  * other field may hold duplicates. That includes the sets of Elm, which took over a list as it was.
  *
- * <p>Each has a line such as {@code set Document.readers} among the {@link StoredBackfills}. Elm skips such a line, but
- * would refuse a section that it does not know.
+ * <p>Each has a line such as {@code set Document.readers} among the {@link StoredBackfills}.
  */
 public final class StoredSets {
 

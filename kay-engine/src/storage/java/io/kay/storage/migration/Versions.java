@@ -25,10 +25,7 @@ import io.kay.route.HandlerLists;
  */
 public final class Versions {
 
-    /**
-     * The name of the description in a greeting, where the release Elm takes it for a key that it does not know. Other
-     * rules need another name, as a sender relies on those of its receiver.
-     */
+    /** The name of the description in a greeting, where it travels among the keys. */
     public static final String ENTRY = MessageTypes.KEY_OF + "the signatures/1";
 
     private Versions() {}

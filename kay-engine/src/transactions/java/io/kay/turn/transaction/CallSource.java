@@ -16,7 +16,6 @@ import io.kay.turn.CallContext;
 /** Whether a lambda or a handler makes a call, and in which trace or {@linkplain Step#mark step}. */
 public record CallSource(boolean lambda, @Nullable TraceContext trace) {
 
-    /** Also stands for each call from the release Elm, which sends no source. */
     static final CallSource UNTRACED_HANDLER = new CallSource(false, null);
 
     /** As for the context of a message. */

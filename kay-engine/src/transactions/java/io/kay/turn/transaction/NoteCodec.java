@@ -37,12 +37,7 @@ public final class NoteCodec {
 
     private static final long NO_MESSAGE = 0;
 
-    /**
-     * No call has this number, so the release Elm ignores a return to it. Such a return is the preface of the next note,
-     * and has what that release does not know: the source of a call, or the blanked text of a refusal.
-     */
-    private static final int PREFACE = -1;
-    /** The payload of the absent question of a birth with a generated key. The release Fir ignores it. */
+    /** The payload of the absent question of a birth with a generated key. */
     private static final byte[] GENERATED = {1};
 
     private final Registry registry;
@@ -67,21 +62,7 @@ public final class NoteCodec {
 
     /** Writes the address and the note. */
     void write(long to, Note note, DataOutputStream out) throws IOException {
-        byte[] preface = switch (note) {
-            case Call call when !call.source().equals(CallSource.UNTRACED_HANDLER) -> Bytes.of(call.source()::write);
-            case Note.Return back -> back.outcome().blankedText();
-            default -> Bytes.NONE;
-        };
-        if (preface.length > 0) {
-            out.writeLong(to);
-            write(new Note.Return(note.attempt(), PREFACE, Progress.NONE,
-                    new Outcome(Outcome.Kind.ANSWER, preface, null)), out);
-        }
         out.writeLong(to);
-        write(note, out);
-    }
-
-    private void write(Note note, DataOutputStream out) throws IOException {
         note.attempt().write(out);
         switch (note) {
             case Call call -> {
@@ -89,11 +70,13 @@ public final class NoteCodec {
                 out.writeInt(call.caller());
                 call.progress().write(out);
                 write(call.invocation(), out);
+                call.source().write(out);
             }
             case Note.Return back -> {
                 head(out, 'R', back.caller());
                 back.progress().write(out);
                 write(back.outcome(), out);
+                Bytes.write(out, back.outcome().blankedText());
             }
             case Note.Prepare prepare -> {
                 head(out, 'P', 0);
@@ -141,22 +124,14 @@ public final class NoteCodec {
 
     /** Reads the note that follows an address. */
     Note read(DataInputStream in) throws IOException {
-        Note first = read(in, Bytes.NONE);
-        if (first instanceof Note.Return preface && preface.caller() == PREFACE) {
-            in.skipNBytes(Long.BYTES);
-            return read(in, preface.outcome().bytes());
-        }
-        return first;
-    }
-
-    private Note read(DataInputStream in, byte[] preface) throws IOException {
         Attempt attempt = Attempt.read(in);
         byte kind = in.readByte();
         long number = in.readLong();
         return switch (kind) {
             case 'C' -> new Call(attempt, number, in.readInt(), Progress.read(in), readInvocation(in),
-                    preface.length == 0 ? CallSource.UNTRACED_HANDLER : Bytes.parse(preface, CallSource::read));
-            case 'R' -> new Note.Return(attempt, (int) number, Progress.read(in), readOutcome(in).blankedAs(preface));
+                    CallSource.read(in));
+            case 'R' ->
+                new Note.Return(attempt, (int) number, Progress.read(in), readOutcome(in).blankedAs(Bytes.read(in)));
             case 'P' -> new Note.Prepare(attempt, BitSet.valueOf(Bytes.read(in)));
             case 'V' -> new Note.Vote(attempt, number, read(Note.Verdict.values(), in), readViews(in));
             case 'S' -> new Note.Restart(attempt, number, readSetback(in));

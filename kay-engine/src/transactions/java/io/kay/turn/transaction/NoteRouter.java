@@ -107,8 +107,8 @@ public final class NoteRouter {
     }
 
     public static String otherVersion(int domain) {
-        return "Domain " + domain
-                + " runs another version of the application or of kay, which cannot take this call. Try again when all machines have one version";
+        return "Domain " + domain + " runs another version of the application, which cannot take this call."
+                + " Try again when all machines have one version";
     }
 
     private byte[] receive(DataInputStream in) throws IOException {
@@ -163,12 +163,12 @@ public final class NoteRouter {
             if (failure == null) {
                 return;
             }
-            boolean older = failure.getCause() instanceof DomainCallException known
+            boolean lacksTransactions = failure.getCause() instanceof DomainCallException known
                     && known.reason() == DomainCallException.Reason.UNSUPPORTED;
             for (Addressed lost : batch) {
                 if (lost.note instanceof Note.Inquiry inquiry) {
                     send(inquiry.from(), new Note.Release(inquiry.attempt()));
-                } else if (older && lost.note instanceof Note.Call call) {
+                } else if (lacksTransactions && lost.note instanceof Note.Call call) {
                     refuse(lost.to, call);
                 }
             }

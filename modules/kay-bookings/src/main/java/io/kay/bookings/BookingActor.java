@@ -182,7 +182,7 @@ abstract class BookingActor implements Actor<BookingActor>, Coordinator {
 
     /**
      * Zero to confirm as soon as all have voted. Once the booking is over, this is the time of the {@link ExpiryClock}
-     * at which it is forgotten: pods of older releases would decline a domain that has a further field.
+     * at which it is forgotten. Stored bookings have no other field for that.
      */
     abstract long holdMillis();
 

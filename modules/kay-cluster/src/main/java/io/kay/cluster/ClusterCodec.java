@@ -63,8 +63,8 @@ import io.kay.storage.file.FileFormat;
 public final class ClusterCodec {
 
     /**
-     * Raised with each change of the form, and with the version of the links. Pods on a database meet only in their entries,
-     * so this is what keeps a pod of an earlier release out. Versions 3 and 4 have the same form.
+     * Raised with each change of the form, and with the version of the links. Pods on a database meet only in their
+     * entries, so this is what keeps a pod of an earlier release out. Versions 3 and 4 have the same form.
      */
     static final int VERSION = 4;
     /** The first version that was released. All from it up to {@link #VERSION} are read. */

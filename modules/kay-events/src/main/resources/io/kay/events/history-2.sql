@@ -1,5 +1,5 @@
 -- Brings the tables of kay's history from version 1 to 2. It can be repeated, and does not rewrite kay_history.
--- Pods of the release Elm go on writing. The application needs these further rights:
+-- The application needs these further rights:
 --   select, insert and delete on kay_erasure
 --   select and update on kay_history_version
 

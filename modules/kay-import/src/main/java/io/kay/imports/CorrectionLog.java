@@ -92,7 +92,7 @@ final class CorrectionLog {
 
     /**
      * Stores the figures of a run, and returns whether that was confirmed. A failure does not stop the correction,
-     * which may be needed just because the memory is full, or while pods of an earlier release still run.
+     * which may be needed just because the memory is full, or while pods without this module still run.
      */
     boolean record(PastCorrection.Begin run, Counts counts, Map<String, String> sums) {
         PastCorrection.Update update = new PastCorrection.Update(counts,

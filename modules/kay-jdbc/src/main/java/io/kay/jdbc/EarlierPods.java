@@ -11,8 +11,8 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.Consensus.Peer;
 
 /**
- * Keeps a pod out of a cluster in which pods of an earlier release of kay run. They cannot read its entries, so the first
- * one would stop them all. For the same reason, none of them joins later.
+ * Keeps a pod out of a cluster in which pods of an earlier release of kay run. They cannot read its entries, so the
+ * first one would stop them all. For the same reason, none of them joins later.
  */
 final class EarlierPods {
 
@@ -23,8 +23,8 @@ final class EarlierPods {
     private EarlierPods() {}
 
     /**
-     * Writes nothing. A pod that was killed leaves a recent heartbeat, so only one that is renewed counts, and this waits
-     * for that at most for the time of detection.
+     * Writes nothing. A pod that was killed leaves a recent heartbeat, so only one that is renewed counts, and this
+     * waits for that at most for the time of detection.
      *
      * @throws ClusterException if such a pod runs
      */

@@ -18,8 +18,7 @@ import io.kay.remote.StateCopies;
 
 /**
  * Keeps copies of a domain's state in the tables. Each is a row {@code before-upgrade/NAME} of {@code kay_file} with a
- * {@link FileList}. Its pieces lie in {@code kay_piece} under a negative domain, where no snapshot prunes them, not even
- * one by a version of kay that does not know copies.
+ * {@link FileList}. Its pieces lie in {@code kay_piece} under a negative domain, where no snapshot prunes them.
  */
 final class JdbcCopies implements StateCopies {
 

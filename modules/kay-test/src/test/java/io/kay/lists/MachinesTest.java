@@ -37,7 +37,6 @@ class MachinesTest {
     private final Domains there = new Domains("there");
     private final List<String> calls = new ArrayList<>();
     private final Query<Post> all = Query.from(engine(0).actors(Post.class));
-    private boolean older;
 
     MachinesTest() throws IOException {
         IntStream.range(0, 40).forEach(number -> engine(0).actors(Post.class).of(Post.code(number)).write());
@@ -51,8 +50,7 @@ class MachinesTest {
                 @Override
                 public CompletableFuture<byte[]> call(int to, String service, byte[] request, Duration timeout) {
                     calls.add(service + " to " + to);
-                    return (to < 2 ? here : there).answer(to, older && !service.equals("query/2") ? "unknown" : service,
-                            request);
+                    return (to < 2 ? here : there).answer(to, service, request);
                 }
 
                 @Override
@@ -73,14 +71,6 @@ class MachinesTest {
         assertThat(all.where(Post__Fields.TAGS.contains("all")).count().join()).isEqualTo(40);
 
         assertThat(calls).containsExactly("query-machine/2 to 2", "query-machine/2 to 2");
-    }
-
-    @Test
-    void anOlderMachineGetsACallForEachDomain() {
-        older = true;
-
-        assertThat(all.count().join()).isEqualTo(40);
-        assertThat(calls).containsExactly("query-machine/2 to 2", "query/2 to 2", "query/2 to 3");
     }
 
     @Test

@@ -13,10 +13,8 @@ import org.junit.jupiter.api.Test;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.PanickedException;
-import io.kay.UnknownMessageException;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.link.DomainCalls;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.LossyCalls;
 import io.kay.simulation.Simulation;
@@ -42,21 +40,6 @@ class SimulatedStepsTest {
 
             assertThat(outside.handled).hasValue(1 + 6);
         }
-    }
-
-    @Test
-    void aDomainOfAnEarlierReleaseRefusesTheStepBeforeAnyInstanceGetsIt() throws IOException {
-        withTwoDomains(system -> {
-            system.endpoint()
-                    .calls()
-                    .connect((_, service, request, _) -> new DomainCalls().answer("old", service, request));
-
-            assertThatThrownBy(system.actors(Node.class).step(Node::count)::join).cause()
-                    .isInstanceOf(UnknownMessageException.class)
-                    .hasMessageContaining("Domain 1 runs another release of kay");
-            rest();
-            assertThat(outside.handled).hasValue(0);
-        });
     }
 
     @Test

@@ -75,7 +75,7 @@ public final class ClaimPurge {
         }
     }
 
-    /** It has the form of a rule's mark, so earlier releases drop it. */
+    /** It is stored in the form of a rule's mark. */
     private void mark() {
         due = false;
         var _ = site.stored.add(StoredEntries.Delays.NOTHING, out -> {

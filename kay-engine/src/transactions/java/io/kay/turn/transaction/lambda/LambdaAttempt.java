@@ -466,7 +466,7 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
                             + " It may take effect or not, but only as a whole; repeat it only with request ids"));
         }
         Response response = heard.orElseGet(() -> new Response(known, null,
-                Setback.busy("domain " + home + ", which does not answer, or runs an older kay")));
+                Setback.busy("domain " + home + ", which does not answer")));
         attempt = response.attempt();
         setback = response.setback();
         return response;

@@ -32,10 +32,10 @@ import io.kay.turn.transaction.Receipt;
  * </pre>
  *
  * <p>The further hashes are those of the content {@linkplain KeptValues#ofEarlierContent in earlier versions}. They are
- * left out if they equal the first one. The release Elm neither writes nor reads them.
+ * left out if they equal the first one. Receipts of the release Elm have none.
  *
  * <p>Those hashes reach to the end, so nothing can be appended. The kind is the version of a receipt, and an unknown
- * kind is not read. The releases Elm and Fir take any kind but a refusal for an answer, and read only its first text.
+ * kind is not read.
  */
 final class Receipts {
 

@@ -35,8 +35,6 @@ public final class TransactionReads {
     private final Function<Invocation, Outcome> exchange;
     private final boolean byLease;
     private final Set<Object> named = new HashSet<>();
-    /** An older build counts each read that it refuses as a call, so no read follows the first such. */
-    private @Nullable NotLocked unsupported;
 
     /** What the open transaction of a lambda is too. */
     public interface Source {
@@ -138,18 +136,12 @@ public final class TransactionReads {
     }
 
     private byte[] ask(Invocation read) {
-        if (unsupported != null) {
-            throw unsupported;
-        }
         Outcome outcome = exchange.apply(read);
         return switch (outcome.kind()) {
             case ANSWER -> outcome.bytes();
             case ILLEGAL -> throw new NotLocked(outcome.text());
-            case UNAVAILABLE -> {
-                unsupported = new NotLocked("a machine that takes part runs an older kay, or lacks the type."
-                        + " That ends when all machines have one version");
-                throw unsupported;
-            }
+            case UNAVAILABLE -> throw new NotLocked(
+                    "a machine that takes part lacks the type. That ends when all machines have one version");
             default -> throw new Throttled(outcome.text()).forAsker();
         };
     }

@@ -196,7 +196,7 @@ final class StoreRuntime implements PodRuntime {
         });
     }
 
-    /** The log is applied during the pause of a move. If the call fails, as to an older version, that only takes longer. */
+    /** The log is applied during the pause of a move. If the call fails, that only takes longer. */
     private void shortenLog(int domain) {
         var _ = front.endpoint()
                 .calls()

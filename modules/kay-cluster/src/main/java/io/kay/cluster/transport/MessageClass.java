@@ -43,7 +43,6 @@ record MessageClass(String name, String form) {
         return List.copyOf(all);
     }
 
-    /** Empty for the release Elm, which converts nothing, and so could not read the answer to a converted call. */
     private static String description(List<MessageClass> entries) {
         return entries.stream()
                 .filter(entry -> entry.name.equals(Versions.ENTRY))

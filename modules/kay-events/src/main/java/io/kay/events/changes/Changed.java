@@ -7,7 +7,7 @@ import io.kay.upgrade.Backfill;
 
 /**
  * The event of one change. Waiting events are stored under the name of this class. An empty text stands for none.
- * The release Elm lacks the last two components: its events are read with empty ones, and it drops those of ours.
+ * Those that the release Elm has stored lack the last two components, and are read with empty ones.
  *
  * @param instance see {@link RecordedType#nameOf}
  * @param fields JSON, as {@link Differences} writes it; empty if an erasure is to leave no row

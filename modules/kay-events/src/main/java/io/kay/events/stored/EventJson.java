@@ -30,8 +30,7 @@ import io.kay.state.KeyFormat;
  * application's HTTP changes what is stored. Any thread.
  *
  * <p>JSON 2 begins with a header: the {@linkplain StoredType types} of the components, and for an event a hash of its
- * publisher. JSON 1 has none. The header is a member, as the release Dogwood drops an unknown one, and so goes on reading
- * during a rolling update.
+ * publisher. JSON 1 has none. The header is a member of the object.
  *
  * <pre>
  * {"#2":"(LT)1x9k2 k3j9x0a7b","order":7,"zip":"01067"}

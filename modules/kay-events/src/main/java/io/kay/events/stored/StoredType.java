@@ -33,7 +33,7 @@ import io.kay.storage.migration.Conversions;
  * </pre>
  *
  * <p>A class has the text of a record. That a value may be null is no part of the text, since its JSON tells. A form
- * looks like a map with an impossible key: so the release Elm can skip it in a rolling update, and never misreads it.
+ * looks like a map with an impossible key, so it is never taken for a real one.
  */
 final class StoredType {
 

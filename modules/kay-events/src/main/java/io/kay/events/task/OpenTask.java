@@ -46,8 +46,8 @@ import io.kay.hidden.Hidden;
  * <p>The handler that counts an attempt also offloads it, and offloaded work begins only when its commit is durable. So
  * even a task that kills its process comes to an end.
  *
- * <p>Supervision has no fields of its own, because pods of the release Fir would refuse each domain that has stored them. A
- * supervised task is marked in {@link #calls}, and a cancelled one has no {@link #publisher}.
+ * <p>Supervision has no fields of its own, and tasks are stored that way: a supervised task is marked in
+ * {@link #calls}, and a cancelled one has no {@link #publisher}.
  */
 @ActorType(name = "KayTask", partitions = 1)
 @UsesReserve(admitted = true)

@@ -21,7 +21,7 @@ import java.lang.annotation.Target;
  *     finds others. Ids, as of a search, also count as others after the application has restarted or a domain has
  *     crashed, because they may then name other instances.
  * <li>{@code done} is {@code applied} plus {@code repeated}, plus the calls on pods that cannot tell these two apart,
- *     because they run Elm or lack the endpoint. Two simultaneous runs of one name may both count a call as applied.
+ *     because they lack the endpoint. Two simultaneous runs of one name may both count a call as applied.
  * <li>{@code failed} is {@code refused} plus those that have thrown or died.
  * <li>Each run is an instance of {@code KayCorrection} for a year, and stays {@code UNFINISHED} if its process ends. If
  *     it cannot be stored, the correction goes on, and says {@code unlisted}.

@@ -189,7 +189,7 @@ class JoinedSendsTest {
             AtomicInteger refused = new AtomicInteger();
             ((Engine) bed.kay.machine(1).system()).domainTransactions().getFirst().calls
                     .serve("transaction-sends/2", _ -> CompletableFuture.failedFuture(new DomainCallException(
-                            DomainCallException.Reason.UNSUPPORTED, "As Elm does, " + refused.incrementAndGet())));
+                            DomainCallException.Reason.UNSUPPORTED, "Refusal " + refused.incrementAndGet())));
             for (long key : List.of(1L, 2L, 3L, 4L, 5L, 6L)) {
                 bed.kay.transactions().run(() -> bed.tallies.send(key, Tally::bump));
                 bed.kay.transactions().run(() -> {

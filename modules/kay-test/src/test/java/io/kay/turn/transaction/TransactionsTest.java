@@ -382,14 +382,14 @@ class TransactionsTest {
     }
 
     @Test
-    void aCallToAnOlderKayFailsWithoutEffect() {
+    void aCallToAVersionWithoutTransactionsFailsWithoutEffect() {
         kit().machines(2).seeds(1, kay -> {
             List<String> all = IntStream.range(0, 20).mapToObj(number -> "p" + number).toList();
             IntStream.range(0, 2)
                     .forEach(number -> ((Engine) kay.machine(number).system()).endpoint()
                             .calls()
                             .connect((_, _, _, _) -> CompletableFuture.failedFuture(
-                                    new DomainCallException(DomainCallException.Reason.UNSUPPORTED, "older"))));
+                                    new DomainCallException(DomainCallException.Reason.UNSUPPORTED, "none"))));
 
             assertThatThrownBy(() -> purse(kay, "ann").giveEach(all)).isInstanceOf(InboxFullException.class)
                     .hasMessageContaining("another version")

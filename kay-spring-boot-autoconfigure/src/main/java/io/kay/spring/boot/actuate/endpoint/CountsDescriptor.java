@@ -3,7 +3,6 @@ package io.kay.spring.boot.actuate.endpoint;
 import java.util.Map;
 import java.util.Objects;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 import io.kay.engine.Engine;
@@ -16,10 +15,8 @@ import io.kay.spring.boot.health.ShownTypes;
  * @param instances live instances
  * @param panics unresolved panics
  * @param deadLetters dead letters since it began to run on its machine
- * @param load absent if its machine has an older version of kay
  */
-record CountsDescriptor(long instances, long panics, long deadLetters, @Nullable Load load)
-        implements OperationResponseBody {
+record CountsDescriptor(long instances, long panics, long deadLetters, Load load) implements OperationResponseBody {
 
     /**
      * What a domain has done since it began to run on its machine.
@@ -40,10 +37,9 @@ record CountsDescriptor(long instances, long panics, long deadLetters, @Nullable
 
     /** As another machine has sent it. */
     static CountsDescriptor of(Map<String, Object> view) {
+        Map<?, ?> load = (Map<?, ?>) Objects.requireNonNull(view.get("load"), "load");
         return new CountsDescriptor(number(view, "instances"), number(view, "panics"), number(view, "deadLetters"),
-                view.get("load") instanceof Map<?, ?> load
-                        ? new Load(number(load, "handled"), number(load, "crossed"), number(load, "epochMillis"))
-                        : null);
+                new Load(number(load, "handled"), number(load, "crossed"), number(load, "epochMillis")));
     }
 
     private static long number(Map<?, ?> view, String name) {

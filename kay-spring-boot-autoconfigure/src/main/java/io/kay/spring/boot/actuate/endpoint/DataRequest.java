@@ -8,8 +8,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one domain for its part of a column or a stream, or for its masks. It travels as JSON, also between versions
- * of kay.
+ * Asks one domain for its part of a column or a stream, or for its masks. It travels as JSON.
  *
  * @param <H> the header of the answer
  */
@@ -25,9 +24,8 @@ sealed interface DataRequest<H> {
     record Column(String type, @Nullable String field, @Nullable String where, double from, double to,
             boolean shared) implements DataRequest<Swept> {}
 
-    /** Comes with the bytes; see {@link io.kay.inspect.ColumnSweep}. An older build sends no {@code spread}. */
-    record Swept(List<List<Integer>> runs, long instances, double lowest, double highest, long nanos,
-            @Nullable Spread spread) {}
+    /** Comes with the bytes; see {@link io.kay.inspect.ColumnSweep}. */
+    record Swept(List<List<Integer>> runs, long instances, double lowest, double highest, long nanos, Spread spread) {}
 
     record Spread(long values, long unset, List<Double> quantiles) {}
 

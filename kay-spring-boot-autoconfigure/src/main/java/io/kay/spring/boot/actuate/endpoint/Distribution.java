@@ -40,10 +40,6 @@ final class Distribution {
         max = sweeps.stream().mapToDouble(Swept::highest).filter(Double::isFinite).max().orElse(Double.NaN);
         for (Swept sweep : sweeps) {
             Spread spread = sweep.spread();
-            if (spread == null) { // quantiles of only some domains would be wrong
-                points.clear();
-                break;
-            }
             values += spread.values();
             unset += spread.unset();
             double weight = (double) spread.values() / spread.quantiles().size();

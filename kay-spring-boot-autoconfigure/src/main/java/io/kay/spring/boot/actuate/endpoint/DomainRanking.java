@@ -51,7 +51,7 @@ final class DomainRanking {
     }
 
     /**
-     * It travels as JSON, also between versions of kay.
+     * It travels as JSON.
      *
      * @param type null for all
      */

@@ -13,8 +13,7 @@ import io.kay.guard.Fingerprint;
 import io.kay.spring.boot.actuate.repair.Grouping;
 
 /**
- * Panics and parked messages by cause: panics first, and then the largest group first. It travels as JSON, also between
- * versions of kay.
+ * Panics and parked messages by cause: panics first, and then the largest group first. It travels as JSON.
  *
  * @param notGrouped the failures whose causes did not fit into the list
  */

@@ -20,9 +20,6 @@ import io.kay.spring.boot.actuate.repair.Grouping;
 /** Joins the groups of all domains of a cluster, and has each domain repair its part of one. */
 final class GroupsInCluster {
 
-    /** How each version of kay begins to say that it lacks a route that reads. */
-    private static final String NOTHING_TO_READ = "There is nothing at this path";
-
     private GroupsInCluster() {}
 
     static GroupsDescriptor list(ClusterOperations cluster, Target.Repair path, Query query, Viewer viewer,
@@ -47,16 +44,10 @@ final class GroupsInCluster {
             notGrouped += part.notGrouped();
         }
         answers.unanswered()
-                .forEach(one -> unanswered.add(new Unanswered(one.domain(), one.machine(), reason(one.reason()))));
+                .forEach(one -> unanswered.add(new Unanswered(one.domain(), one.machine(), one.reason())));
         List<Group> all = groups.values().stream().sorted(Group.ORDER).toList();
         return new GroupsDescriptor(all.stream().limit(Grouping.MAX_GROUPS).toList(),
                 notGrouped + all.stream().skip(Grouping.MAX_GROUPS).mapToLong(Group::count).sum(), unanswered);
-    }
-
-    private static String reason(String detail) {
-        return detail.startsWith(NOTHING_TO_READ) || detail.startsWith(ParkedInCluster.NOTHING_TO_CHANGE)
-                ? "Its machine runs a version of kay without groups. Repair its failures one by one"
-                : detail;
     }
 
     /** The longest that a domain takes: for the action, for the retried messages, and to count what is left. */
@@ -83,7 +74,7 @@ final class GroupsInCluster {
         return asked.entrySet().stream().map(part -> switch (part.getValue().join()) {
             case RepairedDescriptor own -> own;
             case ProblemDescriptor problem -> RepairedDescriptor.unanswered(request.action(),
-                    new Unanswered(part.getKey(), machines.get(part.getKey()), reason(problem.detail())));
+                    new Unanswered(part.getKey(), machines.get(part.getKey()), problem.detail()));
             case OperationResponseBody view -> Json.MAPPER.convertValue(view, RepairedDescriptor.class);
         }).reduce(RepairedDescriptor.nothing(request.action()), RepairedDescriptor::plus);
     }

@@ -2,7 +2,6 @@ package io.kay.spring.boot.actuate.endpoint;
 
 import java.security.Principal;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -88,16 +87,9 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton, Appl
             throw KayEndpointException.forbidden(delegate.requireCluster().machine() + " runs this domain and allows no"
                     + " changes. Set management.endpoint.kay.access=unrestricted there");
         }
-        Supplier<OperationResponseBody> change = () -> PanicAuditListener.callAs(request.principal(),
+        return PanicAuditListener.callAs(request.principal(),
                 () -> write(delegate.domain(request.domain()), Target.parse(request.path().toArray(String[]::new)),
                         new Change(request.action(), request.type(), request.exception(), null)));
-        if (Boolean.TRUE.equals(request.logged())) {
-            return change.get();
-        }
-        List<String> path = new ArrayList<>(List.of("cluster", "domains", String.valueOf(request.domain())));
-        path.addAll(request.path());
-        return log.record(new RepairLog.Request(request.principal(), "HTTP", path, request.action(), request.type(),
-                request.exception(), null), change);
     }
 
     /** The system. */
@@ -180,7 +172,7 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton, Appl
             default -> delegate.timeout().plus(DomainViews.BRIEFLY);
         };
         return cluster.views()
-                .change(new ChangeRequest(domain, path, change.action, change.type, change.exception, user, true),
+                .change(new ChangeRequest(domain, path, change.action, change.type, change.exception, user),
                         timeout);
     }
 
@@ -220,8 +212,8 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton, Appl
             case Target.Voters(String names) -> delegate.requireCluster().changeVoters(names, change.action);
             case Target.OfDomain(int number, Target below) -> write(delegate.domain(number), below, change);
             default -> throw KayEndpointException
-                    .notFound(ParkedInCluster.NOTHING_TO_CHANGE
-                            + "; try panics, panics/{number}, parked, parked/{id}, repair/{id}/{seen}, snapshots,"
+                    .notFound("There is nothing to change at this path;"
+                            + " try panics, panics/{number}, parked, parked/{id}, repair/{id}/{seen}, snapshots,"
                             + " timers/{name}, cluster, cluster/domains/{number}, cluster/machines/{name}"
                             + " or cluster/voters/{names}");
         };

@@ -12,9 +12,6 @@ import io.kay.cluster.ClusterDomain;
 /** Has each domain of a cluster retry or drop its parked messages, and sums up the answers. */
 final class ParkedInCluster {
 
-    /** How each version of kay begins to say that it lacks a route. */
-    static final String NOTHING_TO_CHANGE = "There is nothing to change at this path";
-
     /** How the problem begins if only some domains have done their part. */
     static final String PARTLY = "The action ";
 
@@ -38,9 +35,6 @@ final class ParkedInCluster {
                 case ParkedOperations.Changed changed -> messages += changed.messages();
                 case RemoteViews.View view when view.get("messages") instanceof Number changed ->
                     messages += changed.longValue();
-                // A machine of a version without this route has nothing parked.
-                case ProblemDescriptor problem when problem.detail().startsWith(NOTHING_TO_CHANGE) -> {
-                }
                 case ProblemDescriptor problem -> {
                     problems.add("Domain " + domain.number() + ": " + problem.detail());
                     status = Math.max(status, problem.status());

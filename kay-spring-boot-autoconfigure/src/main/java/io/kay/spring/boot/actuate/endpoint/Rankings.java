@@ -27,7 +27,6 @@ import io.kay.spring.boot.actuate.endpoint.DomainsDescriptor.Unanswered;
 /** Lists the hot, backlogged or large instances of all domains as one answer. Needs Jackson 3. Any thread. */
 final class Rankings {
 
-    /** A service of its own, so that an older machine says that it does not offer it. */
     static final String NAME = "the endpoint kay, rankings/1";
 
     private static final int DEFAULT_LIMIT = 10;

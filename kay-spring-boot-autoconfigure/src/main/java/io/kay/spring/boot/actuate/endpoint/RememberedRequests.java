@@ -57,7 +57,7 @@ record RememberedRequests(KayEndpoint own) implements Importer.Remembered {
         return () -> Json.MAPPER.readValue(RemoteViews.await(response), Part.class);
     }
 
-    /** A pod of an earlier release, or one without the endpoint, cannot answer, but its instances can be corrected. */
+    /** A pod without the endpoint cannot answer, but its instances can be corrected. */
     private static boolean isUnsupported(Throwable failure) {
         return NestedExceptionUtils.getMostSpecificCause(failure) instanceof DomainCallException failed
                 && failed.reason() == DomainCallException.Reason.UNSUPPORTED;

@@ -3,7 +3,7 @@ package io.kay.spring.boot.actuate.endpoint;
 import java.util.List;
 
 /**
- * Asks for a view of a domain. It travels as JSON, also between versions of kay.
+ * Asks for a view of a domain. It travels as JSON.
  *
  * @param path what follows {@code cluster/domains/1}
  */

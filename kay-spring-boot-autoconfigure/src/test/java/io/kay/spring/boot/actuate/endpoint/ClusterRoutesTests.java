@@ -138,7 +138,7 @@ class ClusterRoutesTests {
                 .serve(Rankings.NAME,
                         _ -> CompletableFuture
                                 .failedFuture(new DomainCallException(DomainCallException.Reason.UNSUPPORTED,
-                                        "It is older")));
+                                        "It lacks the endpoint")));
 
         JsonNode large = kay.json("large?limit=100");
         assertThat(large.get("instances")).hasSize(safes.size() - on(1).size());

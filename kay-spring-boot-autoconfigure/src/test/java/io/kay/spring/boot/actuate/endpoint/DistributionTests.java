@@ -30,13 +30,4 @@ class DistributionTests {
         assertThat(List.of(all.from(true), all.to(true), all.to(false))).containsExactly(1.0, 40.0, 1e9);
         assertThat(all.figures().p50()).isEqualTo(29.92);
     }
-
-    @Test
-    void thereAreNoQuantilesWhileAnOlderBuildSendsNone() {
-        Swept older = Json.MAPPER.readValue("{\"runs\":[],\"instances\":9,\"lowest\":5,\"highest\":6,\"nanos\":0}",
-                Swept.class);
-
-        assertThat(new Distribution(List.of(domain(1, 1.0), older)).figures())
-                .isEqualTo(new Distribution.Figures(1, 1.0, null, null, 6.0));
-    }
 }

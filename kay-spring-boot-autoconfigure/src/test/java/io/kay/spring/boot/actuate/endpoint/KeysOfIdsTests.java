@@ -98,7 +98,6 @@ class KeysOfIdsTests {
         }
     }
 
-    /** To the others, a machine without the endpoint is like one of an older version. */
     @Test
     @FromTier(Tier.SOAK)
     void eachDomainMasksForItselfAndOneThatCannotAnswerIsNamed(@TempDir Path directory) throws Exception {

@@ -89,7 +89,7 @@ function eventWarnings({ data, problem }) {
         : data?.unanswered.map(({ kind, detail }) => `The failures of the kind ${kind} are unknown: ${detail}`) ?? [];
 }
 
-/** Panics can be seen without their groups, which an older machine lacks and a busy one delays.
+/** Panics can be seen without their groups, which a busy machine delays.
  * @param {Groups} [answer] */
 function ungrouped(answer) {
     const panic = panics().find(({ domain }) => !answer || answer.unanswered.some(one => one.domain === domain));

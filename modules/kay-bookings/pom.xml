@@ -12,7 +12,7 @@
 
     <artifactId>kay-bookings</artifactId>
     <name>kay-bookings</name>
-    <description>Bookings that change several instances, all or none, and unique values.</description>
+    <description>Bookings that change several instances, all or none.</description>
 
     <properties>
         <java.module.name>io.kay.bookings</java.module.name>

@@ -48,11 +48,6 @@
         </dependency>
         <dependency>
             <groupId>io.kay</groupId>
-            <artifactId>kay-bookings</artifactId>
-            <scope>test</scope> <!-- for the earlier shops that the tests upgrade -->
-        </dependency>
-        <dependency>
-            <groupId>io.kay</groupId>
             <artifactId>kay-import</artifactId>
         </dependency>
         <dependency>

@@ -8,29 +8,26 @@ import org.springframework.web.server.ResponseStatusException;
 
 import io.kay.*;
 import io.kay.scroll.*;
-import io.kay.unique.Claims;
 
 @RestController
 @RequestMapping("/customers")
-record CustomerController(ActorSystem system, Claims claims, Orders orders) {
+record CustomerController(ActorSystem system, Customers directory, Orders orders) {
 
     record Address(String email) {}
 
     @PostMapping
     CompletableFuture<Id<Customer>> register(@RequestBody Customer.Register register) {
-        return claims.trySpawn(register);
+        return system.trySpawn(register);
     }
 
     @PutMapping("/{customer}/email")
     CompletableFuture<Address> change(@PathVariable KeyAddress<Customer> customer, @RequestBody Address address) {
-        return claims.claim(Customer.EMAIL, customer, address.email()).thenApply(Address::new);
+        return system.ask(customer, new Customer.Move(address.email())).thenApply(Address::new);
     }
 
     @GetMapping
-    CompletableFuture<Customer.Profile> find(@RequestParam String email) {
-        return claims.find(Customer.EMAIL, email)
-                .thenApply(owner -> owner.orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
-                .thenCompose(owner -> system.ask(owner, new Customer.Read()));
+    Customer.Profile find(@RequestParam String email) {
+        return directory.findByEmail(email).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
     }
 
     @GetMapping("/{customer}/orders")

@@ -49,8 +49,8 @@ import io.kay.route.Sharding;
  * <li>With commits, each booking goes on, also on another pod. No answer is contradicted.
  * <li>With snapshots alone, bookings and their instances go back to the last snapshot together. Later bookings are
  *     forgotten.
- * <li>A cluster without commits would lose messages, so a Spring application with a {@code Holdable} or a
- *     {@code Claimant} refuses to start as one.
+ * <li>A cluster without commits would lose messages, so a Spring application with a {@code Holdable} refuses to
+ *     start as one.
  * </ul>
  *
  * <p>If a machine's clock jumps far ahead, holds expire, but no ended booking is forgotten early. A hold that began

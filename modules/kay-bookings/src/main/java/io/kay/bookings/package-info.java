@@ -3,12 +3,11 @@
  *
  * <h2>Adding and removing the module</h2>
  *
- * <p>Bookings are instances of the built-in actor type {@code KayBooking}, and the deprecated {@code Claimant} uses
- * {@code KayClaim}. Without Spring, call {@code Bookings.addTo(builder)} and then {@code Bookings.of(system)}, or the
- * same methods of {@code Claims}. {@code @KayTest} has both beans.
+ * <p>Bookings are instances of the built-in actor type {@code KayBooking}. Without Spring, call
+ * {@code Bookings.addTo(builder)} and then {@code Bookings.of(system)}. {@code @KayTest} has the bean.
  *
- * <p>Roll out the first {@code Holdable} or {@code Claimant} to all pods before you use it. After you remove the last
- * one, start once with its built-in type in {@code kay.snapshot.discard-types}.
+ * <p>Roll out the first {@code Holdable} to all pods before you use it. After you remove the last one, start once with
+ * {@code kay.snapshot.discard-types=KayBooking}.
  */
 @NullMarked
 package io.kay.bookings;

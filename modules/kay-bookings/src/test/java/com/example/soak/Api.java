@@ -1,7 +1,5 @@
 package com.example.soak;
 
-import static com.example.soak.Customer.EMAIL;
-import static java.lang.Boolean.parseBoolean;
 import static java.lang.Integer.parseInt;
 import static java.lang.Long.parseLong;
 
@@ -18,7 +16,6 @@ import org.springframework.beans.factory.ObjectProvider;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
-import io.kay.KeyTakenException;
 import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.bookings.Booking;
@@ -30,11 +27,8 @@ import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterDomain;
 import io.kay.fixtures.Pods.Domain;
 import io.kay.query.Query;
-import io.kay.unique.Claims;
-import io.kay.unique.Taken;
 
 /** The commands of a test. They do what controllers would. */
-@SuppressWarnings("deprecation")
 class Api {
 
     /** What a caller has learnt of a booking. A refusal that no correct call can get is a state of null. */
@@ -56,24 +50,17 @@ class Api {
 
     record Lookup(boolean usedIndex, List<Customer.Entry> found) implements Serializable {}
 
-    static final String DONE = "done";
-    static final String TAKEN = "taken";
-    static final String EXISTS = "exists";
-    static final long NOBODY = -1;
-
     private final ActorSystem system;
     private final Actors<Customer> customers;
     private final Bookings bookings;
-    private final Claims claims;
     private final Trap trap;
     private final ObjectProvider<Cluster> cluster;
 
-    Api(ActorSystem system, Actors<Customer> customers, Bookings bookings, Claims claims, Trap trap,
+    Api(ActorSystem system, Actors<Customer> customers, Bookings bookings, Trap trap,
             ObjectProvider<Cluster> cluster) {
         this.system = system;
         this.customers = customers;
         this.bookings = bookings;
-        this.claims = claims;
         this.trap = trap;
         this.cluster = cluster;
     }
@@ -92,15 +79,8 @@ class Api {
             case "heard" ->
                 all(Buyer.class, new Buyer.Look()).stream().flatMap(List::stream).toArray(Buyer.Heard[]::new);
 
-            case "register" -> verdict(claims.trySpawn(new Customer.Register(parseLong(path[1]), path[2])));
-            case "claim" -> verdict(claims.claim(EMAIL, customers.key(parseLong(path[1])), path[2]));
-            case "change" -> verdict(system.ask(customers.key(parseLong(path[1])), new Customer.Change(path[2])));
-            case "free" -> verdict(claims.free(EMAIL, customers.key(parseLong(path[1]))));
-            case "leave" -> leave(parseLong(path[1]), parseBoolean(path[2]));
-            case "owner" -> claims.find(EMAIL, path[1])
-                    .join()
-                    .map(owner -> system.ask(owner, new Customer.Look()).join().number())
-                    .orElse(NOBODY);
+            case "register" ->
+                done(() -> system.findOrSpawn(new Customer.Register(parseLong(path[1]), path[2])).join());
             case "lookup" -> lookUp(List.of(path[1].split(",")));
             case "customers" -> all(Customer.class, new Customer.Look()).toArray(Customer.Entry[]::new);
 
@@ -151,25 +131,6 @@ class Api {
                 .stream()
                 .map(found -> found.join().map(Outcome::of).orElse(new Outcome(null, Instant.EPOCH, "not found")))
                 .toArray(Outcome[]::new);
-    }
-
-    private static String verdict(CompletableFuture<?> change) {
-        try {
-            change.join();
-            return DONE;
-        } catch (CompletionException e) {
-            return switch (e.getCause()) {
-                case KeyTakenException _ -> EXISTS;
-                case RefusedException refusal -> refusal.reason() instanceof Taken ? TAKEN : refusal.toString();
-                default -> throw e;
-            };
-        }
-    }
-
-    /** The search follows the message, so the customer is dead when this returns true. */
-    private boolean leave(long customer, boolean tidy) {
-        system.send(customers.key(customer), new Customer.Leave(tidy));
-        return customers.find(customer).join().isEmpty();
     }
 
     private Lookup lookUp(List<String> emails) {

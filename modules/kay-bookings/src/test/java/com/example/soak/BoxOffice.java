@@ -20,13 +20,12 @@ import io.kay.fixtures.CommandServer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
-import io.kay.unique.KayUniqueAutoConfiguration;
 
 /** The application that the tests of this package run as processes. It names its auto-configurations to start fast. */
 @Configuration(proxyBeanMethods = false)
 @AutoConfigurationPackage
 @ImportAutoConfiguration({KayAutoConfiguration.class, KayBookingsAutoConfiguration.class,
-        KayUniqueAutoConfiguration.class, KayClusterAutoConfiguration.class, KayStoreAutoConfiguration.class})
+        KayClusterAutoConfiguration.class, KayStoreAutoConfiguration.class})
 @Import(Api.class)
 class BoxOffice {
 

@@ -92,7 +92,7 @@ class BoxOfficePodsTests {
         settle("kill");
         clients.finish();
 
-        registry.assertOneOwnerEach();
+        registry.assertTheIndexHasAllResidents();
         Audit audit = sales.audit();
         audit.assertAllOrNone();
         assertThat(audit.takenOver(_ -> true)).isPositive();
@@ -100,7 +100,7 @@ class BoxOfficePodsTests {
 
     @Test
     @FromTier(Tier.SOAK)
-    void bookingsStayWholeAndAddressesHaveOneOwner() throws Exception {
+    void bookingsStayWholeAndTheIndexComplete() throws Exception {
         openThreePods();
         int firstEpochs = pods.epochs();
 
@@ -118,9 +118,8 @@ class BoxOfficePodsTests {
             }
         }
 
-        registry.awaitConflicts();
         clients.finish();
-        registry.assertOneOwnerEach();
+        registry.assertTheIndexHasAllResidents();
         Audit audit = sales.audit();
         audit.assertAllOrNone();
         assertThatItWasHard(audit, pods.epochs() - firstEpochs);
@@ -154,7 +153,6 @@ class BoxOfficePodsTests {
     private void settle(String event) {
         pods.awaitDomains(DOMAINS);
         sales.awaitProgress(20);
-        registry.awaitProgress(10);
         registry.assertTheIndexHasAllResidents();
         System.out.printf("%tT %s%n", LocalTime.now(), event);
     }

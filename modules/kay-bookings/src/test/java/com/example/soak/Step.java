@@ -2,5 +2,5 @@ package com.example.soak;
 
 /** The methods of the application that kay calls. Each is a bad moment for a fault. */
 enum Step {
-    CONFIRM, CLAIMED, RELEASE, HOLD, BOOKED
+    CONFIRM, RELEASE, HOLD, BOOKED
 }

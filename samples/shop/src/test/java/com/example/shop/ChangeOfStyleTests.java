@@ -22,10 +22,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 
-/**
- * The shop of the release Dogwood, with accessors and records, hands its state over to the plain one.
- * Its sources run on today's kay, unless {@code shop.dogwood} gives the class path of a build of that release.
- */
+/** The shop with accessors and records hands its state over to the plain one. */
 @Timeout(900)
 @EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.ChangeOfStyleTests.*")
 class ChangeOfStyleTests {
@@ -57,22 +54,6 @@ class ChangeOfStyleTests {
     }
 
     @Test
-    void theAddressesOfClaimantGoOverToUnique() throws IOException {
-        try (ShopProcess shop = new ShopProcess(folder)) {
-            shop.startFrom(dogwood());
-            Regulars regulars = new Regulars(shop);
-            regulars.registerAndBuy();
-
-            shop.stop();
-            shop.start("--kay.snapshot.discard-types=KayClaim,KayClaimSearch",
-                    "--kay.snapshot.discard-fields=Customer.kayClaims,Customer.kayClaimChanges,Customer.kayClaimRetry");
-
-            regulars.assertOrdersGoOn();
-            regulars.assertAddressesHold();
-        }
-    }
-
-    @Test
     @EnabledOnOs(OS.LINUX) // for its many loopback addresses
     @EnabledIfSystemProperty(named = "test.share", matches = "all") // too long for a share
     void bothStylesServeTogetherInARollingUpdate() throws Exception {
@@ -98,9 +79,6 @@ class ChangeOfStyleTests {
     }
 
     private String dogwood() throws IOException {
-        if (System.getProperty("shop.dogwood") != null) {
-            return System.getProperty("shop.dogwood");
-        }
         return compile("dogwood", name -> Path.of("src/test/dogwood", name));
     }
 

@@ -57,7 +57,7 @@ public final class KayBookingsAutoConfiguration {
             Environment environment) {
         return builder -> {
             if (books(builder)) {
-                ClusterCommits.require(environment, "Bookings", "leave bookings half done");
+                ClusterCommits.require(environment);
                 BookingSettings.defaults()
                         .withVoteTimeout(properties.voteTimeout())
                         .withKeep(properties.keep())

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ public final class RefusalCodecs {
 
     /** The processor writes a file here for each former name of a refusal. It contains the present name. */
     private static final String RENAMED = "META-INF/kay/refusals/";
+
+    /** The refusals of kay that request ids have kept under another name. */
+    private static final Map<String, String> SUCCESSORS = Map.of("io.kay.unique.Taken", "io.kay.transaction.Taken");
 
     private static final ClassValue<MessageCodec<?>> CODECS = new ClassValue<>() {
         @Override
@@ -43,7 +47,7 @@ public final class RefusalCodecs {
 
     /** The refusal that has or had a binary name; null if this build has none. Initializes no class. */
     public static @Nullable Class<?> named(String name, ClassLoader loader) {
-        Class<?> type = refusal(name, loader);
+        Class<?> type = refusal(SUCCESSORS.getOrDefault(name, name), loader);
         if (type != null) {
             return type;
         }

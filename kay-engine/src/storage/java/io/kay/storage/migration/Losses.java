@@ -75,7 +75,9 @@ public final class Losses {
         }
 
         Map<String, Long> dropped() {
-            return sums(FieldChanges::dropped);
+            Map<String, Long> dropped = sums(FieldChanges::dropped);
+            dropped.remove(StoredClaims.FIELD); // has a refusal of its own, which no setting lifts
+            return dropped;
         }
 
         Map<String, Long> sums(Function<FieldChanges, Map<String, Long>> counts) {

@@ -58,7 +58,8 @@ final class MigrationSketch {
                 + fields.stream().map(name -> name + " = ...; ").collect(Collectors.joining("", "() { ", "}"));
     }
 
-    private static String head(String method, Backfills backfills, Past past) {
+    /** The line of a new migration, up to its name. */
+    static String head(String method, Backfills backfills, Past past) {
         int nextOfClass = backfills.nextMigration();
         int number = Math.max(nextOfClass, past.last + 1);
         boolean leavesGap = nextOfClass > 1 && number > nextOfClass;

@@ -227,6 +227,10 @@ public final class Migrations {
             losses.obstacles()
                     .add(Inventions.inInstances(type.name(), invented, Backfills.of(type.type()), past(type)));
         }
+        Long owners = of(type).losses().dropped().get(StoredClaims.FIELD);
+        if (owners != null) {
+            losses.obstacles().add(StoredClaims.untaken(type.name(), owners, Backfills.of(type.type()), past(type)));
+        }
         plan(type).reruns.verify(instances);
         plan(type).missing.record(instances, shrinks);
     }

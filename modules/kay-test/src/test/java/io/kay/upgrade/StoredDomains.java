@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.simulation.CrashingDomains;
@@ -23,6 +25,7 @@ final class StoredDomains implements AutoCloseable {
 
     private final Simulation simulation = Simulation.inOrder();
     private final CrashingDomains domains;
+    private Consumer<ActorSystemBuilder> resuming = _ -> {};
 
     StoredDomains(Class<?> type) throws IOException {
         this(builder -> builder.actorType(type));
@@ -30,7 +33,8 @@ final class StoredDomains implements AutoCloseable {
 
     StoredDomains(Consumer<ActorSystemBuilder> application) throws IOException {
         domains = new CrashingDomains(simulation, 2,
-                application.andThen(builder -> builder.partitions(1).failurePolicy(FailurePolicy.UNDO)));
+                application.andThen(builder -> builder.partitions(1).failurePolicy(FailurePolicy.UNDO))
+                        .andThen(builder -> resuming.accept(builder)));
     }
 
     Domain get(int index) {
@@ -57,12 +61,21 @@ final class StoredDomains implements AutoCloseable {
     }
 
     void open(String name) throws IOException {
+        open(name, UnaryOperator.identity());
+    }
+
+    /** The settings hold only for this start. */
+    void open(String name, UnaryOperator<SnapshotSettings> settings) throws IOException {
         domains.all().forEach(Domain::crash);
         try (FileSystem zip = FileSystems.newFileSystem(Path.of("src/test/resources/stored", name))) {
             for (Domain domain : domains.all()) {
                 domain.replaceFiles(zip.getPath(domain.directory().getFileName().toString()));
+                resuming = builder -> builder
+                        .snapshots(settings.apply(SnapshotSettings.in(domain.directory()).keep(1).onShutdown(false)));
                 domain.resume(domains.all().indexOf(domain));
             }
+        } finally {
+            resuming = _ -> {};
         }
         run();
     }

@@ -17,8 +17,8 @@ import java.lang.annotation.Target;
  * <p>A key that is no record is its own shard key, so the instance with the key {@code 7} lies with all stock of warehouse
  * 7. An {@code int} equals a {@code long}, and an enum constant the text of its name.
  *
- * <p>Once pods have stored a type, its shard key cannot be added, moved or removed. One process ignores it, and a cluster
- * with voters refuses it.
+ * <p>Once a cluster has stored a type, its shard key cannot be added, moved or removed. One process ignores it. No
+ * instance moves when domains join, so later instances with the same shard key may lie in another domain.
  */
 @Documented
 @Target(ElementType.RECORD_COMPONENT)

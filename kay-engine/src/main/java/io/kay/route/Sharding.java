@@ -38,11 +38,6 @@ public final class Sharding {
         this.tagged = type.type().isAnnotationPresent(TaggedKeys.class) ? format : null;
     }
 
-    /** Whether only a part of its keys places the instances of a type. */
-    public static boolean hasShardKey(ActorTypeDefinition<?> type) {
-        return partOf(type) != WHOLE;
-    }
-
     /** The position of the shard key among the values of a key, or {@link #WHOLE}. */
     public static int partOf(ActorTypeDefinition<?> type) {
         KeyDefinition key = type.key();

@@ -53,7 +53,7 @@ record AnnotationProbe(ClassLoader loader, AnnotationCell cell) {
             case "MayBeStale" -> messages().map(StaleReads::allowedFor).toList();
             case "OnFailure" -> failure();
             case "Publishes" -> invokeMethod(Routes.class, "declaredBy", definition());
-            case "ShardKey" -> Sharding.hasShardKey(definition());
+            case "ShardKey" -> Sharding.partOf(definition()) != Sharding.WHOLE;
             case "Unique", "UniqueTogether" ->
                 UniqueRule.withoutZeros(definition()).stream().map(UniqueRule::members).toList();
             default -> "only the compiler reads it";

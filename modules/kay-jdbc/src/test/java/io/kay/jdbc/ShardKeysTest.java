@@ -19,13 +19,9 @@ import io.kay.NoSuchInstanceException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
-import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusteredSystem;
-import io.kay.cluster.Discovery;
-import io.kay.cluster.hosting.MachineHost;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.placement.ShardKey;
@@ -182,14 +178,9 @@ class ShardKeysTest extends StoreFixture {
     }
 
     @Test
-    void twoShardKeysAreRefusedAndSoAreVoters() {
+    void twoShardKeysAreRefused() {
         assertThatThrownBy(() -> new ActorSystemBuilder().actorType(Torn.class).build())
                 .hasMessageContainingAll("Torn", "code.item and code.depot", "one component");
-        ClusterSettings voters =
-                ClusterSettings.of("a", List.of("a"), "127.0.0.1", FreePorts.two(), new Discovery.Jdbc(database), temp);
-        assertThatThrownBy(() -> new MachineHost(voters, Shelves.builder().actorTypes(), List.of(), Optional.empty(),
-                LONG, null, ""))
-                .hasMessageContainingAll("Shelf", "@ShardKey", "kay.cluster.domains");
     }
 
     /** Such an id looks like the recipient of a message by key, but no key follows the message. */

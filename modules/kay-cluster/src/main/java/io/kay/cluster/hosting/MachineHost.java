@@ -40,7 +40,6 @@ import io.kay.link.LinkView;
 import io.kay.message.MessageTypes;
 import io.kay.route.GuestType;
 import io.kay.route.HandlerLists;
-import io.kay.route.Sharding;
 import io.kay.storage.file.Disk;
 import io.kay.store.ChunkStorage;
 import io.kay.store.MemoryBudget;
@@ -65,10 +64,6 @@ public final class MachineHost implements Host {
     public MachineHost(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
             Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
             String acceptLoss) {
-        types.stream().filter(Sharding::hasShardKey).findFirst().ifPresent(type -> {
-            throw new ClusterException(type.name() + " has a @ShardKey, which a cluster with voters does not support."
-                    + " Remove the annotation, or run pods: set kay.storage=jdbc and kay.cluster.domains");
-        });
         DomainDirectories directories = new DomainDirectories(directory.orElse(null));
         long incarnation = ThreadLocalRandom.current().nextLong();
         AgreedNumbers declared = names(types, guestTypes);

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ import io.kay.link.DomainCalls;
 import io.kay.message.Envelope;
 import io.kay.message.MessageType;
 import io.kay.plain.PlainDefinition;
+import io.kay.route.KeyHomes;
 import io.kay.route.KeyedRecipient;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
@@ -201,7 +203,8 @@ public final class Subscribers implements SubscriberBudget.Holder {
         }
         KeyedRecipient key = registry.recipient(address);
         KeyedSpawning<?> birth = firstUse(type, address.key());
-        if (!hasOneHome(type, key) || (birth == null && first == null)) {
+        int home = onlyHome(type, key);
+        if (home == KeyHomes.NONE || (birth == null && first == null)) {
             CompletableFuture<Optional<Id<Object>>> found = birth == null ? parts.asks.find(key)
                     : parts.asks.spawn(birth, Envelope.FIND_OR_SPAWN, limits.timeout).thenApply(Optional::of);
             UserCode.whenDone(found, (id, failure) -> parts.callbacks.run(() -> {
@@ -214,9 +217,9 @@ public final class Subscribers implements SubscriberBudget.Holder {
             }));
             return;
         }
-        FeedReader feed = join(subscription, Id.domain(key.to()));
+        FeedReader feed = join(subscription, home);
         Asks asks = parts.asks.numbered(subscription.number);
-        await(subscription, feed, first != null,
+        await(subscription, feed, first != null, () -> onlyHome(type, registry.recipient(address)) == home,
                 first == null ? asks.spawn(Objects.requireNonNull(birth), Envelope.FIND_OR_SPAWN, limits.timeout)
                         : birth == null ? asks.ask(address, untyped(first), limits.timeout)
                                 : asks.ask(birth, untyped(first), limits.timeout));
@@ -229,16 +232,23 @@ public final class Subscribers implements SubscriberBudget.Holder {
                 : null;
     }
 
-    /** Whether no domain passes a message to this key on. Otherwise only the id tells whose feed has its values. */
-    private boolean hasOneHome(RegisteredType<?> type, KeyedRecipient key) {
-        return registry.isAlone() || Id.domain(key.to()) == registry.homes()
-                .last(type.shardHash(MemorySegment.ofArray(key.suffix()), key.suffix().length));
+    /**
+     * The domain of a key, if it passes no message to that key on. Otherwise {@link KeyHomes#NONE}, as only the id
+     * tells whose feed has the values. That is also so until this domain has heard who shares the keys.
+     */
+    private int onlyHome(RegisteredType<?> type, KeyedRecipient key) {
+        int first = Id.domain(key.to());
+        KeyHomes homes = registry.homes();
+        boolean only = registry.isAlone() || (!homes.all().isEmpty()
+                && first == homes.last(type.shardHash(MemorySegment.ofArray(key.suffix()), key.suffix().length)));
+        return only ? first : KeyHomes.NONE;
     }
 
     private void beginById(Subscription<?> subscription, Id<?> id, @Nullable Question<?, ?> first) {
         FeedReader feed = join(subscription, Id.domain(id.bits()));
-        await(subscription, feed, first != null, first == null ? feed.source().open(subscription.number, id.bits())
-                : parts.asks.numbered(subscription.number).ask(id, untyped(first), limits.timeout));
+        await(subscription, feed, first != null, () -> true,
+                first == null ? feed.source().open(subscription.number, id.bits())
+                        : parts.asks.numbered(subscription.number).ask(id, untyped(first), limits.timeout));
     }
 
     @SuppressWarnings("unchecked") // the public signatures have checked the recipient
@@ -246,11 +256,20 @@ public final class Subscribers implements SubscriberBudget.Holder {
         return (Question<Object, Object>) question;
     }
 
-    private static void await(Subscription<?> subscription, FeedReader feed, boolean hasList,
+    /**
+     * Lets a subscription begin when its domain has answered.
+     *
+     * @param stillHome false if the call may have been passed on to a domain that has joined meanwhile, whose feed
+     *     nobody fetches
+     */
+    private static void await(Subscription<?> subscription, FeedReader feed, boolean hasList, BooleanSupplier stillHome,
             CompletableFuture<?> answer) {
         UserCode.whenDone(answer, (list, failure) -> {
             if (failure != null) {
                 fail(subscription, failure);
+            } else if (!stillHome.getAsBoolean()) {
+                subscription.fail(new SubscriptionLostException(Reason.INTERRUPTED,
+                        "The cluster has changed while the subscription began; subscribe again"));
             } else {
                 feed.answered(subscription);
                 subscription.answered(hasList && list != null ? (List<?>) list : List.of());

@@ -6,7 +6,7 @@
  * <ul>
  * <li>Without a first call, a subscription may begin a moment after {@code subscribe} has returned. It gets the values
  * of a transaction that is open then and commits later.</li>
- * <li>A subscription by key ends with {@code INTERRUPTED} if a machine joins and takes over the key while it begins.</li>
+ * <li>A subscription by key ends with {@code INTERRUPTED} if a new machine takes over the key while it begins.</li>
  * <li>Hidden components reach subscribers as they reach callers. Between two versions, values are converted as answers
  * are.</li>
  * <li>An advice around the {@code ActorSystem} bean sees {@code subscribe}, but no {@code ask} for the first call. A

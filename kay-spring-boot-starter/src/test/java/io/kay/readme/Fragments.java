@@ -26,9 +26,7 @@ final class Fragments {
             Map.entry("plain-classes.md", "Actors<Wallet> wallets"),
             Map.entry("pods.md", "Actors<?> carts"),
             Map.entry("queries.md", "Products products"),
-            Map.entry("simulations.md", "Actors<Walker> walkers, Actors<Hiker> hikers,"
-                    + " java.util.concurrent.atomic.AtomicIntegerArray crowd"),
-            Map.entry("snapshots.md", "ActorSystem system"),
+            Map.entry("simulations.md", "Actors<Walker> walkers"),
             Map.entry("testing.md", "ActorTestKitBuilder kit"));
     private static final String IMPORTS = """
             import static org.assertj.core.api.Assertions.*;

@@ -13,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -94,8 +93,7 @@ class RecipesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        List<String> sources =
-                new ArrayList<>(Documentation.blocks(Documentation.root().resolve("docs/out-of-kay.md"), "java"));
+        List<String> sources = StreamingApplication.sources();
         sources.removeIf(StreamingApplication::isOfChatOrAgent);
         sources.add(APPLICATION);
         Documentation.compile(sources, folder, "-parameters"); // as Spring Boot has it

@@ -18,6 +18,7 @@ import io.kay.fixtures.FreePorts;
 final class StreamingApplication implements AutoCloseable {
 
     private static final Path GUIDE = Documentation.root().resolve("docs/out-of-kay.md");
+    private static final Path LINKED = Path.of("src/test/resources/streaming");
     private static final String MAIN = """
             package com.example;
 
@@ -64,6 +65,15 @@ final class StreamingApplication implements AutoCloseable {
         process = launch();
     }
 
+    /** The classes that the guide prints, and those that it links to. */
+    static List<String> sources() throws IOException {
+        List<String> sources = new ArrayList<>(Documentation.blocks(GUIDE, "java"));
+        for (String name : List.of("Agent", "Replies", "Model", "AgentController", "Meter")) {
+            sources.add(Files.readString(LINKED.resolve(name + ".java")));
+        }
+        return sources;
+    }
+
     static boolean isOfChatOrAgent(String source) {
         return !source.contains("Sensor") && !source.contains("Meter");
     }
@@ -79,14 +89,14 @@ final class StreamingApplication implements AutoCloseable {
     }
 
     private static void build(Path classes, Predicate<String> wanted, String... moreSources) throws IOException {
-        List<String> sources = new ArrayList<>(Documentation.blocks(GUIDE, "java"));
+        List<String> sources = sources();
         sources.removeIf(wanted.negate());
         sources.add(MAIN);
         sources.addAll(List.of(moreSources));
         Documentation.compile(sources, classes, "-parameters"); // as Spring Boot has it
         Path pages = Files.createDirectories(classes.resolve("static"));
         Files.writeString(pages.resolve("chat.html"), Documentation.blocks(GUIDE, "html").getFirst());
-        Files.writeString(pages.resolve("agent.html"), Documentation.blocks(GUIDE, "html").getLast());
+        Files.writeString(pages.resolve("agent.html"), Files.readString(LINKED.resolve("agent.html")));
     }
 
     private Process launch() throws IOException {

@@ -21,7 +21,8 @@ public final class HandlerMethods {
     /** Whether a method handles a class of message: its parameter, or the record that is generated for its calls. */
     public static boolean handles(Method method, Class<?> message) {
         String name = method.getName();
-        return StoredName.of(message).equals(message.getName()) ? List.of(method.getParameterTypes()).contains(message)
-                : message.getSimpleName().equals(Character.toUpperCase(name.charAt(0)) + name.substring(1));
+        return StoredName.isOfCall(message)
+                ? message.getSimpleName().equals(Character.toUpperCase(name.charAt(0)) + name.substring(1))
+                : List.of(method.getParameterTypes()).contains(message);
     }
 }

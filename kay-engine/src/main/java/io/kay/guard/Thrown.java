@@ -21,7 +21,7 @@ public record Thrown(String className, @Nullable String message, List<StackTrace
     private static final int MAX_CAUSES = 10;
     /** A stored text may also name the substitutes that it has passed, before the real class. */
     private static final Pattern SUBSTITUTED = Pattern.compile(
-            "(?:io\\.kay\\.(?:guard\\.PrintableException|panic\\.RestoredCause): )*([^\\s:;]+)(?:[:;]? (.*))?");
+            "(?:io\\.kay\\.(?:internal\\.)?(?:guard\\.PrintableException|panic\\.RestoredCause): )*([^\\s:;]+)(?:[:;]? (.*))?");
 
     /** Stands for an exception that is not at hand. Its message begins with the class name of that exception. */
     public interface Substitute {}

@@ -15,6 +15,7 @@ import io.kay.KayException;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.failure.HandlerFailedException;
+import io.kay.guard.StoredName;
 import io.kay.guard.Text;
 import io.kay.guard.Thrown;
 import io.kay.message.Block;
@@ -94,14 +95,14 @@ public final class FailureSummary {
         }
         String cause = nameOf(failure.panic().cause());
         String text = String.valueOf(failure.getMessage());
-        if (cause.equals(Throttled.Unavailable.class.getName())) {
+        if (cause.equals(StoredName.of(Throttled.Unavailable.class))) {
             return new Throttled.Unavailable(text).forAsker();
         }
-        return cause.equals(Throttled.class.getName()) ? new Throttled(text).forAsker() : failure;
+        return cause.equals(StoredName.of(Throttled.class)) ? new Throttled(text).forAsker() : failure;
     }
 
     private static String nameOf(Throwable cause) {
-        return cause instanceof ClassOfCause known ? known.name : cause.getClass().getName();
+        return cause instanceof ClassOfCause known ? known.name : StoredName.of(cause.getClass());
     }
 
     /** The first byte of the answer that brings a failure. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.kay.guard.StoredName;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.MessageCodec;
@@ -22,9 +23,9 @@ record OneWayTags(Map<Short, Short> replacements) {
 
     static final OneWayTags NONE = new OneWayTags(Map.of());
 
-    /** Whether it is the call of a method. Only those are stored under another name than that of their class. */
+    /** Whether it is the call of a method. */
     static boolean concerns(MessageCodec<?> codec) {
-        return codec instanceof QuestionCodec && !codec.name().equals(codec.type().getName());
+        return codec instanceof QuestionCodec && StoredName.isOfCall(codec.type());
     }
 
     static OneWayTags between(List<MessageClass> theirs, List<MessageClass> ours) {

@@ -96,7 +96,7 @@ public final class Handlers {
                     + ", which its task has sent. If the method was renamed, annotate it with @Formerly");
         }
         Class<?> message = codec.type();
-        boolean isCall = !codec.name().equals(message.getName());
+        boolean isCall = StoredName.isOfCall(message);
         Method method = onlyMethod(message, isCall);
         if (codec.requestIdName() != null || method.isAnnotationPresent(AnswersLater.class)
                 || method.isAnnotationPresent(ErasesHistory.class)) {

@@ -20,6 +20,7 @@ import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.guard.StoredName;
 import io.kay.message.MessageCodec;
 import io.kay.plain.PlainDefinition;
+import io.kay.route.MessageFinder;
 import io.kay.storage.file.FileProblems;
 
 /**
@@ -71,7 +72,7 @@ final class InliningDirectives {
             List.of(GENERATED + "*.receive*", GENERATED + "*.each*", GENERATED + "*.collect*");
 
     private static final List<String> INLINED = List.of(GENERATED + "Row.*", "*__Codec.write",
-            "io/kay/route/MessageFinderMade*.find");
+            MessageFinder.class.getName().replace('.', '/') + "Made*.find");
 
     /** What a handler calls to use its lists and maps. A view or an iterator becomes an object if any of it is left out. */
     static final List<String> VIEWS = List.of("io/kay/state/Bounded*.*", "io/kay/state/RowValue.*",
@@ -81,6 +82,10 @@ final class InliningDirectives {
             "io/kay/state/RowIdMap.*", "io/kay/state/TailMemory.word", "io/kay/state/ElementCodec.encode",
             "io/kay/dispatch/Dispatcher.requireHere", GENERATED + "Row$*.*", GENERATED + "*.read",
             GENERATED + "*.write");
+    /** The same for a handler of a plain class. */
+    static final List<String> PLAIN_VIEWS =
+            List.of("io/kay/plain/FieldUse.*", "io/kay/plain/ListView*.*", "io/kay/plain/MapView.*");
+    private static final String EXAMPLE = "com/example/Vehicle";
 
     /** Names of the actor types that were requested. Directives apply to the whole JVM. Guarded by the class. */
     private static final Set<String> REQUESTED = new HashSet<>();
@@ -131,7 +136,7 @@ final class InliningDirectives {
         try {
             if (HotSpot.hasDirectives()) {
                 LOG.info("This JVM has compiler directives, so kay adds none. For fast broadcasts, they should include"
-                        + " the one in docs/performance.md");
+                        + " this one, with your actor classes in place of {}: {}", EXAMPLE, forUsers());
                 return Optional.empty();
             }
             CompileCommands commands = CompileCommands.parse(HotSpot.compileCommands());
@@ -147,7 +152,14 @@ final class InliningDirectives {
 
     private static void warn(String reason) {
         LOG.warn("Broadcasts may take twice as long, as kay cannot add its compiler directive: {}. Change that, or"
-                + " start the JVM with the directive in docs/performance.md", reason);
+                + " start the JVM with this directive, with your actor classes in place of {}: {}", reason, EXAMPLE,
+                forUsers());
+    }
+
+    /** The directive for a file of the user's. It names methods of this release, so no manual can print it. */
+    private static String forUsers() {
+        List<String> handlers = Stream.of(List.of(EXAMPLE + ".*"), VIEWS, PLAIN_VIEWS).flatMap(List::stream).toList();
+        return directive(List.of("*.*"), handlers, new CompileCommands(List.of(), List.of()));
     }
 
     /**
@@ -165,8 +177,8 @@ final class InliningDirectives {
             handlers.add(type.type().getName().replace('.', '/') + ".*");
             if (type instanceof PlainDefinition) {
                 String generated = type.type().getName().replace('.', '/') + StoredName.PLAIN;
-                handlers.addAll(List.of(generated + ".in$*", generated + ".out$*", generated + "$*.*",
-                        "io/kay/plain/FieldUse.*", "io/kay/plain/ListView*.*", "io/kay/plain/MapView.*"));
+                handlers.addAll(List.of(generated + ".in$*", generated + ".out$*", generated + "$*.*"));
+                handlers.addAll(PLAIN_VIEWS);
             }
             for (MessageCodec<?> message : type.handled()) {
                 handlers.add("*.*(" + message.type().descriptorString());

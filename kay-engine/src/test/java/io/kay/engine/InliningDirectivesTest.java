@@ -3,14 +3,18 @@ package io.kay.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,15 +28,6 @@ import io.kay.fixtures.Tier;
 @FromTier(Tier.CI)
 @Guards({"main", "assembly"})
 class InliningDirectivesTest {
-
-    @Test
-    void theGuideNamesTheSameMethods() throws IOException {
-        assertThat(Path.of("../docs/performance.md")).content()
-                .contains(InliningDirectives.METHODS.stream().map("\"+%s\""::formatted).toList())
-                .contains(InliningDirectives.VIEWS.stream().map("\"+%s\""::formatted).toList())
-                .contains(InliningDirectives.APART.stream().map("\"-%s\""::formatted).toList())
-                .contains(InliningDirectives.GENERATED_APART.stream().map("\"-%s\""::formatted).toList());
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"collect", "send"})
@@ -73,14 +68,30 @@ class InliningDirectivesTest {
         }
     }
 
+    /** HotSpot silently ignores a pattern that matches nothing. */
     @TestFactory
-    Iterable<DynamicTest> knowsMethodsByTheNamesThatTheyHave() {
-        Stream<String> methods = Stream.concat(InliningDirectives.METHODS.stream(), InliningDirectives.APART.stream());
-        return methods.map(method -> DynamicTest.dynamicTest(method, () -> {
-            int dot = method.lastIndexOf('.');
-            Class<?> owner = Class.forName(method.substring(0, dot).replace('/', '.'));
-            assertThat(Arrays.stream(owner.getDeclaredMethods()).map(declared -> declared.getName()))
-                    .contains(method.substring(dot + 1));
-        })).toList();
+    Iterable<DynamicTest> eachPatternOfTheEngineMatchesAMethod() {
+        return Stream
+                .of(InliningDirectives.METHODS, InliningDirectives.APART, InliningDirectives.VIEWS,
+                        InliningDirectives.PLAIN_VIEWS)
+                .flatMap(List::stream)
+                .filter(pattern -> !pattern.startsWith("*"))
+                .map(pattern -> DynamicTest.dynamicTest(pattern, () -> assertThat(methodsBeside(pattern))
+                        .anyMatch(method -> method.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q")))))
+                .toList();
+    }
+
+    /** The methods of all classes in the package of a pattern, as directives name them. */
+    private static List<String> methodsBeside(String pattern) throws IOException {
+        List<String> methods = new ArrayList<>();
+        Path folder = Path.of("target/classes", pattern.substring(0, pattern.lastIndexOf('/')));
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.class")) {
+            for (Path file : files) {
+                ClassModel type = ClassFile.of().parse(file);
+                type.methods()
+                        .forEach(method -> methods.add(type.thisClass().asInternalName() + "." + method.methodName()));
+            }
+        }
+        return methods;
     }
 }

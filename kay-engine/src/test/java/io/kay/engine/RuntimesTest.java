@@ -118,6 +118,17 @@ class RuntimesTest {
     }
 
     @Test
+    void aJvmWithDirectivesIsToldOfOneThatItAccepts() throws Exception {
+        Path file = Files.writeString(directory.resolve("directives"), "[{match: \"none.none\", inline: \"+a.b\"}]");
+        String option = "-XX:CompilerDirectivesFile=" + file;
+        String told = run(option).lines().filter(line -> line.contains("kay adds none")).findFirst().orElseThrow();
+        Files.writeString(file, told.substring(told.indexOf("[{match")));
+
+        assertThat(run(option, "-XX:+CompilerDirectivesPrint")).containsPattern("inline: .*TurnWorld\\.send")
+                .doesNotContain(ADDED);
+    }
+
+    @Test
     @FromTier(Tier.SOAK)
     void aDirectiveThatTheJvmRefusesIsReported() throws Exception {
         assertThat(run("-XX:CompilerDirectivesLimit=1")).contains(SLOW, "Could not add").doesNotContain(ADDED);

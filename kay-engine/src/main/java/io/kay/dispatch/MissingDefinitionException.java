@@ -2,6 +2,8 @@ package io.kay.dispatch;
 
 import java.util.Arrays;
 
+import io.kay.api.Internal;
+
 /** No code was generated for an actor class or a trait in pages: the annotation processor did not run when the class was compiled. */
 public final class MissingDefinitionException extends RuntimeException {
 
@@ -9,7 +11,8 @@ public final class MissingDefinitionException extends RuntimeException {
 
     private final Class<?> type;
 
-    MissingDefinitionException(Class<?> type, Throwable cause) {
+    @Internal
+    public MissingDefinitionException(Class<?> type, Throwable cause) {
         super("No code was generated for the " + (type.isInterface() ? "trait " : "actor type ") + type.getName()
                 + remedy(type), cause);
         this.type = type;

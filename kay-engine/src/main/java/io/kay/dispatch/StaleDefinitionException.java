@@ -5,6 +5,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
+
 /**
  * The code that was generated for an actor type, trait or message does not fit the loaded classes: one of them was
  * compiled again or replaced by another version, and the annotation processor did not run.
@@ -40,7 +42,8 @@ public final class StaleDefinitionException extends IllegalStateException {
     }
 
     /** The code for an origin expects one thing of a class, which has another. */
-    static StaleDefinitionException differs(Class<?> origin, Class<?> changed, List<String> expected,
+    @Internal
+    public static StaleDefinitionException differs(Class<?> origin, Class<?> changed, List<String> expected,
             List<String> loaded) {
         int same = 0;
         while (same < Math.min(expected.size(), loaded.size()) && expected.get(same).equals(loaded.get(same))) {
@@ -57,7 +60,8 @@ public final class StaleDefinitionException extends IllegalStateException {
     }
 
     /** The code for an origin names a class or member that does not exist. */
-    static StaleDefinitionException lacks(Class<?> origin, Throwable missing) {
+    @Internal
+    public static StaleDefinitionException lacks(Class<?> origin, Throwable missing) {
         return new StaleDefinitionException("The code that was generated for " + origin.getName()
                 + " needs something that the loaded classes lack: " + missing, remedy(origin), missing);
     }

@@ -576,7 +576,8 @@ public final class Block {
     }
 
     /** The bytes after the first four that {@link #nextString} would read at an offset: up to 4 GiB in a wrong text. */
-    long stringSize(int offset) {
+    @Internal
+    public long stringSize(int offset) {
         int header = getInt(offset);
         return (long) (header >>> 1) << (header & WIDE);
     }

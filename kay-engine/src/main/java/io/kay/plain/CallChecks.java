@@ -143,7 +143,7 @@ public final class CallChecks {
         OPEN.remove(this);
     }
 
-    static <M> M checkedByNewest(M message) {
+    public static <M> M checkedByNewest(M message) {
         if (!OPEN.isEmpty()) {
             for (CallChecks checks : OPEN.reversed()) {
                 if (checks.covers(message.getClass())) {

@@ -60,7 +60,7 @@ public final class PlainType<A> {
     }
 
     @SuppressWarnings("unchecked") // it was made for this class
-    static <A> PlainType<A> of(Class<A> type) {
+    public static <A> PlainType<A> of(Class<A> type) {
         return (PlainType<A>) OF_CLASSES.get(type);
     }
 
@@ -110,14 +110,14 @@ public final class PlainType<A> {
     }
 
     /** The message or birth of the one call that a lambda makes. */
-    Object record(@Nullable Object to, Consumer<? super A> lambda) {
+    public Object record(@Nullable Object to, Consumer<? super A> lambda) {
         Recorder recorder = new Recorder(LambdaCheck.of(lambda.getClass(), false));
         lambda.accept(reference(to, recorder::add));
         return recorder.only();
     }
 
     @SuppressWarnings("unchecked") // the lambda has returned the result of its call
-    <R> Question<A, R> question(Function<? super A, R> lambda) {
+    public <R> Question<A, R> question(Function<? super A, R> lambda) {
         Recorder recorder = new Recorder(LambdaCheck.of(lambda.getClass(), true));
         R result;
         try {
@@ -134,7 +134,7 @@ public final class PlainType<A> {
     }
 
     @SuppressWarnings("unchecked") // a reference of this type has made it
-    Question<A, ?> message(Object recorded) {
+    public Question<A, ?> message(Object recorded) {
         if (!(recorded instanceof Question<?, ?> question)) {
             throw new IllegalArgumentException(
                     name(recorded.getClass()) + " creates an instance, and is no message; call it "
@@ -179,7 +179,7 @@ public final class PlainType<A> {
                 definition.firstUse(blank) == null ? birth(call, KeyedSpawning.class) : call, request);
     }
 
-    <B> B birth(@Nullable Object recorded, Class<B> kind) {
+    public <B> B birth(@Nullable Object recorded, Class<B> kind) {
         if (!kind.isInstance(recorded)) {
             throw new IllegalArgumentException((recorded == null ? "This" : name(recorded.getClass())) + " creates no "
                     + type.getSimpleName() + "; give a lambda that calls a @Spawn method");
@@ -190,7 +190,7 @@ public final class PlainType<A> {
     /** The birth that goes with each call to a key; null if calls create nobody, as those to an id or an address never do. */
     @SuppressWarnings("unchecked") // as above
     @Nullable
-    KeyedSpawning<A> firstUse(Object to) {
+    public KeyedSpawning<A> firstUse(Object to) {
         return to instanceof Id || to instanceof KeyAddress ? null
                 : (KeyedSpawning<A>) definition.firstUse(address(to).key());
     }

@@ -1,5 +1,7 @@
 package io.kay.route;
 
+import io.kay.api.Internal;
+
 /** Two actor types of one system have the same name. */
 public final class DuplicateNameException extends IllegalArgumentException {
 
@@ -12,7 +14,8 @@ public final class DuplicateNameException extends IllegalArgumentException {
     /** The other type. */
     private final Class<?> second;
 
-    DuplicateNameException(String name, Class<?> first, Class<?> second) {
+    @Internal
+    public DuplicateNameException(String name, Class<?> first, Class<?> second) {
         super("Both " + first.getName() + " and " + second.getName() + " are actor types named " + name
                 + "; give one of them another name: @ActorType(name = \"…\")");
         this.name = name;

@@ -41,7 +41,7 @@ public final class FieldTypes {
         };
     }
 
-    static String javaNameOrKind(StateField field) {
+    public static String javaNameOrKind(StateField field) {
         return Objects.requireNonNullElse(javaName(field), field.kind().name());
     }
 
@@ -51,7 +51,7 @@ public final class FieldTypes {
     }
 
     /** Whether the stored value measures what the declared one does. A converter of the user may store any code. */
-    static boolean isMeasuredAsStored(StateField field) {
+    public static boolean isMeasuredAsStored(StateField field) {
         return field.form() == null || jdkForm(field).filter(form -> !form.isShownAsItself()).isPresent();
     }
 }

@@ -54,8 +54,8 @@ public final class Scans {
 
     /** Starts a scan. Its result fails after the given time, or when the system stops. */
     @SuppressWarnings("UndefinedEquals") // a future equals only itself
-    <V> CompletableFuture<V> start(RegisteredType<?> type, Function<BackgroundScan, CompletableFuture<V>> reading,
-            Duration within) {
+    public <V> CompletableFuture<V> start(RegisteredType<?> type,
+            Function<BackgroundScan, CompletableFuture<V>> reading, Duration within) {
         CompletableFuture<V> result = results.of("the scan of " + type.name(), type.mailboxes());
         // A full fence, as is decrementAndGet below: the next request sees a place that was released.
         if (count.incrementAndGet() > MAX) {

@@ -22,7 +22,7 @@ import io.kay.turn.transaction.CallingTypes;
 public record SlowBroadcast(String message, String reason, String remedy) {
 
     /** Reads class files, and nothing that changes while the system runs. */
-    static List<SlowBroadcast> of(RegisteredType<?> registered) {
+    public static List<SlowBroadcast> of(RegisteredType<?> registered) {
         ActorTypeDefinition<?> type = registered.definition();
         boolean calls = registered.undoes() && CallingTypes.calls(type);
         Optional<String> allCall = CallingTypes.whyAllCall(type);

@@ -17,6 +17,7 @@ import io.kay.cluster.hosting.MachineHost;
 import io.kay.cluster.hosting.PodHost;
 import io.kay.copy.StateCopy;
 import io.kay.dispatch.ActorTypeDefinition;
+import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.link.LinkView;
@@ -30,7 +31,7 @@ import io.kay.route.GuestType;
  * machine may also run domains of others, as after a failure. Any thread.
  *
  * <pre>{@code
- * ClusteredSystem clustered = ClusteredSystem.join(settings, types, List.of(), Optional.empty(), patience, factory);
+ * ClusteredSystem clustered = ClusteredSystem.join(settings, List.of(Car.class), Optional.empty(), patience, factory, "");
  * clustered.start();
  * Actors<Car> cars = clustered.system().actors(Car.class);
  * cars.send(cars.all(), car -> car.tick(1)); // reaches the cars of all machines
@@ -85,6 +86,26 @@ public final class ClusteredSystem implements AutoCloseable {
 
     /**
      * Joins a cluster. Returns when this machine has its domain, whose handlers do not run before {@link #start}.
+     *
+     * @param settings how the machine takes part
+     * @param types the classes of the application's actor types
+     * @param directory where domains keep their state, empty if nowhere. If all machines reach it, they can resume each
+     *     other's domains
+     * @param drainTimeout how long a domain drains its inboxes before it moves
+     * @param factory builds the systems of domains
+     * @param acceptLoss the tokens that an earlier refusal names for {@code kay.cluster.accept-loss}, separated by
+     *     commas; empty for none. Each accepts that one loss only
+     * @return this machine's part of the cluster
+     * @throws ClusterException if the cluster refuses the machine or cannot be reached
+     */
+    public static ClusteredSystem join(ClusterSettings settings, Collection<Class<?>> types, Optional<Path> directory,
+            Duration drainTimeout, DomainFactory factory, String acceptLoss) {
+        return join(settings, types.stream().<ActorTypeDefinition<?>>map(ActorTypeDefinitions::of).toList(), List.of(),
+                directory, drainTimeout, factory, acceptLoss);
+    }
+
+    /**
+     * Joins a cluster with the definitions of a builder, and with the types of pages.
      *
      * @param settings how the machine takes part
      * @param types the actor types of the application

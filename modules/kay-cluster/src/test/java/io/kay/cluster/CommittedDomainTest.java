@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.JournalException;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
@@ -43,9 +42,9 @@ class CommittedDomainTest {
                         directory.resolve("raft"))
                 .failover(true)
                 .snapshots(Duration.ofHours(1), recovery);
-        ClusteredSystem machine = ClusteredSystem.join(settings, List.of(ActorTypeDefinitions.of(Meter.class)),
-                List.of(), Optional.of(directory.resolve("state")), TIMEOUT,
-                (identity, folder) -> builder(folder.orElseThrow()).domain(identity).build());
+        ClusteredSystem machine = ClusteredSystem.join(settings, List.of(Meter.class),
+                Optional.of(directory.resolve("state")), TIMEOUT,
+                (identity, folder) -> builder(folder.orElseThrow()).domain(identity).build(), "");
         machine.start();
         return machine;
     }

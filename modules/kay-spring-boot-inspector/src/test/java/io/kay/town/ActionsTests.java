@@ -203,11 +203,37 @@ class ActionsTests extends InBrowser {
     }
 
     @Test
-    void aKeyWithASlashIsFoundWhileItsTypeStandsStill() {
-        system.send(new Shelf.Open("aisle/7"), new Shelf.Divide(0));
+    void aKeyWithASlashIsWatchedWhileItsTypeStandsStillAndAfterItsDeath() throws IOException {
+        Shelf.Open aisle = new Shelf.Open("aisle/7");
+        system.send(aisle, new Shelf.Divide(2));
+        system.send(aisle, new Shelf.Divide(0));
+        eventually(() -> assertThat(system.panics()).anyMatch(panic -> panic.type().equals("Shelf")));
         browser.open(town.page("types/Shelf?key=aisle%2F7"));
         browser.sees(".verdict", "its handler threw ArithmeticException");
+        browser.sees(card("Instance"), "share 50");
+        browser.screenshot("key-with-slash");
+
         system.resume(panic -> panic.type().equals("Shelf"), ResumeAction.SKIP_MESSAGE).join();
+        system.send(aisle, new Shelf.Divide(4));
+        browser.sees(card("Messages"), "share 50 → 25");
+        system.send(aisle, new Shelf.Close());
+        browser.sees(card("Instance") + " .head", "died");
+        system.send(aisle, new Shelf.Divide(5));
+        browser.sees(card("Instance"), "share 20");
+    }
+
+    /** A search could not find it, as no condition may name a masked field. */
+    @Test
+    void aKeyWithASlashIsWatchedWhileValuesAreMasked() {
+        try (Town masked =
+                Town.start("kay.packages=com.example.purses", "management.endpoint.kay.show-values=never")) {
+            Purse purse = masked.system().actors(Purse.class).of("ann/ü?");
+            purse.add(5);
+            browser.open(masked.page("types/Purse?key=ann%2F%C3%BC%3F"));
+            browser.sees(card("Instance"), "balance ******");
+            purse.add(6);
+            browser.sees(card("Messages"), "Add");
+        }
     }
 
     @Test

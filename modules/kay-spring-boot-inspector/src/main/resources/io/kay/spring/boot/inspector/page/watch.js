@@ -2,7 +2,7 @@
 // By a key or a condition it also goes on with the next instance that has it.
 import { parameter } from "./address.js";
 import * as format from "./format.js";
-import { getEvents, getJson, path, Problem } from "./http.js";
+import { byKey, getEvents, getJson, path, Problem } from "./http.js";
 import { drawSoon, paused, source } from "./live.js";
 /** @import {Found, Handled, Instance, Type} from "./answers.js" */
 /** @import {Live} from "./live.js" */
@@ -112,19 +112,14 @@ async function listen(type, which, live, signal) {
     }
 }
 
-/** Servers and Spring Security refuse other keys in a path. @param {string} key */
-export const fitsPath = key => !/[/\\;%\p{Cc}]|^\.+$/u.test(key);
-
 /** The instance that the address names, if any. @param {Type} type @returns {Live<Watch> | undefined} */
 export function watched(type) {
     const [id, key, follow] = ["id", "key", "follow"].map(parameter);
     if (!id && !key && !follow) {
         return undefined;
     }
-    const keyField = !fitsPath(key) && type.fields.find(field => field.name === type.key);
-    const where = keyField ? format.condition(keyField, key) : follow;
     return source(path(["watch", type.name], { id, key, follow }), async (live, signal) => {
-        const which = key && !where ? ["keys", key] : ["instances", id || await onlyMatch(type, where, signal)];
+        const which = key ? byKey(key) : ["instances", id || await onlyMatch(type, follow, signal)];
         await listen(type, which, live, signal);
         return id && live.data?.died ? Infinity : 1;
     });

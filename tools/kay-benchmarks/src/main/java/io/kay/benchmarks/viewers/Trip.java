@@ -5,6 +5,7 @@ import io.kay.annotation.Key;
 
 /** Has no index, so each run of a query reads all trips. */
 @ActorType
+@SuppressWarnings("UnusedVariable") // only queries read the fields
 public class Trip {
 
     /** What the list shows. */

@@ -15,9 +15,9 @@ import io.kay.guard.StoredName;
  * changed. What essential messages do during the pause stays. Changes inside Java objects are not undone. An instance
  * whose birth threw stays as it was left, until it is born again or dies.
  *
- * <p>In a panic that an earlier release has stored, also in a journal, it may be otherwise: the effects of the call have
- * happened, and the instance is as the handler left it. A retry and {@link ActorSystem#rollBackAndDrop(long)} then restore
- * the earlier state, which also undoes what essential messages have changed since.
+ * <p>In a panic that an earlier release has stored, also in a journal, it may be otherwise: the effects of the call
+ * have happened, and the instance is as the handler left it. A retry and {@link ActorSystem#rollBackAndDrop(long)} then
+ * restore the earlier state, which also undoes what essential messages have changed since.
  *
  * <p>Each panic is logged under the trace id of its message.
  *

@@ -40,7 +40,7 @@ class ArchitectureTest {
     private static final String ROOT = "io.kay";
     private static final String MESSAGE_PATH =
             "route door panic timer reply turn turn.request turn.failure turn.run world worker door.outside link.endpoint guest";
-    private static final String FILES = "storage.file journal storage.log storage.snapshot";
+    private static final String FILES = "storage.file storage.former storage.log storage.snapshot";
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
@@ -127,8 +127,22 @@ class ArchitectureTest {
 
     @Test
     void theJournalAndTheCommitLogDoNotKnowEachOther() {
-        mustNotKnow("journal", "commit storage.log", "the journal is finished, and commits go on changing");
-        mustNotKnow("commit storage.log", "journal journal.replay", "all that they share is LogFile");
+        mustNotKnow("storage.former", "commit storage.log", "the journal is finished, and commits go on changing");
+        mustNotKnow("commit storage.log", "storage.former storage.former.replay", "all that they share is LogFile");
+    }
+
+    @Test
+    void onlyTheStartReadsFormerFormats() {
+        noClasses().that()
+                .resideOutsideOfPackages("io.kay.storage.former..", "io.kay.storage.start")
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.(Restore|Drain|RecordedTimes|ForwardingSection|StuckSetup|Committer)(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.kay.storage.former..")
+                .because("nothing that runs may have to fit them; the exceptions use them while a system starts")
+                .check(CLASSES);
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.kay.engine;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-import io.kay.journal.replay.Pace;
 import io.kay.route.Mailbox;
+import io.kay.storage.former.replay.Pace;
 import io.kay.world.BlockingTasks;
 
 /**

@@ -20,12 +20,11 @@ import io.kay.SnapshotSettings;
 import io.kay.alarms.Sleeper.Call;
 import io.kay.alarms.Sleeper.InRows;
 import io.kay.engine.Engine;
-import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 
-/** A real process with commits ends during or after the handler of an alarm. */
+/** A real process ends after the handler of an alarm, with commits, or exits in it, with snapshots alone. */
 @Timeout(120)
 @FromTier(Tier.CI)
 class AlarmCrashTest {
@@ -33,7 +32,7 @@ class AlarmCrashTest {
     private final List<String> replayed = new CopyOnWriteArrayList<>();
 
     /** Each message sets an alarm. */
-    private static Engine start(Path directory, List<String> calls, Runnable onAlarm) {
+    private static Engine start(Path directory, boolean commits, List<String> calls, Runnable onAlarm) {
         return Sleeper.builder(InRows.class, (call, self, world) -> {
             calls.add(call + " " + world.now());
             if (call == Call.MESSAGE) {
@@ -44,8 +43,7 @@ class AlarmCrashTest {
             return Fate.LIVE;
         })
                 .snapshots(SnapshotSettings.in(directory.resolve("state")))
-                .commits(true)
-                .failurePolicy(FailurePolicy.PANIC)
+                .commits(commits)
                 .start();
     }
 
@@ -56,8 +54,8 @@ class AlarmCrashTest {
         public static void main(String[] args) {
             List<String> calls = new CopyOnWriteArrayList<>();
             Semaphore fired = new Semaphore(0);
-            Engine system =
-                    start(Path.of(args[0]), calls, args[1].equals("exit") ? () -> System.exit(0) : fired::release);
+            boolean exits = args[1].equals("exit");
+            Engine system = start(Path.of(args[0]), !exits, calls, exits ? () -> System.exit(0) : fired::release);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> system.stop(Duration.ofDays(1))));
             Id<InRows> id = system.spawn(new InRows.Born());
             for (int i = 0; i < 5; i++) {
@@ -80,11 +78,11 @@ class AlarmCrashTest {
         } finally {
             child.destroyForcibly();
         }
-        return callsAfterRestart();
+        return callsAfterRestart(end.equals("halt"));
     }
 
-    private long callsAfterRestart() {
-        try (Engine system = start(directory, replayed, () -> {})) {
+    private long callsAfterRestart(boolean commits) {
+        try (Engine system = start(directory, commits, replayed, () -> {})) {
             return system.collect(system.all(InRows.class), new Sleeper.Calls(), Collectors.summingLong(n -> n)).join();
         }
     }
@@ -99,7 +97,7 @@ class AlarmCrashTest {
     void aStoredJournalFiresEachAlarmWhereAndWhenItFired() {
         List<String> calls = KilledJournals.unpack("alarms-halt", directory.resolve("state"));
 
-        assertThat(callsAfterRestart()).isEqualTo(11);
+        assertThat(callsAfterRestart(true)).isEqualTo(11);
         assertThat(replayed).isEqualTo(calls);
     }
 

@@ -38,7 +38,6 @@ import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
 import io.kay.simulation.ClockProbe;
@@ -49,7 +48,6 @@ import io.kay.storage.file.SnapshotDirectory;
 
 /** Time in which calls are refused is not idle time. The systems take their simulated clock for a real one. */
 @FromTier(Tier.CI)
-@Guards("main")
 class OutageTest {
 
     enum Stored {

@@ -373,7 +373,7 @@ class WrongClockTest {
         assertThat(state()).containsEntry("paid", 2L);
     }
 
-    /** In its run the clock was a year ahead for six minutes, in which two baskets were used and three payments made. */
+    /** Its run made three payments for two baskets, and its clock was a year ahead for six minutes. */
     @Test
     void aStoredJournalDecidesAsItsRunDid() {
         List<String> noted = KilledJournals.unpack("wrong-clock", directory);

@@ -50,12 +50,13 @@ class OneChoiceTest {
     private static String fileOf(JavaClass type) {
         return type.getEnclosingClass().map(OneChoiceTest::fileOf).orElse(type.getSimpleName());
     }
+    /** {@code Restore} takes the snapshot after the replay of a journal, unless commits do. */
     @Test
     void onlyTheAssemblyNamesAnImplementation() {
         noClasses().that()
                 .resideOutsideOfPackage("io.kay.durability")
                 .and()
-                .haveNameNotMatching("io\\.kay\\.engine\\.Assembly")
+                .haveNameNotMatching("io\\.kay\\.engine\\.(Assembly|Restore)")
                 .should()
                 .dependOnClassesThat(implement(Durability.class))
                 .check(CLASSES);
@@ -77,9 +78,8 @@ class OneChoiceTest {
                 .map(method -> method.getName())
                 .toList();
 
-        assertThat(questions).containsExactlyInAnyOrder("allowsPlainSend", "maySpinForAnswer", "mayLeave", "mayConfirm",
-                "handsAnswersOver",
-                "recordsCaller", "ordersKeys", "stamps");
+        assertThat(questions).containsExactlyInAnyOrder("allowsPlainSend", "maySpinForAnswer", "mayConfirm",
+                "handsAnswersOver");
         assertThat(Stream.of(Commits.class, OutputGate.class).flatMap(type -> Arrays.stream(type.getMethods())))
                 .noneMatch(method -> method.getName().equals("isOn"));
     }

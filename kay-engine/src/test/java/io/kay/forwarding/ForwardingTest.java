@@ -166,6 +166,7 @@ class ForwardingTest {
         try (Ledgers cluster = new Ledgers(1, directory)) {
             growOneByOne(cluster, 1);
             enterAll(cluster, 0, 1);
+            cluster.settle();
             cluster.grow(cluster.builder(1, 1).snapshots(SnapshotSettings.in(cluster.directory(1))).build());
             enterAll(cluster, 1, 2);
             cluster.settle();

@@ -29,8 +29,8 @@ import io.kay.simulation.Simulation;
 import io.kay.storage.file.FastDisk;
 
 /**
- * One seed: threads and handlers ask and repeat requests, in a single system or on up to three machines, with or without
- * commits. Meanwhile handlers panic, and domains take snapshots, crash, stop and move. One thread.
+ * One seed: threads and handlers ask and repeat requests, in a single system or on up to three machines, with or
+ * without commits. Meanwhile handlers panic, and domains take snapshots, crash, stop and move. One thread.
  */
 final class RequestRun {
 

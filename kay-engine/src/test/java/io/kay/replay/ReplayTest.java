@@ -94,8 +94,8 @@ class ReplayTest {
     }
 
     /**
-     * In {@code equal}, one of twenty equal messages has panicked, for half of them before a snapshot. In {@code panics},
-     * an alarm, a birth, a handler down a chain and a broadcast have. The name says how that was resolved.
+     * In {@code equal}, one of twenty equal messages has panicked, for half of them before a snapshot. In
+     * {@code panics}, an alarm, a birth, a handler down a chain and a broadcast have. The name tells the resolution.
      */
     @ParameterizedTest
     @CsvSource({"timers-and-alarms, SYSTEM", "chain, SYSTEM", "spin, SYSTEM", "panic-of-a-replay, SYSTEM",
@@ -225,7 +225,7 @@ class ReplayTest {
 
     @Test
     void theDispatcherOfAReplayPassesOnEveryCall() throws ClassNotFoundException {
-        assertThat(Stream.of(Class.forName("io.kay.journal.replay.ReplayDispatcher").getMethods())
+        assertThat(Stream.of(Class.forName("io.kay.storage.former.replay.ReplayDispatcher").getMethods())
                 .filter(method -> method.getDeclaringClass() == Dispatcher.class
                         && (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) == 0)
                 .map(Method::getName)).isEmpty();

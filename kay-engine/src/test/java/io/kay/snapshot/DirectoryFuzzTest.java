@@ -32,13 +32,13 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
-import io.kay.journal.JournalRecords;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
 import io.kay.storage.file.Copies;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.FastDisk;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.former.JournalRecords;
 
 /**
  * Directories in which something is not as it was left: flipped bits, noise, holes, files that are shorter, longer,
@@ -116,7 +116,7 @@ class DirectoryFuzzTest {
         return FastDisk.use(Bank.builder(directory, new Account.Teller()).workers(1).chunkBytes(4096));
     }
 
-    /** A directory that ends with a journal. Each noted line is an account, or a payment before or since the snapshot. */
+    /** A stored journal. Each noted line is an account, or a payment before or since the snapshot. */
     private Scenario stored(String name) throws IOException {
         Path left = root.resolve("left-" + name);
         List<Id<Account>> accounts = new ArrayList<>();

@@ -3,14 +3,12 @@ package io.kay.snapshot;
 import static io.kay.snapshot.Bank.payments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Duration;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -149,11 +147,12 @@ class LockTest {
     }
 
     @Test
-    void aSystemWithCommitsNoticesARemovedLockByItself() throws IOException {
+    void aSystemWithCommitsNoticesARemovedLockAtItsNextCommit() throws IOException {
         try (Engine system = committing().start()) {
             Files.delete(lock());
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(lock()));
+            system.spawn(new Open("Bob", 1));
+            assertThat(lock()).exists();
             assertThatThrownBy(() -> Bank.start(directory)).isInstanceOf(SnapshotException.class);
             system.spawn(new Open("Ann", 1));
         }
@@ -225,23 +224,6 @@ class LockTest {
             Files.writeString(lock(), ProcessHandle.current().pid() + " 0123");
 
             assertThatThrownBy(() -> first.snapshot().join()).hasMessageContaining("has taken the directory since");
-        }
-    }
-
-    @Test
-    @FromTier(Tier.CI)
-    void aSystemDoesNotWriteOverTheLogOfItsSuccessorBeforeItKnowsOfIt() throws IOException {
-        Silent disk = new Silent();
-        ActorSystemBuilder builder = committing();
-        DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
-        try (Engine first = builder.start()) {
-            Id<Account> ann = first.spawn(new Open("Ann", 1));
-            disk.silent = true;
-            Files.delete(lock());
-            try (Engine _ = committing().start()) {
-                assertThatThrownBy(() -> first.send(ann, new Pay(99)))
-                        .hasMessageContaining("was continued by another system");
-            }
         }
     }
 

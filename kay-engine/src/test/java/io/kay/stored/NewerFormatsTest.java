@@ -27,11 +27,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.ActorSystem;
 import io.kay.JournalException;
 import io.kay.SnapshotException;
-import io.kay.journal.JournalContents;
 import io.kay.storage.file.Checksum;
 import io.kay.storage.file.FileFormat;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.former.JournalContents;
 import io.kay.storage.snapshot.SnapshotReader;
 
 /** What a newer version of kay stored is refused as newer, and the directory stays as it is. */

@@ -40,6 +40,7 @@ import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
+import io.kay.simulation.ClockProbe;
 import io.kay.upgrade.Parcels.First;
 import io.kay.upgrade.Parcels.Parcel.Lose;
 import io.kay.upgrade.Parcels.Parcel.Scan;
@@ -98,7 +99,7 @@ class StoredMessagesTest {
         if (place.name().startsWith("JOURNAL")) {
             String journal = "boxes-" + place.name().toLowerCase(Locale.ROOT).replace('_', '-');
             long ended = Long.parseLong(KilledJournals.unpack(journal, directory).getFirst());
-            depot.advance(Duration.ofNanos(ended - depot.simulation.time()));
+            ClockProbe.skip(depot.simulation, Duration.ofNanos(ended - depot.simulation.time()));
         } else {
             fill(depot.start(builder(First.class).snapshots(SnapshotSettings.in(directory))
                     .panicScope(place == Place.DEFERRED ? PanicScope.INSTANCE : PanicScope.SYSTEM)), place);

@@ -12,8 +12,6 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.kay.DomainLostException;
 import io.kay.door.Durability;
@@ -44,8 +42,6 @@ import io.kay.world.Questions;
 
 /** A system's end of its streams: messages to other domains leave here, and theirs arrive. Any thread. */
 public final class LocalEndpoint implements DomainEndpoint {
-
-    private static final Logger LOG = LoggerFactory.getLogger(LocalEndpoint.class);
 
     private final Registry registry;
     private final BlockPool blocks;

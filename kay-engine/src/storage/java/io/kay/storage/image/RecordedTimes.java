@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.journal.JournalContents;
-import io.kay.journal.JournalTables;
 import io.kay.message.Block;
 import io.kay.message.Moment;
+import io.kay.storage.former.JournalContents;
+import io.kay.storage.former.JournalTables;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 import io.kay.storage.snapshot.SnapshotWriter;

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
-import io.kay.journal.JournalContents;
-import io.kay.journal.JournalTables;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.former.JournalContents;
+import io.kay.storage.former.JournalTables;
 import io.kay.storage.image.CommitSection;
 import io.kay.storage.log.CommitLog;
 import io.kay.storage.log.CommitLogCopy;

@@ -11,11 +11,11 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
-import io.kay.journal.JournalContents;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.FileFormat;
 import io.kay.storage.file.IdFile;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.former.JournalContents;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;
 

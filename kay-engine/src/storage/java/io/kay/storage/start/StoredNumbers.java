@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.kay.journal.JournalContents;
-import io.kay.journal.JournalTables;
 import io.kay.storage.file.SnapshotDirectory;
+import io.kay.storage.former.JournalContents;
+import io.kay.storage.former.JournalTables;
 import io.kay.storage.image.LogPosition;
 import io.kay.storage.snapshot.Manifest;
 import io.kay.storage.snapshot.SnapshotReader;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.cluster.consensus.NetworkConsensus;
-import io.kay.cluster.consensus.OldRaftLog;
+import io.kay.cluster.former.OldRaftLog;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;

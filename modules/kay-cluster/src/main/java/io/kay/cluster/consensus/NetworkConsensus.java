@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
+import io.kay.cluster.former.OldRaftLog;
 import io.kay.cluster.jgroups.JGroupsNetwork;
 import io.kay.cluster.transport.Network;
 import io.kay.storage.file.Disk;

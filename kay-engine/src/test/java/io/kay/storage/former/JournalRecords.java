@@ -1,4 +1,4 @@
-package io.kay.journal;
+package io.kay.storage.former;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +13,8 @@ import io.kay.storage.file.SnapshotDirectory;
 public final class JournalRecords {
 
     /** A mark, and the record that names the next file. */
-    private static final int TAIL_BYTES = JournalFormat.RECORD_HEADER + JournalFormat.MARK_BODY + JournalFormat.RECORD_HEADER + JournalFormat.FIRST_BODY;
+    private static final int TAIL_BYTES =
+            2 * JournalFormat.RECORD_HEADER + JournalFormat.MARK_BODY + JournalFormat.FIRST_BODY;
 
     private JournalRecords() {}
 

@@ -6,6 +6,10 @@
  * decide otherwise than the run did. What comes from outside meanwhile waits in its outboxes. A system that is stopped
  * during the replay takes no snapshot, so the next one replays everything again.
  *
+ * <p>Handlers read clocks, random numbers and beans again, and repeat their offloaded work. An instance that a handler
+ * has spawned gets another id, and races between handlers may end otherwise. A panic that was open comes back, and so
+ * does a resolved one whose call the replay cannot recognise.
+ *
  * <p>Each record ends with a moment, which changes with each stage and after a millisecond. A snapshot keeps the
  * moments of its unread messages. An {@code Event} names a handler call by instance, message class and moment, and
  * checksums of message and state tell equal calls apart. If those are equal too, the call's position in its moment
@@ -13,7 +17,7 @@
  */
 @Internal
 @NullMarked
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,4 +1,4 @@
-package io.kay.journal;
+package io.kay.storage.former;
 
 /**
  * A place in a journal.

@@ -1,4 +1,4 @@
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -11,14 +11,14 @@ import java.util.Map;
 
 import io.kay.JournalException;
 import io.kay.ResumeAction;
-import io.kay.journal.replay.Event.Failure;
-import io.kay.journal.replay.Event.Position;
-import io.kay.journal.replay.Event.Replied;
-import io.kay.journal.replay.Event.Resolved;
-import io.kay.journal.replay.Event.Ticked;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.Moment;
+import io.kay.storage.former.replay.Event.Failure;
+import io.kay.storage.former.replay.Event.Position;
+import io.kay.storage.former.replay.Event.Replied;
+import io.kay.storage.former.replay.Event.Resolved;
+import io.kay.storage.former.replay.Event.Ticked;
 
 /**
  * An {@link Event} as a record of the journal: an envelope of kind {@link Envelope#EVENT}, a byte for its class, then its

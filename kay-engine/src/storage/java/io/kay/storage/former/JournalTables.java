@@ -1,4 +1,4 @@
-package io.kay.journal;
+package io.kay.storage.former;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

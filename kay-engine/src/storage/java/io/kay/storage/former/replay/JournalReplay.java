@@ -1,4 +1,4 @@
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import java.util.BitSet;
 import java.util.HashMap;
@@ -18,8 +18,6 @@ import io.kay.SnapshotException;
 import io.kay.door.Ingress;
 import io.kay.door.Input;
 import io.kay.door.Policy;
-import io.kay.journal.JournalContents;
-import io.kay.journal.JournalTables;
 import io.kay.link.PeerMessages;
 import io.kay.link.endpoint.ArrivalRecord;
 import io.kay.link.endpoint.Forwarding;
@@ -35,6 +33,8 @@ import io.kay.route.Mailbox;
 import io.kay.route.RegisteredType;
 import io.kay.route.Registry;
 import io.kay.route.Stamp;
+import io.kay.storage.former.JournalContents;
+import io.kay.storage.former.JournalTables;
 import io.kay.storage.image.DomainAdvice;
 import io.kay.storage.image.IdReservations;
 import io.kay.storage.migration.StoredMessages;

@@ -1,4 +1,4 @@
-package io.kay.journal;
+package io.kay.storage.former;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

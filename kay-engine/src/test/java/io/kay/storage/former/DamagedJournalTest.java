@@ -1,4 +1,4 @@
-package io.kay.journal;
+package io.kay.storage.former;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

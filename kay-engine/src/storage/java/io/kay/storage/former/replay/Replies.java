@@ -1,4 +1,4 @@
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -9,11 +9,11 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
-import io.kay.journal.replay.Event.Replied;
 import io.kay.message.Moment;
 import io.kay.reply.PendingReply;
 import io.kay.reply.ReplyLog;
 import io.kay.route.Outbox;
+import io.kay.storage.former.replay.Event.Replied;
 import io.kay.turn.run.Partition;
 
 /**

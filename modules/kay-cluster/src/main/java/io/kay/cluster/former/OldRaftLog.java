@@ -1,4 +1,4 @@
-package io.kay.cluster.consensus;
+package io.kay.cluster.former;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;

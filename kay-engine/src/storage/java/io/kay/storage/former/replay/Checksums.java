@@ -1,4 +1,4 @@
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import io.kay.message.Moment;
 import io.kay.store.InstanceStore;

@@ -1,4 +1,4 @@
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 import io.kay.Id;
-import io.kay.journal.replay.Event.Failure;
 import io.kay.message.Block;
 import io.kay.message.Envelope;
 import io.kay.message.Moment;
 import io.kay.route.KeySuffix;
+import io.kay.storage.former.replay.Event.Failure;
 
 /**
  * Counts the journal's messages that equal the message of a recorded failure and share its moment. Their calls can have

@@ -1,4 +1,4 @@
-package io.kay.journal;
+package io.kay.storage.former;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;

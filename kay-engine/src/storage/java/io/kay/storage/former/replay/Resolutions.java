@@ -1,4 +1,4 @@
-package io.kay.journal.replay;
+package io.kay.storage.former.replay;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,10 +17,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.SnapshotException;
-import io.kay.journal.replay.Event.Failure;
-import io.kay.journal.replay.Event.Position;
-import io.kay.journal.replay.Event.Replied;
-import io.kay.journal.replay.Event.Resolved;
 import io.kay.message.MessageCodec;
 import io.kay.message.Moment;
 import io.kay.panic.PanicCase;
@@ -30,6 +26,10 @@ import io.kay.panic.ReplayedPanic;
 import io.kay.route.EncodedMessage;
 import io.kay.route.Routing;
 import io.kay.state.StateBefore;
+import io.kay.storage.former.replay.Event.Failure;
+import io.kay.storage.former.replay.Event.Position;
+import io.kay.storage.former.replay.Event.Replied;
+import io.kay.storage.former.replay.Event.Resolved;
 import io.kay.store.InstanceStore;
 import io.kay.store.KeyedRows;
 import io.kay.turn.TurnState;

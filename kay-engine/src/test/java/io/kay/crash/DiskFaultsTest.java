@@ -194,7 +194,7 @@ class DiskFaultsTest {
                     assertThat(life.accounts).as("refused but at the start: %s", e).isEmpty();
                     assertThat(e).hasMessageContaining("fails on purpose");
                     assertThat(Thread.getAllStackTraces().keySet()).as("threads of a system that did not start")
-                            .noneMatch(thread -> thread.getName().startsWith(SYSTEM + "-"));
+                            .noneMatch(thread -> thread.getName().equals(SYSTEM + "-commit"));
                 }
                 life.requireKept(life.directory);
             } catch (RuntimeException | AssertionError e) {

@@ -17,6 +17,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Counter.Add;
 import io.kay.engine.Counter.Start;
 import io.kay.engine.Counter.Total;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -38,7 +39,7 @@ class FullMemoryTest {
                 .inboxWait(Duration.ofMillis(10))
                 .askTimeout(Duration.ofMinutes(1))
                 .snapshots(SnapshotSettings.in(directory))
-                .commits(true)
+                .failurePolicy(FailurePolicy.PANIC)
                 .start();
     }
 

@@ -3,8 +3,7 @@ package io.kay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message is not known to be durable, or a journal of an earlier release cannot be read. Such a message was not
- * acknowledged, and {@link #mayTakeEffect} tells whether it was sent nevertheless. Commits fail with the subclass
+ * A journal of an earlier release cannot be read. Commits fail with the subclass
  * {@code io.kay.commits.CommitException}.
  */
 public non-sealed class JournalException extends KayException {

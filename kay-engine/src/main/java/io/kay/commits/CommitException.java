@@ -6,8 +6,7 @@ import io.kay.JournalException;
 
 /**
  * A commit could not be written, did not come in time, or cannot be read. The call that gets this was not acknowledged;
- * {@link #mayTakeEffect} tells whether it was sent nevertheless. It is a {@link JournalException}, as is the failure
- * of another machine to confirm a message.
+ * {@link #mayTakeEffect} tells whether it was sent nevertheless.
  *
  * <ul>
  * <li>While commits fail, each new call gets this exception at once, even a question, and takes no effect. A browser

@@ -17,10 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -35,7 +33,6 @@ import io.kay.Question;
 import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.failure.FailurePolicy;
-import io.kay.link.DomainIdentity;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.storage.file.Disk;
 import io.kay.storage.file.SnapshotDirectory;
@@ -127,13 +124,6 @@ final class FailedCalls {
             case "a later message with the question's handle failed" ->
                 fromBoth((t, from) -> failure(from.ask(t.key, new Till.PayAndPassOn(OTHER))));
             case "the message was sent, but its commit was not confirmed" -> commitsFail(true);
-            case "the message was sent, but another machine did not confirm it" -> {
-                unconfirmed((from, till) -> from.send(till, PAY));
-                unconfirmed((from, till) -> from.together(() -> {
-                    from.send(till, PAY);
-                    throw new IllegalStateException("On purpose");
-                }));
-            }
             case "its answer has a value that this version lacks" -> with(t -> failure(t.behindHandler(false, () -> {
                 CompletableFuture<Long> answer = t.far.ask(t.key, PAY);
                 t.wire.awaitCarried();
@@ -269,6 +259,7 @@ final class FailedCalls {
     private void stopped(boolean afterCall) {
         Engine system = committing().build();
         CompletableFuture<?> birth = system.trySpawn(afterCall ? new Till.OpenPaid(NAME) : new Till.Open(NAME));
+        system.send(new Till.Open(OTHER), new Till.Payments()); // its commit has the birth too
         system.close();
         Throwable thrown = afterCall ? failure(birth) : catchThrowable(() -> system.send(new Till.Open(NAME), PAY));
         try (Engine next = committing().start()) {
@@ -300,20 +291,6 @@ final class FailedCalls {
             failing.set(false);
             await().until(() -> !system.parts().commits.isRefusing());
             note(thrown, system);
-        }
-    }
-
-    /** The domains are connected only after the sender has given up. */
-    private void unconfirmed(BiConsumer<ActorSystem, Id<Till>> call) {
-        Engine home = Tills.builder(PanicScope.TYPE).domain(new DomainIdentity(1, 1, 1, Map.of())).start();
-        Engine far = committing().domain(new DomainIdentity(2, 1, 2, Map.of())).start();
-        far.endpoint().add(1);
-        Id<Till> till = get(home.findOrSpawn(new Till.Open(NAME)));
-        Throwable thrown = catchThrowable(() -> call.accept(far, till));
-        try (Wire wire = new Wire(home, far); home; far) {
-            get(collect(far, new Till.Payments()));
-            wire.awaitCarried();
-            note(thrown, home);
         }
     }
 }

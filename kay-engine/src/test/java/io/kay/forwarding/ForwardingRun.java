@@ -39,9 +39,6 @@ final class ForwardingRun {
     /** By entry, the ledger that must have it in the end. */
     private final Map<Long, String> expected = new TreeMap<>();
 
-    /** By entry that is not acknowledged yet, the domain whose crash may lose it. */
-    private final Map<Long, Integer> inDoubt = new HashMap<>();
-
     private long entries;
 
     ForwardingRun(long seed, Ledgers cluster) {
@@ -99,11 +96,6 @@ final class ForwardingRun {
 
     private void crash(int domain) {
         if (down.add(domain)) {
-            List<Long> open = inDoubt.keySet().stream().filter(entry -> inDoubt.get(entry) == domain).toList();
-            if (!cluster.isConfirmed(domain)) {
-                open.forEach(expected::remove);
-            }
-            open.forEach(inDoubt::remove);
             cluster.crash(domain);
         }
     }
@@ -118,7 +110,6 @@ final class ForwardingRun {
     private void settle() {
         List.copyOf(down).forEach(this::resume);
         cluster.settle();
-        inDoubt.clear();
     }
 
     /** The next ledger with that name may be born in a later domain. */
@@ -143,24 +134,18 @@ final class ForwardingRun {
     }
 
     private void enter(int domain, String name, long entry) {
-        if (cluster.isConfirmed(domain)) {
-            inDoubt.values().removeIf(origin -> origin == domain);
-        }
         expected.put(entry, name);
-        boolean acknowledged = cluster.send(domain, engine -> {
+        cluster.send(domain, engine -> {
             switch (ids.containsKey(name) ? random.nextInt(5) : 0) {
                 case 0 -> engine.send(new Open(name), new Enter(entry));
                 case 1 -> engine.send(Ledgers.key(name), new Enter(entry));
                 case 2 -> engine.send(Ledgers.key(name), new Urge(entry));
                 case 3 -> engine.send(ids.get(name), new Enter(entry));
                 default -> {
-                    var _ = engine.ask(Ledgers.key(name), new Book(entry)).thenAccept(inDoubt::remove);
+                    var _ = engine.ask(Ledgers.key(name), new Book(entry));
                 }
             }
         });
-        if (!acknowledged) {
-            inDoubt.put(entry, domain);
-        }
     }
 
     private void check() {

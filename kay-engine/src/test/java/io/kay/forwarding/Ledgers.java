@@ -1,7 +1,5 @@
 package io.kay.forwarding;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,14 +9,11 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-import io.kay.JournalException;
 import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.link.Channel;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.Simulation;
 import io.kay.storage.file.FastDisk;
@@ -111,23 +106,9 @@ final class Ledgers implements AutoCloseable {
         resume(builder(domain, incarnation).build());
     }
 
-    /** Sends through a domain, and tells whether that was acknowledged without a step. */
-    boolean send(int domain, Consumer<Engine> sending) {
-        try {
-            get(domain).together(() -> sending.accept(get(domain)));
-            return true;
-        } catch (JournalException e) {
-            assertThat(e).hasMessageContaining("has not yet confirmed");
-            return false;
-        }
-    }
-
-    /** Whether all that was sent through a domain is acknowledged by now. */
-    boolean isConfirmed(int domain) {
-        return IntStream.range(0, size())
-                .filter(to -> to != domain)
-                .allMatch(to -> Stream.of(Channel.values())
-                        .allMatch(channel -> get(domain).streams().awaitConfirmed(to, channel, 0)));
+    /** Sends through a domain, and returns when a commit has that. */
+    void send(int domain, Consumer<Engine> sending) {
+        get(domain).together(() -> sending.accept(get(domain)));
     }
 
     void settle() {

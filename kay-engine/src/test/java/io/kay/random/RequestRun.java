@@ -9,7 +9,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.Id;
-import io.kay.JournalException;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
@@ -130,18 +129,13 @@ final class RequestRun {
         }
 
         void send(Runnable sending) {
-            try {
-                engine.together(sending);
-            } catch (JournalException e) {
-                if (!e.getMessage().contains("has not yet confirmed")) {
-                    throw e;
-                }
-            }
+            engine.together(sending);
         }
 
         void mend() {
             for (Panic panic : engine.panics()) {
-                engine.resume(panic.number(), ResumeAction.valueOf(panic.cause().getMessage())).join();
+                String action = panic.cause().getMessage().replaceFirst(".* ", ""); // a stored cause names its class
+                engine.resume(panic.number(), ResumeAction.valueOf(action)).join();
             }
         }
 

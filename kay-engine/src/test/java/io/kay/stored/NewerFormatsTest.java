@@ -110,8 +110,9 @@ class NewerFormatsTest {
 
     @Test
     void aNewerSnapshotThatIsNotTheLastIsNotRemoved() throws IOException {
-        Path first = manifest();
+        Path first;
         try (ActorSystem system = start()) {
+            first = manifest();
             system.snapshot().join();
         }
         replace(first, "kay-snapshot \\d+", "kay-snapshot " + NEWER);

@@ -23,6 +23,7 @@ import io.kay.SnapshotException;
 import io.kay.commit.CommitOutput;
 import io.kay.commit.CommitPart;
 import io.kay.commit.Commits;
+import io.kay.door.Lease;
 import io.kay.guard.Interrupts;
 import io.kay.guard.Invariants;
 import io.kay.lifecycle.TimeSource;
@@ -408,6 +409,10 @@ public final class Committer {
             } else {
                 ByteBuffer commit = out.finish();
                 budget.add(commit.remaining());
+                Lease lease = claim == null ? null : claim.lease();
+                if (lease != null) {
+                    lease.beforeChange();
+                }
                 log.append(commit, snapshot != null && snapshot.number == commits.open() - 1);
                 enter(new Written());
             }

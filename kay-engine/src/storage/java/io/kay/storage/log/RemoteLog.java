@@ -3,7 +3,6 @@ package io.kay.storage.log;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ThreadLocalRandom;
 
-import io.kay.door.Lease;
 import io.kay.remote.ClaimedDomain;
 
 /** Appends commits to a remote store. The file that its snapshots name exists only as a {@link CommitLogCopy}. */
@@ -27,10 +26,6 @@ public final class RemoteLog implements CommitSink {
 
     @Override
     public void append(ByteBuffer commit, boolean beforeSnapshot) {
-        Lease lease = claim.lease();
-        if (lease != null) {
-            lease.beforeChange();
-        }
         claim.append(commit);
     }
 

@@ -28,7 +28,7 @@ public final class KeptStates {
      * @param before the bytes of the row before that call
      */
     public StateBefore keepBefore(byte[] before, MemorySegment chunk, long row) {
-        return keep(new StateBefore(tails.layout, StateReader.id(chunk, row), before, tails.takeUndos(chunk, row),
+        return keep(new StateBefore(tails.layout, id(chunk, row), before, tails.takeUndos(chunk, row),
                 tails.companionsBefore(chunk, row)));
     }
 
@@ -43,7 +43,7 @@ public final class KeptStates {
     }
 
     private StateBefore now(MemorySegment chunk, long row, Map<Integer, TailUndo> undos) {
-        return new StateBefore(tails.layout, StateReader.id(chunk, row), tails.layout.copy(chunk, row), undos,
+        return new StateBefore(tails.layout, id(chunk, row), tails.layout.copy(chunk, row), undos,
                 tails.companions.all(chunk, row));
     }
 
@@ -66,6 +66,10 @@ public final class KeptStates {
         any = !byInstance.isEmpty();
     }
 
+    private static long id(MemorySegment chunk, long row) {
+        return chunk.get(RowAccess.LONG, row + StateLayout.ID_OFFSET);
+    }
+
     private AbandonedCompanions abandoned() {
         return tails.companions.externals().abandoned();
     }
@@ -80,7 +84,7 @@ public final class KeptStates {
     }
 
     List<StateBefore> of(MemorySegment chunk, long row) {
-        return byInstance.getOrDefault(StateReader.id(chunk, row), List.of());
+        return byInstance.getOrDefault(id(chunk, row), List.of());
     }
 
     /** Tells each state of an instance {@link TailUndo#beforeShift}. */

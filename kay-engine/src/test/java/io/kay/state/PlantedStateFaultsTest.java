@@ -35,7 +35,7 @@ class PlantedStateFaultsTest {
             RowEntryMap#putKey         | insertEntry | insertFirst | a map finds the key
             ElementWrites#put          | set         |             | a map finds the key
             Tails#resizeUnsaved        | reserve     |             | a value fits
-            KeptStates#beforeShift     | beforeShift |             | what an undo has not saved
+            Tails#resize               | beforeShift |             | what an undo has not saved
             BoundedList#close          | erase       |             | a bounded list is zero
             StateWorkload#externals    | remove      | removeTwice | a handle belongs to one
             AbandonedCompanions#poll   | add         |             | each abandoned companion

@@ -78,7 +78,8 @@ class RuntimesTest {
                 "-XX:CompileCommand=compileonly," + PROGRAM + "::caller",
                 "-Dorg.slf4j.simpleLogger.log.io.kay.engine.InliningDirectives=debug"));
         command.addAll(List.of(options));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), PROGRAM, directory.toString()));
+        Path state = Files.createTempDirectory(directory, "state");
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), PROGRAM, state.toString()));
         Process jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = jvm.inputReader().readAllAsString();
         assertThat(jvm.waitFor()).as(said).isZero();

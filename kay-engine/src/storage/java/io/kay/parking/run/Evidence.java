@@ -29,8 +29,8 @@ import io.kay.turn.Bytes;
  * @param trace the {@linkplain io.kay.message.TraceContext#text context} of the message; empty if it had none
  * @param before an excerpt of the state before the call
  * @param changed those of these fields that the call has changed
- * @param deeperMessages the texts of the causes in its stack trace. They fill the rest of its bytes, which an earlier
- *     release neither writes nor reads
+ * @param deeperMessages the texts of the causes in its stack trace. Since snapshot format 8 they fill the rest of its
+ *     bytes, so a further component needs a new version. Older evidence ends before them
  */
 record Evidence(long micros, String causeClass, String causeMessage, String trace, SequencedMap<String, Object> before,
         SequencedMap<String, Object> changed, List<String> deeperMessages) {

@@ -123,6 +123,8 @@ class StoredRetriesTest {
         assertThat(parked()).singleElement().satisfies(parked -> {
             assertThat(key(parked)).isEqualTo(ALSO_WAITING);
             assertThat(parked.isRetriedAutomatically()).isFalse();
+            assertThat(parked.causeMessage()).isEqualTo("on purpose");
+            assertThat(parked.deeperMessages()).as("the texts that its evidence lacks").isEmpty();
         });
     }
 

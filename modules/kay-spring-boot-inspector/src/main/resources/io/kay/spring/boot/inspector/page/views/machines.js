@@ -99,7 +99,8 @@ function pages() {
     // each domain of a machine answers with the same pages
     const machines = [...new Map(live.data?.map(answer => [answer.machine, answer])).values()];
     const rows = machines.flatMap(answer => answer.pages.map(page => ({ ...page, machine: answer.machine })));
-    return card("Pages", `browsers that run actors: ${format.count(sum(machines, answer => answer.connected))}`,
+    const count = live.data ? `: ${format.count(sum(machines, answer => answer.connected))}` : "";
+    return card("Pages", `browsers that run actors${count}`,
         loaded(live, () => table("Pages", rows, [
             ["page", format.origin], ["since", page => format.time(page.since)],
             ["messages to it", page => format.count(page.traffic?.messagesSent), "number"],

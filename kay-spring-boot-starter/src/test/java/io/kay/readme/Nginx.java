@@ -4,17 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.kay.fixtures.FreePorts;
 
 /** An nginx on a free loopback port, whose proxy has no setting but {@code proxy_pass}. Its files lie in one folder. */
 final class Nginx implements AutoCloseable {
 
-    private static final Path PROGRAM = Path.of("/usr/sbin/nginx");
+    /** Only root has Debian's folder on its path. */
+    private static final Optional<Path> PROGRAM =
+            Stream.concat(Stream.of(System.getenv("PATH").split(File.pathSeparator)), Stream.of("/usr/sbin"))
+                    .map(folder -> Path.of(folder, "nginx"))
+                    .filter(Files::isExecutable)
+                    .findFirst();
     /** It is one process. The small buffer of its sockets lets a client stall after few bytes. */
     private static final String CONFIGURATION = """
             daemon off;
@@ -41,8 +49,8 @@ final class Nginx implements AutoCloseable {
     Nginx(Path folder, String upstream) throws IOException {
         Path configuration = Files.writeString(folder.resolve("nginx.conf"), CONFIGURATION.formatted(port, upstream));
         Path log = folder.resolve("nginx.log");
-        Process started = new ProcessBuilder(PROGRAM.toString(), "-p", folder.toString(), "-e", "stderr", "-c",
-                configuration.toString()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process started = new ProcessBuilder(PROGRAM.orElseThrow().toString(), "-p", folder.toString(), "-e", "stderr",
+                "-c", configuration.toString()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         process = started;
         try { // it writes its pid once it listens
             await().atMost(Duration.ofMinutes(1))
@@ -55,7 +63,7 @@ final class Nginx implements AutoCloseable {
     }
 
     static void assumeInstalled() {
-        assumeTrue(Files.isExecutable(PROGRAM), "nginx is not installed");
+        assumeTrue(PROGRAM.isPresent(), "nginx is not installed");
     }
 
     int port() {

@@ -106,7 +106,7 @@ public enum Spelling {
     }
 
     /** Unlike {@link String#strip}, this also removes the no-break spaces that come with pasted text. */
-    public static String trim(String text) {
+    private static String trim(String text) {
         int from = 0;
         int to = text.length();
         while (from < to && isSpace(text.charAt(from))) {

@@ -20,11 +20,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.InspectionException;
+import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.PanicScope;
 import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.SnapshotException;
+import io.kay.commits.CommitException;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -49,6 +51,7 @@ class FailedCallsTest {
         assertThat(FailedCalls.rows()).map(FailedCalls.Row::exception)
                 .containsAll(Stream.of(KayException.class.getPermittedSubclasses())
                         .filter(type -> type != SnapshotException.class && type != InspectionException.class)
+                        .map(type -> type == JournalException.class ? CommitException.class : type)
                         .map(Class::getSimpleName)
                         .toList());
     }

@@ -161,6 +161,7 @@ class UnreadableMessageTest {
     void aStrictVersionReadsTheJournal() {
         Path crashed = directory.resolve("crashed");
         Id<Fussy> one = Id.parse(KilledJournals.unpack("fussy", crashed).getFirst());
+        Fussy.STRICT.set(true);
 
         start(PanicScope.INSTANCE, crashed);
 

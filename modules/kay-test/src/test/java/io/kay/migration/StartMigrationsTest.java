@@ -335,7 +335,7 @@ class StartMigrationsTest {
     void instancesThatAreOnlyInAJournalAreNotPassedOver() {
         KilledJournals.unpack("ann", directory);
         assertThatThrownBy(builder(Doubled.class).failurePolicy(FailurePolicy.PANIC)::start)
-                .hasMessageContaining("does not work with a journal");
+                .hasMessageContaining("has a journal to replay");
         builder(First.class).failurePolicy(FailurePolicy.PANIC).start().close(); // only this policy replays a journal
         assertAnn(First.class, "Ann Lee 350");
         assertAnn(Doubled.class, "Ann Lee 700");

@@ -45,6 +45,10 @@ final class FeedReader {
         this.remote = source instanceof RemoteFeed;
     }
 
+    int domain() {
+        return domain;
+    }
+
     FeedSource source() {
         return source;
     }

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -203,7 +202,7 @@ public final class Subscribers implements SubscriberBudget.Holder {
         }
         KeyedRecipient key = registry.recipient(address);
         KeyedSpawning<?> birth = firstUse(type, address.key());
-        int home = onlyHome(type, key);
+        int home = onlyHome(key);
         if (home == KeyHomes.NONE || (birth == null && first == null)) {
             CompletableFuture<Optional<Id<Object>>> found = birth == null ? parts.asks.find(key)
                     : parts.asks.spawn(birth, Envelope.FIND_OR_SPAWN, limits.timeout).thenApply(Optional::of);
@@ -219,7 +218,7 @@ public final class Subscribers implements SubscriberBudget.Holder {
         }
         FeedReader feed = join(subscription, home);
         Asks asks = parts.asks.numbered(subscription.number);
-        await(subscription, feed, first != null, () -> onlyHome(type, registry.recipient(address)) == home,
+        await(subscription, feed, first != null, key,
                 first == null ? asks.spawn(Objects.requireNonNull(birth), Envelope.FIND_OR_SPAWN, limits.timeout)
                         : birth == null ? asks.ask(address, untyped(first), limits.timeout)
                                 : asks.ask(birth, untyped(first), limits.timeout));
@@ -236,8 +235,9 @@ public final class Subscribers implements SubscriberBudget.Holder {
      * The domain of a key, if it passes no message to that key on. Otherwise {@link KeyHomes#NONE}, as only the id
      * tells whose feed has the values. That is also so until this domain has heard who shares the keys.
      */
-    private int onlyHome(RegisteredType<?> type, KeyedRecipient key) {
-        int first = Id.domain(key.to());
+    private int onlyHome(KeyedRecipient key) {
+        RegisteredType<?> type = Objects.requireNonNull(registry.typeAnywhere(key.to()));
+        int first = Id.domain(type.keyed(key.suffix()));
         KeyHomes homes = registry.homes();
         boolean only = registry.isAlone() || (!homes.all().isEmpty()
                 && first == homes.last(type.shardHash(MemorySegment.ofArray(key.suffix()), key.suffix().length)));
@@ -246,7 +246,7 @@ public final class Subscribers implements SubscriberBudget.Holder {
 
     private void beginById(Subscription<?> subscription, Id<?> id, @Nullable Question<?, ?> first) {
         FeedReader feed = join(subscription, Id.domain(id.bits()));
-        await(subscription, feed, first != null, () -> true,
+        await(subscription, feed, first != null, null,
                 first == null ? feed.source().open(subscription.number, id.bits())
                         : parts.asks.numbered(subscription.number).ask(id, untyped(first), limits.timeout));
     }
@@ -259,15 +259,15 @@ public final class Subscribers implements SubscriberBudget.Holder {
     /**
      * Lets a subscription begin when its domain has answered.
      *
-     * @param stillHome false if the call may have been passed on to a domain that has joined meanwhile, whose feed
-     *     nobody fetches
+     * @param key null if the call went to an id. A call to a key may have been passed on to a domain that has joined
+     *     meanwhile, whose feed nobody fetches
      */
-    private static void await(Subscription<?> subscription, FeedReader feed, boolean hasList, BooleanSupplier stillHome,
+    private void await(Subscription<?> subscription, FeedReader feed, boolean hasList, @Nullable KeyedRecipient key,
             CompletableFuture<?> answer) {
         UserCode.whenDone(answer, (list, failure) -> {
             if (failure != null) {
                 fail(subscription, failure);
-            } else if (!stillHome.getAsBoolean()) {
+            } else if (key != null && onlyHome(key) != feed.domain()) {
                 subscription.fail(new SubscriptionLostException(Reason.INTERRUPTED,
                         "The cluster has changed while the subscription began; subscribe again"));
             } else {

@@ -20,6 +20,7 @@ import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 
 /** An application of passbooks with commits, and a client that remembers what it was acknowledged. One thread. */
 final class Passbooks {
@@ -40,6 +41,7 @@ final class Passbooks {
                 .inboxWait(TIMEOUT)
                 .actorType(Passbook.class)
                 .snapshots(SnapshotSettings.in(directory))
+                .failurePolicy(FailurePolicy.PANIC)
                 .commits(true);
     }
 

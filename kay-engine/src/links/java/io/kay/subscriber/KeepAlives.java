@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.dispatch.AlarmRules;
 import io.kay.door.Ingress;
 import io.kay.door.outside.Asks;
 import io.kay.guard.UserCode;
@@ -70,7 +69,7 @@ final class KeepAlives {
     Runnable keep(Object to) {
         RegisteredType<?> type = registry
                 .typeAnywhere(to instanceof KeyAddress<?> key ? registry.recipient(key).to() : ((Id<?>) to).bits());
-        Duration idle = type == null ? null : AlarmRules.idleTime(type.definition()).orElse(null);
+        Duration idle = type == null ? null : type.idleTime().orElse(null);
         if (idle == null) {
             return () -> {};
         }

@@ -1,10 +1,7 @@
 package io.kay.dispatch;
 
 import java.lang.foreign.MemorySegment;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 
 import io.kay.Fate;
 import io.kay.World;
@@ -45,15 +42,6 @@ public final class AlarmRules {
             }
         }
         this.idle = found;
-    }
-
-    /** The time of a type's {@code @ExpireWhenIdle}; empty if it has none. */
-    public static Optional<Duration> idleTime(ActorTypeDefinition<?> type) {
-        return type.alarms()
-                .stream()
-                .filter(AlarmDefinition::idle)
-                .findFirst()
-                .map(alarm -> Duration.of(alarm.period(), ChronoUnit.MICROS));
     }
 
     /** What panics and watches show in place of a message. */

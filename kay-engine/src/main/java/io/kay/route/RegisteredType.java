@@ -1,5 +1,8 @@
 package io.kay.route;
 
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 import java.util.List;
@@ -7,6 +10,7 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.dispatch.AlarmDefinition;
 import io.kay.Id;
 import io.kay.PanicScope;
 import io.kay.dispatch.ActorTypeDefinition;
@@ -152,6 +156,15 @@ public final class RegisteredType<A> {
     /** Whether it is a class of the application whose constructor takes something. */
     public boolean hasBeans() {
         return hasBeans;
+    }
+
+    /** The time of its {@code @ExpireWhenIdle}; empty if it has none. */
+    public Optional<Duration> idleTime() {
+        return definition().alarms()
+                .stream()
+                .filter(AlarmDefinition::idle)
+                .findFirst()
+                .map(alarm -> Duration.of(alarm.period(), ChronoUnit.MICROS));
     }
 
     /** Whether a call that throws leaves neither changes nor effects. Only the replay of a journal prevents that. */

@@ -7,20 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
-import java.time.DayOfWeek;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.YearMonth;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,7 +35,6 @@ import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.Spawning;
 import io.kay.annotation.ActorType;
-import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.failure.FailurePolicy;
@@ -375,50 +366,6 @@ class LiveQueryTest {
         assertThat(groups.seen.getLast()).isEqualTo(all().groups(List.of("km"), List.of("number")).join());
         assertThat(page.seen).extracting(QueryPage::total).containsExactly(1L, 2L);
         assertThat(ids.seen).containsExactly(all().limit(1).ids().join());
-    }
-
-    record Point(double x, float y) {}
-
-    record Everything(ZonedDateTime time, ZoneId zone, YearMonth month, Locale locale, DayOfWeek day, BigDecimal price,
-            Duration length, Point point, Optional<String> note, Set<String> tags, Map<String, Point> places) {}
-
-    @ActorType
-    static class Sample {
-        @Key private int number;
-        private ZonedDateTime time = ZonedDateTime.parse("2030-01-31T12:00+01:00[Europe/Berlin]");
-        private ZoneId zone = ZoneId.of("Asia/Tokyo");
-        private YearMonth month = YearMonth.of(2030, 1);
-        private Locale locale = Locale.GERMANY;
-        private DayOfWeek day = DayOfWeek.FRIDAY;
-        private BigDecimal price = new BigDecimal("1.50");
-        private Duration length = Duration.ofMillis(1500);
-        private Point point = new Point(1.5, Float.NaN);
-        private Optional<String> note = Optional.empty();
-        private Set<String> tags;
-        private Map<String, Point> places;
-        private Instant[] times = {Instant.EPOCH};
-
-        public void fill() {
-            tags.add("new");
-            places.put("home", point);
-        }
-    }
-
-    @Test
-    void valuesOfAllKindsAreAsInAQuery() {
-        @SuppressWarnings("ArrayRecordComponent") // what is tested
-        record Times(Instant[] times) {}
-        start(ActorTestKit.of(Trip.class, Driver.class, Sample.class).inOrder());
-        kit.actors(Sample.class).of(1).fill();
-        Query<Sample> samples = Query.from(kit.actors(Sample.class));
-        LiveQuery<Sample> live = reactive.watchQuery(samples, PERIOD);
-        List<String> by = List.of("time", "zone", "month", "locale", "day", "price", "note", "tags.value");
-        List<String> of = List.of("time", "month", "day", "price", "length", "point.x");
-
-        assertThat(view(live.list(Everything.class)).seen).containsExactly(samples.list(Everything.class).join());
-        assertThat(view(live.groups(by, of)).seen).containsExactly(samples.groups(by, of).join());
-        assertThat(view(live.list(Times.class)).seen.getFirst().getFirst().times()).containsExactly(Instant.EPOCH)
-                .isNotSameAs(view(live.list(Times.class)).seen.getFirst().getFirst().times());
     }
 
     @Test

@@ -82,7 +82,7 @@ final class IdleExpiry {
     }
 
     private void planRenewal() {
-        Duration pause = AlarmRules.idleTime(turn.type().definition()).orElseThrow().dividedBy(RENEWALS);
+        Duration pause = turn.type().idleTime().orElseThrow().dividedBy(RENEWALS);
         clock.after(pause.compareTo(LEAST_PAUSE) < 0 ? LEAST_PAUSE : pause,
                 () -> turn.mailbox().execute(this::renewWatched, _ -> {}));
     }

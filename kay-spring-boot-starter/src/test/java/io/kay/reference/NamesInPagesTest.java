@@ -30,6 +30,10 @@ class NamesInPagesTest {
     /** Members of the object {@code kay} in tests and in pages of browsers. */
     private static final Set<String> MEMBERS = Set.of("kay.advance", "kay.ended");
 
+    /** Settings that are gone. Only the pages that tell of their removal may name them. */
+    private static final Set<String> REMOVED = Set.of("kay.machine");
+    private static final Set<String> PAGES_OF_CHANGES = Set.of("CHANGELOG.md", "UPGRADING.md");
+
     private static List<Property> properties;
     /** Meters, observations and their keys, options of the compiler, and files. */
     private static Set<String> literals;
@@ -56,7 +60,11 @@ class NamesInPagesTest {
     @ParameterizedTest
     @MethodSource("pages")
     void eachNameExists(Path page) throws IOException {
-        assertThat(unknownNames(Files.readString(page))).as("unknown properties and meters in %s", page).isEmpty();
+        Set<String> unknown = unknownNames(Files.readString(page));
+        if (PAGES_OF_CHANGES.contains(page.getFileName().toString())) {
+            unknown.removeAll(REMOVED);
+        }
+        assertThat(unknown).as("unknown properties and meters in %s", page).isEmpty();
     }
 
     @Test

@@ -7,5 +7,5 @@ module io.kay.core {
     requires static java.sql;
     requires static org.jspecify;
 
-    uses io.kay.plain.CallChecks.Provider;
+    uses io.kay.internal.dispatch.plain.CallChecks.Provider;
 }

@@ -2,7 +2,7 @@ package io.kay;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.guard.StoredName;
+import io.kay.internal.guard.StoredName;
 
 /**
  * A message that found no instance.

@@ -3,7 +3,7 @@ package io.kay;
 import java.util.Arrays;
 import java.util.Objects;
 
-import io.kay.guard.Digits;
+import io.kay.internal.guard.Digits;
 
 /**
  * The beginning of a value that is too large to show whole. So inspecting an instance does not cost as much as the

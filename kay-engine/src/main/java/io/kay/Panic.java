@@ -3,7 +3,7 @@ package io.kay;
 import java.time.Instant;
 import java.util.SequencedMap;
 
-import io.kay.guard.StoredName;
+import io.kay.internal.guard.StoredName;
 
 /**
  * A failed handler, and the evidence.

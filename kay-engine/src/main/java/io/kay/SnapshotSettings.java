@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /**
  * Where and when snapshots are taken. A snapshot is cut while every worker is between two handlers, so it is a state

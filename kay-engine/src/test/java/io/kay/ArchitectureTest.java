@@ -38,9 +38,12 @@ class ArchitectureTest {
     private static final Path DESIGN = Path.of("../docs/design.md");
     private static final Pattern LINE = Pattern.compile("^\\| `(io\\.kay[\\w.]*)` \\|", Pattern.MULTILINE);
     private static final String ROOT = "io.kay";
-    private static final String MESSAGE_PATH =
-            "route door panic timer reply turn turn.request turn.failure turn.run world worker door.outside link.endpoint guest";
-    private static final String FILES = "storage.file storage.former storage.log storage.snapshot";
+    private static final String MESSAGE_PATH = "route door panic timer reply turn turn.request turn.failure turn.run"
+            + " turn.world worker door.outside link.endpoint link.guest";
+    private static final String FILES = "storage.file storage.former";
+    private static final String COMMIT_LOG = "io\\.kay\\.internal\\.storage\\.file\\."
+            + "(CommitFile|CommitFormat|CommitLog|CommitLogCopy|CommitLogReader|CommitSink|LogSize"
+            + "|RemoteLog).*";
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");
 
@@ -106,7 +109,7 @@ class ArchitectureTest {
     }
 
     private static String[] packages(String names) {
-        return Arrays.stream(names.split(" ")).map(name -> ROOT + "." + name).toArray(String[]::new);
+        return Arrays.stream(names.split(" ")).map(name -> ROOT + ".internal." + name).toArray(String[]::new);
     }
 
     private static void mustNotKnow(String these, String those, String reason) {
@@ -127,20 +130,26 @@ class ArchitectureTest {
 
     @Test
     void theJournalAndTheCommitLogDoNotKnowEachOther() {
-        mustNotKnow("storage.former", "commit storage.log", "the journal is finished, and commits go on changing");
-        mustNotKnow("commit storage.log", "storage.former storage.former.replay", "all that they share is LogFile");
+        mustNotKnow("storage.former", "commit", "the journal is finished, and commits go on changing");
+        mustNotKnow("commit storage.file", "storage.former storage.former.replay", "all that they share is LogFile");
+        noClasses().that()
+                .resideInAPackage("io.kay.internal.storage.former")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(COMMIT_LOG)
+                .check(CLASSES);
     }
 
     @Test
     void onlyTheStartReadsFormerFormats() {
         noClasses().that()
-                .resideOutsideOfPackages("io.kay.storage.former..", "io.kay.storage.start")
+                .resideOutsideOfPackages("io.kay.internal.storage.former..", "io.kay.internal.storage.start")
                 .and()
                 .haveNameNotMatching(
                         ".*\\.(Restore|Drain|RecordedTimes|ForwardingSection|StuckSetup|Committer)(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
-                .resideInAPackage("io.kay.storage.former..")
+                .resideInAPackage("io.kay.internal.storage.former..")
                 .because("nothing that runs may have to fit them; the exceptions use them while a system starts")
                 .check(CLASSES);
     }
@@ -156,7 +165,8 @@ class ArchitectureTest {
                 "before after",
                 "GuardedDeaths", "check", "FailureRedaction", "apply", "Watches", "describe")
                 .forEach((owner, steps) -> assertThat(steps.split(" ", -1)).allSatisfy(
-                        step -> assertThat(callersOf("io.kay.turn." + owner, step)).as("callers of %s.%s", owner, step)
+                        step -> assertThat(callersOf("io.kay.internal.turn." + owner, step)).as("callers of %s.%s",
+                                owner, step)
                                 .containsOnly("HandlerRun")));
     }
 

@@ -71,7 +71,7 @@ class ListTemplateTest {
                     with("Id<A>", "String"),
                     with("list of ids", "list of texts"),
                     with("Each id takes eight bytes.", "The texts need no bound."))),
-            new Derivation("state/RowIntList", "state/RowLongList", List.of(
+            new Derivation("internal/row/RowIntList", "internal/row/RowLongList", List.of(
                     with("IntList", "LongList"),
                     with("IntConsumer", "LongConsumer"),
                     with("@code int}", "@code long}"),
@@ -84,7 +84,7 @@ class ListTemplateTest {
                     with("int removed", "long removed"),
                     with("int[]", "long[]"),
                     with("new int[", "new long["))),
-            new Derivation("state/RowIntList", "state/RowDoubleList", List.of(
+            new Derivation("internal/row/RowIntList", "internal/row/RowDoubleList", List.of(
                     with("IntList", "DoubleList"),
                     with("IntConsumer", "DoubleConsumer"),
                     with("@code int}", "@code double}"),
@@ -101,7 +101,7 @@ class ListTemplateTest {
                     // Equal as Double.equals says: NaN is found, and 0.0 is not -0.0.
                     with("read(tail(word), at(word, i)) == value",
                             "Double.compare(read(tail(word), at(word, i)), value) == 0"))),
-            new Derivation("state/RowIntList", "state/RowIdList", List.of(
+            new Derivation("internal/row/RowIntList", "internal/row/RowIdList", List.of(
                     with("RowIntList extends RowValue implements IntList",
                             "RowIdList<A> extends RowValue implements IdList<A>"),
                     with("RowIntList", "RowIdList"),
@@ -141,20 +141,20 @@ class ListTemplateTest {
                             """,
                             ""))),
 
-            new Derivation("state/BoundedLongList", "state/BoundedIntList", List.of(
+            new Derivation("internal/row/BoundedLongList", "internal/row/BoundedIntList", List.of(
                     with("Long", "Int"),
                     with("long", "int"),
                     with("word(1 + index);", "ListWords.intIn(word(ListWords.wordOfInt(index)), index);"),
                     with("word(1 + index, bits);",
                             "int at = ListWords.wordOfInt(index);\n        word(at, ListWords.withInt(word(at), index, bits));"))),
-            new Derivation("state/BoundedLongList", "state/BoundedDoubleList", List.of(
+            new Derivation("internal/row/BoundedLongList", "internal/row/BoundedDoubleList", List.of(
                     with("Long", "Double"),
                     with("long", "double"),
                     with("word(1 + index);", "Double.longBitsToDouble(word(1 + index));"),
                     with("double bits", "double value"),
                     with("index, bits)", "index, Double.doubleToRawLongBits(value))"),
                     with("read(i) == value", "Double.compare(read(i), value) == 0"))),
-            new Derivation("state/BoundedLongList", "state/BoundedIdList", List.of(
+            new Derivation("internal/row/BoundedLongList", "internal/row/BoundedIdList", List.of(
                     text -> text.substring(0, text.indexOf("\n    @Override\n    public final long[]")) + "}\n",
                     with("LongList extends BoundedList implements LongList",
                             "IdList<A> extends BoundedList implements IdList<A>"),
@@ -188,7 +188,7 @@ class ListTemplateTest {
                             "\n * @param <A> the actor type or trait that the ids address\n * @param <R>"),
                     with("\n     * @param <R>",
                             "\n     * @param <A> the actor type or trait that the ids address\n     * @param <R>"))),
-            new Derivation("state/RowLongMap", "state/RowIdMap", List.of(
+            new Derivation("internal/row/RowLongMap", "internal/row/RowIdMap", List.of(
                     with("RowLongMap<R> extends RowMap<R> implements LongMap<R>",
                             "RowIdMap<A, R> extends RowMap<R> implements IdMap<A, R>"),
                     with("RowLongMap", "RowIdMap"),
@@ -198,7 +198,7 @@ class ListTemplateTest {
                     with("Key(key", "Key(key.bits()"),
                     with("visit(key(i)", "visit(new Id<>(key(i))"),
                     with("Visitor<? super R>", "Visitor<A, ? super R>"))),
-            new Derivation("state/RowLongMap", "state/RowTextMap", List.of(
+            new Derivation("internal/row/RowLongMap", "internal/row/RowTextMap", List.of(
                     with("LongMap", "TextMap"),
                     with("public class", "public final class"),
                     with("RowMap<R>", "RowEntryMap<String, R>"),
@@ -206,14 +206,14 @@ class ListTemplateTest {
                     with("long key", "String key"),
                     with("ElementCodec", "ValueCodec"),
                     with("offset, codec", "offset, ValueCodec.TEXT, codec"))),
-            new Derivation("state/RowLongMap", "state/RowLongTextMap", List.of(
+            new Derivation("internal/row/RowLongMap", "internal/row/RowLongTextMap", List.of(
                     with("RowLongMap", "RowLongTextMap"),
                     with("public class", "public final class"),
                     with("RowMap<R>", "RowEntryMap<Long, R>"),
                     with("values of fixed size", "texts"),
                     with("ElementCodec", "ValueCodec"),
                     with("offset, codec", "offset, ValueCodec.LONG, codec"))),
-            new Derivation("state/RowIdMap", "state/RowIdTextMap", List.of(
+            new Derivation("internal/row/RowIdMap", "internal/row/RowIdTextMap", List.of(
                     between("// Derived", "package"),
                     with("RowIdMap", "RowIdTextMap"),
                     with("public class", "public final class"),
@@ -246,7 +246,7 @@ class ListTemplateTest {
             for (UnaryOperator<String> substitution : substitutions) {
                 text = substitution.apply(text);
             }
-            text = HEAD.formatted(template.substring(template.indexOf('/') + 1) + ".java") + text;
+            text = HEAD.formatted(template.substring(template.lastIndexOf('/') + 1) + ".java") + text;
             if ("write".equals(System.getProperty("kay.templates"))) {
                 Files.writeString(file(derived), text);
             }

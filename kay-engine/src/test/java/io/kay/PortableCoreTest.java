@@ -42,8 +42,9 @@ import io.kay.fixtures.Tier;
 class PortableCoreTest {
 
     /** The types of these packages are in the core, unless only code outside handlers uses them. */
-    private static final Set<String> PACKAGES = Set.of("io.kay", "io.kay.annotation", "io.kay.state", "io.kay.message",
-            "io.kay.dispatch", "io.kay.failure");
+    private static final Set<String> PACKAGES = Set.of("io.kay", "io.kay.annotation", "io.kay.internal.row",
+            "io.kay.internal.message", "io.kay.internal.dispatch", "io.kay.failure", "io.kay.message",
+            "io.kay.dispatch");
 
     /** Only code outside handlers uses these types, so nothing in the core may lead to them. */
     private static final Set<String> OUTSIDE = Set.of("io.kay.ActorSystem", "io.kay.Actors", "io.kay.AnswerPage",
@@ -52,14 +53,15 @@ class PortableCoreTest {
             "io.kay.PanicListener", "io.kay.ResumeAction", "io.kay.SendInterruptedException",
             "io.kay.SlowCall", "io.kay.Snapshot", "io.kay.SnapshotException", "io.kay.DirectoryInUseException",
             "io.kay.SnapshotSettings",
-            "io.kay.dispatch.ActorTypeDefinitions", "io.kay.dispatch.RefusalCodecs", "io.kay.dispatch.ClassDescription",
-            "io.kay.dispatch.DefinitionCheck", "io.kay.dispatch.StaleDefinitionException",
-            "io.kay.dispatch.MissingDefinitionException", "io.kay.state.KeyFormat", "io.kay.state.RequestTable",
-            "io.kay.state.InstanceBytes", "io.kay.state.ValuePieces", "io.kay.state.ElementChanges",
-            "io.kay.state.StoredElements");
+            "io.kay.internal.dispatch.ActorTypeDefinitions", "io.kay.internal.dispatch.RefusalCodecs",
+            "io.kay.internal.dispatch.ClassDescription", "io.kay.internal.dispatch.DefinitionCheck",
+            "io.kay.dispatch.StaleDefinitionException", "io.kay.dispatch.MissingDefinitionException",
+            "io.kay.internal.row.KeyFormat", "io.kay.internal.row.RequestTable", "io.kay.internal.row.InstanceBytes",
+            "io.kay.internal.row.ValuePieces", "io.kay.internal.row.ElementChanges",
+            "io.kay.internal.row.StoredElements");
 
     /** Another runtime has a class in its place that checks nothing, so nothing is reached through it. */
-    private static final String ASSERTIONS = "io.kay.state.StateInvariants";
+    private static final String ASSERTIONS = "io.kay.internal.row.StateInvariants";
 
     private static final Pattern GENERATED = Pattern.compile(".*__(ActorType|Codec)(\\$\\w+)?\\.class");
 

@@ -19,24 +19,24 @@ import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
 import io.kay.commits.CommitSync;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.failure.FailurePolicy;
-import io.kay.guard.Durations;
-import io.kay.inbox.BlockPool;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.plain.Creation;
+import io.kay.internal.dispatch.plain.PlainType;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.route.Tracing;
+import io.kay.internal.storage.migration.RerunChoice;
+import io.kay.internal.transaction.Claim;
+import io.kay.internal.transaction.KeyEntry;
+import io.kay.internal.transaction.Receipt;
+import io.kay.internal.transaction.rule.UniqueRule;
 import io.kay.link.DomainIdentity;
-import io.kay.plain.Creation;
-import io.kay.plain.PlainType;
 import io.kay.remote.DomainStore;
 import io.kay.route.ContextPropagator;
-import io.kay.route.GuestType;
-import io.kay.route.Tracing;
-import io.kay.storage.migration.RerunChoice;
-import io.kay.turn.transaction.Claim;
-import io.kay.turn.transaction.KeyEntry;
-import io.kay.turn.transaction.Receipt;
-import io.kay.turn.transaction.rule.UniqueRule;
 
 /**
  * Builds an actor system. Every setting has a default; a value out of range is rejected by its setter. Not thread-safe.
@@ -108,6 +108,7 @@ public final class ActorSystemBuilder {
      * @param types the actor types and traits whose instances live in pages, maybe none
      * @return this
      */
+    @Internal
     public ActorSystemBuilder guests(Collection<GuestType> types) {
         chosen.guestTypes = List.copyOf(types);
         return this;
@@ -142,6 +143,7 @@ public final class ActorSystemBuilder {
      * @param dependencies the arguments of its constructor
      * @return this
      */
+    @Internal
     public ActorSystemBuilder actorType(ActorTypeDefinition<?> type, Dependencies dependencies) {
         ActorTypeDefinitions.requireCurrent(type);
         PlainType.check(type);
@@ -191,6 +193,7 @@ public final class ActorSystemBuilder {
     }
 
     /** {@return the actor types added so far} */
+    @Internal
     public List<ActorTypeDefinition<?>> actorTypes() {
         return List.copyOf(chosen.types.keySet());
     }

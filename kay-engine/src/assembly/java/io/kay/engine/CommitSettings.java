@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.commits.CommitSync;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /**
  * What the builder was told about commits. See {@link ActorSystemBuilder} for the meaning of each.

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystem;
-import io.kay.lifecycle.Callbacks;
-import io.kay.store.InstanceStore;
+import io.kay.internal.lifecycle.Callbacks;
+import io.kay.internal.memory.InstanceStore;
 
 /**
  * Closes the companions of a stopped system's instances, one after another. A close that does not return holds up

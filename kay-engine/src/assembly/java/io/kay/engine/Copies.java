@@ -10,11 +10,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.kay.api.Internal;
-import io.kay.copy.CopiedDomain;
-import io.kay.copy.StateCopy;
-import io.kay.copy.StateWriter;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.storage.copy.CopiedDomain;
+import io.kay.internal.storage.copy.StateCopy;
+import io.kay.internal.storage.copy.StateWriter;
 import io.kay.link.DomainIdentity;
-import io.kay.link.stream.DomainStreams;
 
 /** Opens the domains of a {@link StateCopy}. What one of them has left unfinished, only all of them together can tell. */
 @Internal

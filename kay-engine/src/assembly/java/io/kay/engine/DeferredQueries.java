@@ -9,12 +9,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.index.Explanation;
+import io.kay.internal.route.RegisteredType;
 import io.kay.query.Group;
 import io.kay.query.Ordering;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
 import io.kay.query.Row;
-import io.kay.route.RegisteredType;
 
 /** The rows of one type in a system that claims its state when the first query runs. Any thread. */
 final class DeferredQueries implements QuerySource {

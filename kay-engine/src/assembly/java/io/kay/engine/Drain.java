@@ -3,9 +3,10 @@ package io.kay.engine;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-import io.kay.route.Mailbox;
-import io.kay.storage.former.replay.Pace;
-import io.kay.world.BlockingTasks;
+import io.kay.internal.engine.Execution;
+import io.kay.internal.route.Mailbox;
+import io.kay.internal.storage.former.replay.Pace;
+import io.kay.internal.turn.world.BlockingTasks;
 
 /**
  * Waits until a system that receives no more external messages has nothing left to do.

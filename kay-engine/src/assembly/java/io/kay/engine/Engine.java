@@ -37,49 +37,50 @@ import io.kay.SnapshotException;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.api.Internal;
-import io.kay.door.BulkSend;
-import io.kay.door.Ingress;
-import io.kay.door.Input;
-import io.kay.door.Lease;
-import io.kay.door.Policy;
-import io.kay.door.SendBatch;
-import io.kay.door.outside.Asks;
-import io.kay.guest.GuestHost;
 import io.kay.inspect.Inspector;
-import io.kay.lifecycle.Clock;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.link.endpoint.LocalEndpoint;
-import io.kay.link.stream.DomainStreams;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
+import io.kay.internal.dispatch.plain.CallingActors;
+import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction.Options;
+import io.kay.internal.dispatch.plain.OutsideCalls;
+import io.kay.internal.door.BulkSend;
+import io.kay.internal.door.Ingress;
+import io.kay.internal.door.Input;
+import io.kay.internal.door.Lease;
+import io.kay.internal.door.Policy;
+import io.kay.internal.door.SendBatch;
+import io.kay.internal.door.outside.Asks;
+import io.kay.internal.engine.SystemTransactions;
+import io.kay.internal.lifecycle.Clock;
+import io.kay.internal.lifecycle.LifeCycle;
+import io.kay.internal.link.endpoint.LocalEndpoint;
+import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.route.KeyedRecipient;
+import io.kay.internal.route.MessageFinder;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Watchable;
+import io.kay.internal.route.WatchedQuestion;
+import io.kay.internal.storage.parking.ParkingLot;
+import io.kay.internal.storage.save.Snapshots;
+import io.kay.internal.timer.JoiningTimers;
+import io.kay.internal.timer.Repeat;
+import io.kay.internal.timer.TimerSetter;
+import io.kay.internal.transaction.DomainTransactions;
+import io.kay.internal.transaction.lambda.LambdaAttempt;
+import io.kay.internal.transaction.lambda.OpenWork;
+import io.kay.internal.transaction.migration.MigrationProgress;
+import io.kay.internal.turn.world.SingleCollect;
+import io.kay.internal.turn.world.TurnWorld;
+import io.kay.internal.worker.Worker;
+import io.kay.internal.worker.WorkerMarks;
 import io.kay.parking.ParkedMessages;
-import io.kay.parking.run.ParkingLot;
-import io.kay.persistence.Snapshots;
-import io.kay.plain.CallingActors;
-import io.kay.plain.OpenTransaction;
-import io.kay.plain.OpenTransaction.Options;
-import io.kay.plain.OutsideCalls;
 import io.kay.query.Query;
 import io.kay.remote.ClaimedDomain;
-import io.kay.route.KeyedRecipient;
-import io.kay.route.MessageFinder;
-import io.kay.route.RegisteredType;
-import io.kay.route.Watchable;
-import io.kay.route.WatchedQuestion;
 import io.kay.subscription.SubscriptionStatistics;
 import io.kay.subscription.Subscriptions;
-import io.kay.timer.JoiningTimers;
-import io.kay.timer.Repeat;
-import io.kay.timer.TimerSetter;
 import io.kay.transaction.Transactions;
-import io.kay.turn.transaction.DomainTransactions;
-import io.kay.turn.transaction.lambda.LambdaAttempt;
-import io.kay.turn.transaction.lambda.OpenWork;
-import io.kay.turn.transaction.migration.MigrationProgress;
-import io.kay.worker.Worker;
-import io.kay.worker.WorkerMarks;
-import io.kay.world.SingleCollect;
-import io.kay.world.TurnWorld;
 
 /**
  * An actor system in this process, built by {@link ActorSystemBuilder}. It accepts messages immediately, and handles
@@ -733,6 +734,7 @@ public class Engine
     }
 
     /** {@return the current phase} */
+    @Internal
     public LifeCycle.Phase phase() {
         return parts.lifeCycle.phase();
     }
@@ -865,6 +867,7 @@ public class Engine
     }
 
     /** {@return the snapshots of this system, empty if it has no directory for them} */
+    @Internal
     public Optional<Snapshots> snapshots() {
         return parts.stored.snapshots();
     }

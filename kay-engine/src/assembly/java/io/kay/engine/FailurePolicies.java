@@ -16,12 +16,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.PanicScope;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.route.Registry;
-import io.kay.route.TypeNames;
-import io.kay.storage.start.Persistence;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.route.Registry;
+import io.kay.internal.route.TypeNames;
+import io.kay.internal.storage.start.Persistence;
 
 /**
  * Which actor types undo the calls that fail, and what a panic pauses.

@@ -33,15 +33,15 @@ import io.kay.SnapshotException;
 import io.kay.Spawning;
 import io.kay.api.Internal;
 import io.kay.commits.CommitException;
-import io.kay.door.Policy;
-import io.kay.door.outside.Asks;
-import io.kay.guard.StoredName;
-import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.message.Envelope;
-import io.kay.route.KeyedRecipient;
-import io.kay.timer.FrontTimers;
-import io.kay.timer.TimerSetter;
-import io.kay.timer.Timers;
+import io.kay.internal.door.Policy;
+import io.kay.internal.door.outside.Asks;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.route.KeyedRecipient;
+import io.kay.internal.timer.FrontTimers;
+import io.kay.internal.timer.TimerSetter;
+import io.kay.internal.timer.Timers;
 
 /**
  * The system of an application whose cluster has a fixed number of domains. It has pages and open questions, but no

@@ -11,11 +11,11 @@ import io.kay.Message;
 import io.kay.Question;
 import io.kay.Spawning;
 import io.kay.World;
-import io.kay.message.Envelope;
-import io.kay.timer.JoiningTimers;
-import io.kay.timer.TimerSetter;
-import io.kay.turn.transaction.lambda.OpenWork;
-import io.kay.world.TurnWorld;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.timer.JoiningTimers;
+import io.kay.internal.timer.TimerSetter;
+import io.kay.internal.transaction.lambda.OpenWork;
+import io.kay.internal.turn.world.TurnWorld;
 
 /**
  * Passes what a handler does by {@code ActorSystem} on to its world, so that it is withdrawn if the call fails. The

@@ -10,9 +10,9 @@ import java.util.StringJoiner;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 
-import io.kay.guard.DiagnosticCommands;
-import io.kay.storage.file.FileProblems;
-import io.kay.store.TemporaryDirectories;
+import io.kay.internal.guard.DiagnosticCommands;
+import io.kay.internal.memory.TemporaryDirectories;
+import io.kay.internal.storage.file.FileProblems;
 
 /** The compiler control of the running JVM. This class cannot be used without the module {@code jdk.management}. */
 final class HotSpot {

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.guard.StoredName;
-import io.kay.message.MessageCodec;
-import io.kay.plain.PlainDefinition;
-import io.kay.route.MessageFinder;
-import io.kay.storage.file.FileProblems;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.plain.PlainDefinition;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.route.MessageFinder;
+import io.kay.internal.storage.file.FileProblems;
 
 /**
  * Makes HotSpot inline code that it would not inline by default: the generated accessors of actor types in the loops
@@ -40,17 +40,20 @@ final class InliningDirectives {
 
     private static final String GENERATED = "*" + ActorTypeDefinition.SUFFIX + "$";
     /** Methods of the engine. As text, since this class is to depend on none of theirs; a test knows them. */
-    static final List<String> METHODS = List.of("io/kay/world/TurnWorld.send", "io/kay/world/TurnWorld.spawn",
-            "io/kay/world/TurnWorld.ask", "io/kay/reply/PendingReply.thenSend", "io/kay/reply/PendingReply.orElseSend",
-            "io/kay/reply/PendingReply.message", "io/kay/reply/PendingReply.send",
-            "io/kay/engine/Engine.send", "io/kay/engine/Engine.sendNow", "io/kay/door/Ingress.send",
-            "io/kay/route/Outbox.send", "io/kay/route/Outbox.spawn",
-            "io/kay/route/Outbox.ask", "io/kay/route/Outbox.write", "io/kay/guard/UserCode.call",
-            "io/kay/dispatch/Stage.word", "io/kay/dispatch/Stage.bits", "io/kay/world/TurnWorld.create",
-            "io/kay/world/Draft.write", "io/kay/route/Outbox.find",
+    static final List<String> METHODS = List.of("io/kay/internal/turn/world/TurnWorld.send",
+            "io/kay/internal/turn/world/TurnWorld.spawn", "io/kay/internal/turn/world/TurnWorld.ask",
+            "io/kay/internal/reply/PendingReply.thenSend", "io/kay/internal/reply/PendingReply.orElseSend",
+            "io/kay/internal/reply/PendingReply.message", "io/kay/internal/reply/PendingReply.send",
+            "io/kay/engine/Engine.send", "io/kay/engine/Engine.sendNow", "io/kay/internal/door/Ingress.send",
+            "io/kay/internal/route/Outbox.send", "io/kay/internal/route/Outbox.spawn",
+            "io/kay/internal/route/Outbox.ask", "io/kay/internal/route/Outbox.write",
+            "io/kay/internal/guard/UserCode.call", "io/kay/internal/dispatch/Stage.word",
+            "io/kay/internal/dispatch/Stage.bits", "io/kay/internal/turn/world/TurnWorld.create",
+            "io/kay/internal/turn/world/Draft.write", "io/kay/internal/route/Outbox.find",
             // Each method between a call and its handler that is not inlined makes the suspension of that handler slower.
-            "io/kay/plain/PlainType$InHandler.call", "io/kay/plain/Caller.invokePlain", "io/kay/world/TurnWorld.invoke",
-            "io/kay/turn/transaction/RunningRoot.call", "io/kay/turn/transaction/Frame.call");
+            "io/kay/internal/dispatch/plain/PlainType$InHandler.call",
+            "io/kay/internal/dispatch/plain/CallMaker.invokePlain", "io/kay/internal/turn/world/TurnWorld.invoke",
+            "io/kay/internal/transaction/RunningRoot.call", "io/kay/internal/transaction/Frame.call");
 
     /**
      * The loops over a block of another domain. Inlined into the link, they lie so deep that the JIT no longer inlines
@@ -58,12 +61,13 @@ final class InliningDirectives {
      * of a send that only types with the policy undo need. Writes to growing values and the decoding of a text would use it
      * up as well, and so would the part of a send by lambda that follows the lambda.
      */
-    static final List<String> APART = List.of("io/kay/link/endpoint/Adoption.adoptAll",
-            "io/kay/link/endpoint/Arrivals.deliver",
-            "io/kay/world/TurnWorld.awaitAnswer", "io/kay/turn/UndoableCall.endEarlier", "io/kay/state/ElementWrites.set",
-            "io/kay/state/ElementWrites.add", "io/kay/state/ElementWrites.insert", "io/kay/state/ElementWrites.remove",
-            "io/kay/state/ElementWrites.put", "io/kay/state/TailTexts.decode", "io/kay/world/TurnWorld.sendDraft",
-            "io/kay/world/TurnWorld.spawnDraft");
+    static final List<String> APART = List.of("io/kay/internal/link/endpoint/Adoption.adoptAll",
+            "io/kay/internal/link/endpoint/Arrivals.deliver",
+            "io/kay/internal/turn/world/TurnWorld.awaitAnswer", "io/kay/internal/turn/UndoableCall.endEarlier",
+            "io/kay/internal/row/ElementWrites.set", "io/kay/internal/row/ElementWrites.add",
+            "io/kay/internal/row/ElementWrites.insert", "io/kay/internal/row/ElementWrites.remove",
+            "io/kay/internal/row/ElementWrites.put", "io/kay/internal/row/TailTexts.decode",
+            "io/kay/internal/turn/world/TurnWorld.sendDraft", "io/kay/internal/turn/world/TurnWorld.spawnDraft");
     /**
      * The generated loops. Inlined into the engine, one uses up what the JIT allows before it reaches sending. It would also
      * be compiled by the directive of the engine's method, which knows no handlers.
@@ -75,16 +79,18 @@ final class InliningDirectives {
             MessageFinder.class.getName().replace('.', '/') + "Made*.find");
 
     /** What a handler calls to use its lists and maps. A view or an iterator becomes an object if any of it is left out. */
-    static final List<String> VIEWS = List.of("io/kay/state/Bounded*.*", "io/kay/state/RowValue.*",
-            "io/kay/state/RowIntList*.*", "io/kay/state/RowLongList*.*", "io/kay/state/RowDoubleList*.*",
-            "io/kay/state/RowIdList*.*", "io/kay/state/RowRecordList.*", "io/kay/state/RowCursor.*",
-            "io/kay/state/RecordCursor.*", "io/kay/state/RowMap.*", "io/kay/state/RowLongMap.*",
-            "io/kay/state/RowIdMap.*", "io/kay/state/TailMemory.word", "io/kay/state/ElementCodec.encode",
-            "io/kay/dispatch/Dispatcher.requireHere", GENERATED + "Row$*.*", GENERATED + "*.read",
-            GENERATED + "*.write");
+    static final List<String> VIEWS = List.of("io/kay/internal/row/Bounded*.*", "io/kay/internal/row/RowValue.*",
+            "io/kay/internal/row/RowIntList*.*", "io/kay/internal/row/RowLongList*.*",
+            "io/kay/internal/row/RowDoubleList*.*", "io/kay/internal/row/RowIdList*.*",
+            "io/kay/internal/row/RowRecordList.*", "io/kay/internal/row/RowCursor.*",
+            "io/kay/internal/row/RecordCursor.*", "io/kay/internal/row/RowMap.*", "io/kay/internal/row/RowLongMap.*",
+            "io/kay/internal/row/RowIdMap.*", "io/kay/internal/row/TailMemory.word",
+            "io/kay/internal/row/ElementCodec.encode", "io/kay/internal/dispatch/Dispatcher.requireHere", GENERATED
+            + "Row$*.*", GENERATED + "*.read", GENERATED + "*.write");
     /** The same for a handler of a plain class. */
     static final List<String> PLAIN_VIEWS =
-            List.of("io/kay/plain/FieldUse.*", "io/kay/plain/ListView*.*", "io/kay/plain/MapView.*");
+            List.of("io/kay/internal/dispatch/plain/FieldUse.*", "io/kay/internal/dispatch/plain/ListView*.*",
+                    "io/kay/internal/dispatch/plain/MapView.*");
     private static final String EXAMPLE = "com/example/Vehicle";
 
     /** Names of the actor types that were requested. Directives apply to the whole JVM. Guarded by the class. */

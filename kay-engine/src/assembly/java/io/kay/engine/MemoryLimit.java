@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.store.ChunkStorage;
+import io.kay.internal.memory.ChunkStorage;
 
 /**
  * The off-heap memory that the process may have, as far as it can tell. This is the memory of the machine or container,

@@ -6,14 +6,14 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.LimitExceededException;
 import io.kay.MessageTooLargeException;
-import io.kay.dispatch.TextLimit;
-import io.kay.door.Ingress;
-import io.kay.form.TextBounds;
-import io.kay.message.BrowserCodec;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
-import io.kay.route.MessageFinder;
-import io.kay.route.Registry;
+import io.kay.internal.dispatch.TextLimit;
+import io.kay.internal.door.Ingress;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.route.MessageFinder;
+import io.kay.internal.route.Registry;
+import io.kay.internal.row.form.TextBounds;
 
 /**
  * Refuses a message from outside that exceeds a limit, while its sender can still be told. Runs accessors of users, so

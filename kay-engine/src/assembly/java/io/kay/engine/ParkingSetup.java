@@ -16,28 +16,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ResumeAction;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
-import io.kay.dispatch.Dispatcher;
-import io.kay.lifecycle.Callbacks;
-import io.kay.lifecycle.TimeSource;
-import io.kay.link.DomainCalls;
-import io.kay.panic.Panics;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.lifecycle.Callbacks;
+import io.kay.internal.lifecycle.TimeSource;
+import io.kay.internal.link.DomainCalls;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.panic.Panics;
+import io.kay.internal.reply.Results;
+import io.kay.internal.route.Routing;
+import io.kay.internal.route.TypeNumbers;
+import io.kay.internal.storage.migration.StoredMessages;
+import io.kay.internal.storage.parking.Parked;
+import io.kay.internal.storage.parking.ParkingLot;
+import io.kay.internal.storage.parking.SetAside;
+import io.kay.internal.turn.Parking;
+import io.kay.internal.turn.SetAsideException;
+import io.kay.internal.turn.run.PanicResolver;
+import io.kay.internal.turn.run.Partition;
+import io.kay.internal.turn.run.Partitions;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
-import io.kay.parking.run.Parked;
-import io.kay.parking.run.ParkingLot;
-import io.kay.parking.run.SetAside;
-import io.kay.reply.Results;
-import io.kay.route.Routing;
-import io.kay.route.TypeNumbers;
-import io.kay.storage.migration.StoredMessages;
-import io.kay.store.ChunkStorage;
-import io.kay.turn.Parking;
-import io.kay.turn.SetAsideException;
-import io.kay.turn.run.PanicResolver;
-import io.kay.turn.run.Partition;
-import io.kay.turn.run.Partitions;
 
 /**
  * Decides whether a system parks messages, and builds what that needs, step by step with the other parts. Each domain

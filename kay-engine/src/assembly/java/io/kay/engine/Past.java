@@ -6,21 +6,21 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.commit.StoredCommits;
-import io.kay.guest.GuestHost;
-import io.kay.guest.GuestNumbers;
-import io.kay.parking.run.Parked;
+import io.kay.internal.commit.StoredCommits;
+import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.link.guest.GuestNumbers;
+import io.kay.internal.route.GuestIncarnations;
+import io.kay.internal.route.Registry;
+import io.kay.internal.route.TypeNumbers;
+import io.kay.internal.storage.file.IdFile;
+import io.kay.internal.storage.file.SnapshotReader;
+import io.kay.internal.storage.image.IdReservations;
+import io.kay.internal.storage.image.StoredInstances;
+import io.kay.internal.storage.migration.StoredKeys;
+import io.kay.internal.storage.migration.StoredMessages;
+import io.kay.internal.storage.parking.Parked;
+import io.kay.internal.storage.start.Persistence;
 import io.kay.remote.ClaimedDomain;
-import io.kay.route.GuestIncarnations;
-import io.kay.route.Registry;
-import io.kay.route.TypeNumbers;
-import io.kay.storage.file.IdFile;
-import io.kay.storage.image.IdReservations;
-import io.kay.storage.image.StoredInstances;
-import io.kay.storage.migration.StoredKeys;
-import io.kay.storage.migration.StoredMessages;
-import io.kay.storage.snapshot.SnapshotReader;
-import io.kay.storage.start.Persistence;
 
 /** What earlier runs have left, for the parts that are built before the restore. A system without a directory has an empty past. */
 record Past(@Nullable SnapshotReader newest, StoredCommits commits, TypeNumbers numbers, @Nullable IdFile ids,

@@ -4,13 +4,13 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.link.Runs;
+import io.kay.internal.route.GuestIncarnations;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.route.OtherDomains;
+import io.kay.internal.route.TypeNumbers;
+import io.kay.internal.storage.save.PodCommits;
 import io.kay.link.DomainIdentity;
-import io.kay.link.Runs;
-import io.kay.route.GuestIncarnations;
-import io.kay.route.GuestType;
-import io.kay.route.OtherDomains;
-import io.kay.route.TypeNumbers;
-import io.kay.storage.commit.PodCommits;
 
 /**
  * Where a domain stands among others. A system that runs alone has only a number.

@@ -9,15 +9,16 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.Dispatcher;
-import io.kay.extension.DryRunCheck;
-import io.kay.extension.EventSink;
-import io.kay.state.StateReader;
-import io.kay.store.InstanceStore;
-import io.kay.turn.RecordedCalls;
-import io.kay.turn.run.Partition;
-import io.kay.turn.run.Partitions;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.engine.Execution;
+import io.kay.internal.extension.DryRunCheck;
+import io.kay.internal.extension.EventSink;
+import io.kay.internal.memory.InstanceStore;
+import io.kay.internal.row.StateReader;
+import io.kay.internal.turn.RecordedCalls;
+import io.kay.internal.turn.run.Partition;
+import io.kay.internal.turn.run.Partitions;
 
 /** What the module {@code kay-events} adds to a system, and what it needs so that an event exists exactly if its change does. */
 record PublishingSetup(@Nullable EventSink sink, List<DryRunCheck> checks) {

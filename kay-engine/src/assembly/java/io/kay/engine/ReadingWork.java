@@ -12,12 +12,12 @@ import io.kay.KeyAddress;
 import io.kay.Message;
 import io.kay.Question;
 import io.kay.Spawning;
-import io.kay.plain.OpenTransaction;
-import io.kay.plain.OutsideCalls;
-import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
-import io.kay.timer.TimerSetter;
-import io.kay.turn.transaction.lambda.OpenWork;
+import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OutsideCalls;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Registry;
+import io.kay.internal.timer.TimerSetter;
+import io.kay.internal.transaction.lambda.OpenWork;
 
 /**
  * Stands for a thread that {@linkplain OutsideCalls may only read}. Each of its questions is a read-only transaction, so

@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
-import io.kay.door.Lease;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.door.Lease;
+import io.kay.internal.engine.Execution;
+import io.kay.internal.route.KeyFilter;
+import io.kay.internal.storage.file.CacheDisk;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.start.Persistence;
 import io.kay.remote.ClaimedDomain;
-import io.kay.route.KeyFilter;
-import io.kay.storage.file.CacheDisk;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.Persistence;
 
 /** Builds a system on what a remote store has put into its cache. */
 final class RemoteStart {

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
 import io.kay.PanicListener;
-import io.kay.door.InboxRoom;
-import io.kay.plain.CallChecks;
-import io.kay.route.Routing;
-import io.kay.route.Tracing;
-import io.kay.storage.start.UpgradeSettings;
-import io.kay.store.ChunkStorage;
-import io.kay.store.MemoryBudget;
-import io.kay.subscriber.Subscribers;
+import io.kay.internal.dispatch.plain.CallChecks;
+import io.kay.internal.door.InboxRoom;
+import io.kay.internal.link.subscriber.Subscribers;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.memory.MemoryBudget;
+import io.kay.internal.route.Routing;
+import io.kay.internal.route.Tracing;
+import io.kay.internal.storage.start.UpgradeSettings;
 
 /** The settings a system was built with. See {@link ActorSystemBuilder} for the meaning of each. */
 record Settings(String name, Place place, Scheduling scheduling, Memory memory, Sending sending, Failures failures,

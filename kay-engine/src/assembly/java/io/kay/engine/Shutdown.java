@@ -13,12 +13,12 @@ import org.slf4j.LoggerFactory;
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.KayException;
-import io.kay.guard.Durations;
-import io.kay.guest.GuestHost;
-import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.link.endpoint.LocalEndpoint;
-import io.kay.turn.run.Partition;
-import io.kay.worker.Worker;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
+import io.kay.internal.link.endpoint.LocalEndpoint;
+import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.turn.run.Partition;
+import io.kay.internal.worker.Worker;
 
 /**
  * Shuts one system down on a dedicated thread, so that files are written and closed whatever the state of the calling

@@ -5,10 +5,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystemStoppedException;
+import io.kay.internal.engine.Execution;
+import io.kay.internal.storage.save.CommitThread;
+import io.kay.internal.storage.save.Committer;
+import io.kay.internal.storage.save.PodCommits;
 import io.kay.remote.ClaimedDomain;
-import io.kay.storage.commit.CommitThread;
-import io.kay.storage.commit.Committer;
-import io.kay.storage.commit.PodCommits;
 
 /** The part of the {@link StoredState} that makes commits. */
 final class StoredCommitLog implements StoredState.Part {

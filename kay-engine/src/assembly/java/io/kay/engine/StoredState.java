@@ -6,7 +6,7 @@ import java.util.Optional;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.Snapshot;
-import io.kay.persistence.Snapshots;
+import io.kay.internal.storage.save.Snapshots;
 import io.kay.remote.ClaimedDomain;
 
 /**

@@ -15,26 +15,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.dispatch.Dispatcher;
-import io.kay.lifecycle.Clock;
-import io.kay.lifecycle.Debugger;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.engine.Execution;
+import io.kay.internal.lifecycle.Clock;
+import io.kay.internal.lifecycle.Debugger;
+import io.kay.internal.reply.Results;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FileProblems;
+import io.kay.internal.storage.file.SnapshotReader;
+import io.kay.internal.storage.image.ImageWriter;
+import io.kay.internal.storage.parking.ParkingLot;
+import io.kay.internal.storage.parking.SetAside;
+import io.kay.internal.storage.start.Persistence;
+import io.kay.internal.storage.start.StartNote;
+import io.kay.internal.storage.start.StoredBacklog;
+import io.kay.internal.storage.start.StuckNote;
+import io.kay.internal.storage.start.Watchdog;
+import io.kay.internal.storage.start.WatchedCalls;
+import io.kay.internal.turn.run.Partition;
+import io.kay.internal.turn.run.Partitions;
+import io.kay.internal.worker.Workers;
 import io.kay.parking.ParkedMessage;
-import io.kay.parking.run.ParkingLot;
-import io.kay.parking.run.SetAside;
-import io.kay.reply.Results;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FileProblems;
-import io.kay.storage.image.ImageWriter;
-import io.kay.storage.snapshot.SnapshotReader;
-import io.kay.storage.start.Persistence;
-import io.kay.stuck.StartNote;
-import io.kay.stuck.StoredBacklog;
-import io.kay.stuck.StuckNote;
-import io.kay.stuck.Watchdog;
-import io.kay.stuck.WatchedCalls;
-import io.kay.turn.run.Partition;
-import io.kay.turn.run.Partitions;
-import io.kay.worker.Workers;
 
 /**
  * Decides whether the calls of a system are watched: for {@code kay.failures.stuck}, or as its last starts have died

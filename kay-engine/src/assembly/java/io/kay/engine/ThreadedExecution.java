@@ -22,22 +22,23 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.DeadLetter;
 import io.kay.Snapshot;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.Dispatcher;
-import io.kay.guard.Durations;
-import io.kay.guard.UserCode;
-import io.kay.lifecycle.Clock;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.persistence.Pacer;
-import io.kay.persistence.SnapshotJob;
-import io.kay.reply.SystemFuture;
-import io.kay.route.Routing;
-import io.kay.route.SendProbe;
-import io.kay.scan.HeapBudget;
-import io.kay.timer.Timers;
-import io.kay.turn.TurnPublisher;
-import io.kay.turn.TurnState;
-import io.kay.worker.Worker;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.engine.Execution;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.guard.UserCode;
+import io.kay.internal.lifecycle.Clock;
+import io.kay.internal.lifecycle.LifeCycle;
+import io.kay.internal.query.HeapBudget;
+import io.kay.internal.reply.SystemFuture;
+import io.kay.internal.route.Routing;
+import io.kay.internal.route.SendProbe;
+import io.kay.internal.storage.save.Pacer;
+import io.kay.internal.storage.save.SnapshotJob;
+import io.kay.internal.timer.Timers;
+import io.kay.internal.turn.TurnPublisher;
+import io.kay.internal.turn.TurnState;
+import io.kay.internal.worker.Worker;
 
 /** Uses the machine's time, a thread per worker, one for timers, and virtual threads for blocking work. */
 final class ThreadedExecution implements Execution {

@@ -13,10 +13,10 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KeyedSpawning;
 import io.kay.Spawning;
-import io.kay.plain.CallChecks;
-import io.kay.plain.CallingActors;
+import io.kay.internal.dispatch.plain.CallChecks;
+import io.kay.internal.dispatch.plain.CallingActors;
+import io.kay.internal.route.RegisteredType;
 import io.kay.query.QuerySource;
-import io.kay.route.RegisteredType;
 
 /** The actors of one type, for users. Any thread. */
 final class TypedActors<A> extends CallingActors<A> implements QuerySource.Provider {

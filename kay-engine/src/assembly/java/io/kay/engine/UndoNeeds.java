@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 
 import io.kay.annotation.ActorType;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.guard.ActorClasses;
-import io.kay.plain.Creation;
-import io.kay.plain.HandlerScan;
-import io.kay.plain.OnlineMigration;
-import io.kay.plain.PlainDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.plain.Creation;
+import io.kay.internal.dispatch.plain.HandlerScan;
+import io.kay.internal.dispatch.plain.OnlineMigration;
+import io.kay.internal.dispatch.plain.PlainDefinition;
+import io.kay.internal.guard.ActorClasses;
+import io.kay.internal.transaction.rule.UniqueRule;
 import io.kay.subscription.SubscriptionListener;
-import io.kay.turn.transaction.rule.UniqueRule;
 
 /**
  * Tells which actor types cannot work under the policy panic. It reads their class files, and those of the classes that

@@ -2,7 +2,7 @@ package io.kay.engine;
 
 import java.util.List;
 
-import io.kay.guard.Spelling;
+import io.kay.internal.guard.Spelling;
 
 /** A setting names an actor type that the system does not have. */
 public final class UnknownActorTypeException extends IllegalArgumentException {

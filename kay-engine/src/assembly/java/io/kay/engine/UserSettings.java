@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 import io.kay.DeadLetter;
 import io.kay.PanicListener;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.dispatch.Dependencies;
-import io.kay.inbox.BlockPool;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.route.Tracing;
+import io.kay.internal.storage.migration.RerunChoice;
+import io.kay.internal.storage.start.UpgradeSettings;
 import io.kay.link.DomainIdentity;
 import io.kay.remote.DomainStore;
-import io.kay.route.GuestType;
-import io.kay.route.Tracing;
-import io.kay.storage.migration.RerunChoice;
-import io.kay.storage.start.UpgradeSettings;
 
 /** What a user has told an {@link ActorSystemBuilder}, with the defaults. The builder explains and checks each. */
 final class UserSettings {

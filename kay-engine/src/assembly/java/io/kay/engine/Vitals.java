@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 import io.kay.CommitStatistics;
-import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.persistence.Snapshots;
-import io.kay.worker.Worker;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
+import io.kay.internal.storage.save.Snapshots;
+import io.kay.internal.worker.Worker;
 
 /** Judges for probes whether a system answers, and whether it ever will again. Any thread. */
 record Vitals(Assembly parts) {

@@ -1,7 +1,7 @@
 package io.kay.reactive;
 
-import static io.kay.reactive.Subscriptions.mayWait;
-import static io.kay.reactive.Subscriptions.onDemand;
+import static io.kay.reactive.MonoStarts.mayWait;
+import static io.kay.reactive.MonoStarts.onDemand;
 
 import java.time.Duration;
 import java.util.Objects;
@@ -13,8 +13,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
+import io.kay.internal.route.WatchedQuestion;
 import io.kay.reactive.SharedQuestion.Reading;
-import io.kay.route.WatchedQuestion;
 
 /**
  * The subscribers of {@link ReactiveActorSystem#watchAnswers}. Each keeps its own pace, by its period and its demand, and

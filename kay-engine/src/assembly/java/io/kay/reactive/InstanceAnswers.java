@@ -20,7 +20,7 @@ import io.kay.Id;
 import io.kay.IncompleteException;
 import io.kay.KayException;
 import io.kay.Question;
-import io.kay.guard.UserCode;
+import io.kay.internal.guard.UserCode;
 
 /**
  * The answers of all instances that an id addresses. It asks for a page only on demand, and for no more answers than

@@ -12,9 +12,9 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 import io.kay.InspectionException;
+import io.kay.internal.query.WatchedQuery;
+import io.kay.internal.query.WatchedQuery.Result;
 import io.kay.query.Query;
-import io.kay.scan.WatchedQuery;
-import io.kay.scan.WatchedQuery.Result;
 
 /**
  * The subscribers of {@link LiveQuery}. Those of equal queries share a {@link WatchedQuery}, and those who also have
@@ -44,7 +44,7 @@ final class QueryViewers {
      */
     @SuppressWarnings("unchecked") // the key includes the kind of the result
     <A, R> Flux<R> watch(Query<A> query, Object kind, Function<Query<A>, CompletableFuture<R>> result, long period) {
-        return Subscriptions.mayWait(Mono.fromSupplier(() -> new WatchedQuery<>(query, kind, result, heap)))
+        return MonoStarts.mayWait(Mono.fromSupplier(() -> new WatchedQuery<>(query, kind, result, heap)))
                 .flatMapMany(own -> queries.using(own.key(), () -> admit(own),
                         shared -> ((Shared<R>) shared).results(period)));
     }

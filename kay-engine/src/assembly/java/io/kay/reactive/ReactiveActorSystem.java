@@ -1,6 +1,6 @@
 package io.kay.reactive;
 
-import static io.kay.reactive.Subscriptions.onDemand;
+import static io.kay.reactive.MonoStarts.onDemand;
 
 import java.time.Duration;
 import java.util.List;
@@ -26,12 +26,12 @@ import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.Spawning;
 import io.kay.annotation.CheckReturnValue;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.route.Watchable;
+import io.kay.internal.route.WatchedQuestion;
+import io.kay.internal.worker.WorkerMarks;
 import io.kay.query.Query;
-import io.kay.route.Watchable;
-import io.kay.route.WatchedQuestion;
 import io.kay.subscription.SubscriptionLostException;
-import io.kay.worker.WorkerMarks;
 
 /**
  * An actor system for reactive code. Any thread may use it.
@@ -388,7 +388,7 @@ public final class ReactiveActorSystem {
 
     /** A handler never waits for room, and another thread would be no part of its transaction. */
     private static <T> Mono<T> mayWait(Mono<T> mono) {
-        return Mono.defer(() -> WorkerMarks.isInUndoableHandler() ? mono : Subscriptions.mayWait(mono));
+        return Mono.defer(() -> WorkerMarks.isInUndoableHandler() ? mono : MonoStarts.mayWait(mono));
     }
 
     private static <R> Flux<R> repeated(Mono<R> ask, Duration period) {

@@ -9,6 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Marks what is public only so that kay's other packages and generated code can use it. It may change in any release,
  * and the Javadoc leaves it out. The mark of a package or type covers all that is inside, but no subpackage.
+ * The packages below {@code io.kay.internal} are internal without it.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
@@ -17,7 +18,7 @@ public @interface Internal {
 
     /**
      * {@return the types of a marked package that are for applications all the same} A name such as
-     * {@code "LifeCycle.Phase"} also covers the types inside it.
+     * {@code "Outer.Inner"} also covers the types inside it.
      */
     String[] except() default {};
 }

@@ -1,11 +1,13 @@
 package io.kay.domain;
 
+import io.kay.api.Internal;
 import io.kay.domain.DomainListener.DomainGone;
+import io.kay.internal.message.MessageCodec;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
 
 /** Has the names and the methods of generated codecs, as generated code uses it. The core needs no processor. */
 @SuppressWarnings({"checkstyle:TypeName", "java:S101"})
+@Internal
 public final class DomainListener__Codecs {
 
     private DomainListener__Codecs() {}

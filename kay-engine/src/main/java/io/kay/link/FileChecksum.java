@@ -5,6 +5,8 @@ import java.nio.file.attribute.FileTime;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
+
 /**
  * The checksum of the first bytes of one version of a file, whatever its name.
  *
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param length number of bytes
  * @param crc their CRC32C
  */
+@Internal
 public record FileChecksum(@Nullable Object key, FileTime modified, long length, int crc) {
 
     /** Takes the key and the time from the attributes of the file. */

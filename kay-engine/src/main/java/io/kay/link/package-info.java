@@ -1,8 +1,5 @@
-/** What the runtime knows of other domains: their identities, calls to them, and the messages of their builds. */
-@Internal(except = {"DomainIdentity", "LinkView"})
+/** The identity of a domain in a cluster, and the view of a link to another one. */
 @NullMarked
 package io.kay.link;
 
 import org.jspecify.annotations.NullMarked;
-
-import io.kay.api.Internal;

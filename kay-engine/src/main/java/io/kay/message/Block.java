@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
-import io.kay.state.TextBytes;
+import io.kay.internal.row.TextBytes;
 
 /**
  * A block of message bytes: one producer fills it, then one consumer reads it. The handover goes through a queue, so
@@ -24,6 +24,7 @@ import io.kay.state.TextBytes;
  * <p>There are two ways to read and write. Fixed-size messages use absolute offsets; others use a cursor
  * ({@link #seek}, then {@code put…} or {@code next…}).
  */
+@Internal
 public final class Block {
 
     private static final int WIDE = 1;
@@ -56,7 +57,6 @@ public final class Block {
     private boolean left;
 
     /** Memory that has lent a block, and cannot be released without it. */
-    @Internal
     public interface Home {
 
         /** Takes back an empty block that nobody touches any longer. */
@@ -69,7 +69,6 @@ public final class Block {
     }
 
     /** The same for one that must return to its home, if it has one. */
-    @Internal
     public Block(MemorySegment bytes, @Nullable Home home) {
         this.bytes = bytes;
         this.capacity = Math.toIntExact(bytes.byteSize());
@@ -77,13 +76,11 @@ public final class Block {
     }
 
     /** Where it must return; null if any pool of its size may keep it. */
-    @Internal
     public @Nullable Home home() {
         return home;
     }
 
     /** Sets what an inbox is charged for it besides its messages, and returns the charge before. */
-    @Internal
     public long charge(long next) {
         long former = charge;
         charge = next;
@@ -151,7 +148,6 @@ public final class Block {
     }
 
     /** Takes back the messages behind an offset, which nobody has read, and keeps this many. */
-    @Internal
     public void truncate(int newEnd, int kept) {
         messages = kept;
         end = newEnd;
@@ -164,13 +160,11 @@ public final class Block {
     }
 
     /** The journal's time for the record from which its messages follow; null if none is known. */
-    @Internal
     public @Nullable Moment moment() {
         return moment;
     }
 
     /** Sets the {@link #moment()}. */
-    @Internal
     public void moment(@Nullable Moment ofMessages) {
         if (ofMessages != null || moment != null) { // storing a reference costs the barriers of the garbage collector
             moment = ofMessages;
@@ -200,13 +194,11 @@ public final class Block {
     }
 
     /** The step to which all its messages belong; null if they belong to none. */
-    @Internal
     public @Nullable Step step() {
         return step;
     }
 
     /** Sets the {@link #step()}, which the block holds until it gets another or is emptied. */
-    @Internal
     @SuppressWarnings("ReferenceEquality") // a step equals only itself
     public void step(@Nullable Step next) {
         Step former = step;
@@ -576,7 +568,6 @@ public final class Block {
     }
 
     /** The bytes after the first four that {@link #nextString} would read at an offset: up to 4 GiB in a wrong text. */
-    @Internal
     public long stringSize(int offset) {
         int header = getInt(offset);
         return (long) (header >>> 1) << (header & WIDE);

@@ -1,5 +1,7 @@
 package io.kay.message;
 
+import io.kay.api.Internal;
+
 /**
  * A reading of the clocks that a journal records. Blocks carry it from the door to the handlers, and on with what these
  * send.
@@ -7,6 +9,7 @@ package io.kay.message;
  * @param now the wall clock, in nanoseconds since 1970
  * @param uptime nanoseconds that the system has run, over all its starts
  */
+@Internal
 public record Moment(long now, long uptime) {
 
     public static final int BYTES = 2 * Long.BYTES;

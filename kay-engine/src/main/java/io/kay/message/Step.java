@@ -1,12 +1,14 @@
 package io.kay.message;
 
 import io.kay.PanickedException;
+import io.kay.api.Internal;
 
 /**
  * A step as one domain sees it: a broadcast with all that it causes. Blocks carry it to the handlers, and on with what
  * these send. Each block and each partition with work of the step holds it, so the domain has done its share when
  * nothing holds it any longer. Nothing stores it. Any thread.
  */
+@Internal
 public interface Step {
 
     /** Keeps the step from ending until {@link #release}. */

@@ -1,11 +1,5 @@
-/**
- * Messages as bytes: the block they are written to, the codecs generated for them, and the short tags that identify
- * their types in a running system. Nothing here knows senders or handlers.
- */
-@Internal(except = {"Block", "MessageKind", "TraceContext"})
+/** The kinds of messages, the blocks that carry them, and the context of a trace that travels with a block. */
 @NullMarked
 package io.kay.message;
 
 import org.jspecify.annotations.NullMarked;
-
-import io.kay.api.Internal;

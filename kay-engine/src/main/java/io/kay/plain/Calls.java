@@ -6,6 +6,8 @@ import java.util.function.Function;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.Question;
+import io.kay.internal.dispatch.plain.CallChecks;
+import io.kay.internal.dispatch.plain.PlainType;
 
 /**
  * Turns a call of a plain actor's method into a value, wherever kay takes a message, a question or a birth:

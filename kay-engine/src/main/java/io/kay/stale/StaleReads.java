@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /** Lets a caller say how stale its answers may be, whatever {@link MayBeStale} says. */
 public final class StaleReads {

@@ -1,8 +1,8 @@
 package io.kay.subscription;
 
 import io.kay.api.Internal;
+import io.kay.internal.message.MessageCodec;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
 import io.kay.subscription.SubscriptionListener.Ended;
 
 /** Has the names and the methods of generated codecs, as generated code uses it. No processor runs on this module. */

@@ -1,9 +1,9 @@
 package io.kay.transaction;
 
 import io.kay.api.Internal;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.MessageCodec;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.MessageCodec;
 
 /** What the processor would write for {@link Missing}. The core needs no processor. */
 @Internal

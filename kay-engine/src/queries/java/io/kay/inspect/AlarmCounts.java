@@ -3,15 +3,15 @@ package io.kay.inspect;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.AlarmDefinition;
-import io.kay.sample.DueCounts;
-import io.kay.scan.RowSink;
-import io.kay.state.RowAccess;
-import io.kay.state.RowAlarm;
-import io.kay.state.Tails;
-import io.kay.timer.SystemTime;
-import io.kay.turn.run.Partition;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.AlarmDefinition;
+import io.kay.internal.query.RowSink;
+import io.kay.internal.row.RowAccess;
+import io.kay.internal.row.RowAlarm;
+import io.kay.internal.row.Tails;
+import io.kay.internal.sample.DueCounts;
+import io.kay.internal.timer.SystemTime;
+import io.kay.internal.turn.run.Partition;
 
 /** Counts the alarms of an actor type by due time. */
 final class AlarmCounts extends RowSink {

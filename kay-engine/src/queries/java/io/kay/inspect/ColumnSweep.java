@@ -11,13 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.api.Internal;
-import io.kay.scan.RowFilter;
-import io.kay.state.FieldKind;
-import io.kay.state.RowAccess;
-import io.kay.state.StateField;
-import io.kay.state.StateLayout;
-import io.kay.state.StateReader;
-import io.kay.state.Tails;
+import io.kay.internal.inspect.FieldTypes;
+import io.kay.internal.query.RowFilter;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.RowAccess;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StateLayout;
+import io.kay.internal.row.StateReader;
+import io.kay.internal.row.Tails;
 
 /**
  * Collects one byte for each slot of an actor type, 0 where nobody lives. Blocks of slots without an instance are left

@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.route.DeadLetterSamples;
-import io.kay.route.KeySuffix;
+import io.kay.internal.route.DeadLetterSamples;
+import io.kay.internal.route.KeySuffix;
 
 /**
  * The dead letters since the start.

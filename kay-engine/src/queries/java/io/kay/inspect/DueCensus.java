@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.parking.run.Parked;
-import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
-import io.kay.sample.DueCounts;
-import io.kay.timer.TimerCensus;
-import io.kay.timer.Timers;
+import io.kay.internal.inspect.Scans;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Registry;
+import io.kay.internal.sample.DueCounts;
+import io.kay.internal.storage.parking.Parked;
+import io.kay.internal.timer.TimerCensus;
+import io.kay.internal.timer.Timers;
 
 /** Counts timers and alarms, once for all who ask meanwhile. Any thread. */
 final class DueCensus {

@@ -5,7 +5,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.sample.DueCounts;
+import io.kay.internal.sample.DueCounts;
 
 /**
  * Timers and alarms by the time until they are due.

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.scan.BackgroundScan;
-import io.kay.scan.RowSink;
-import io.kay.state.Tails;
+import io.kay.internal.query.BackgroundScan;
+import io.kay.internal.query.RowSink;
+import io.kay.internal.row.Tails;
 
 /** Statistics of one field. The first pass finds the range of the values, the second fills the histogram. */
 final class FieldSummary extends RowSink {

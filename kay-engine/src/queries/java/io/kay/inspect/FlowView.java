@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
+import io.kay.internal.route.Registry;
+import io.kay.internal.sample.Second;
 import io.kay.message.MessageKind;
-import io.kay.route.Registry;
-import io.kay.sample.Second;
 
 /**
  * Who has sent what to whom.

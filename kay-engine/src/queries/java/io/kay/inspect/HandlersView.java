@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Objects;
 
 import io.kay.Id;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Registry;
+import io.kay.internal.sample.CallTimes;
+import io.kay.internal.sample.Second;
 import io.kay.message.MessageKind;
-import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
-import io.kay.sample.CallTimes;
-import io.kay.sample.Second;
 
 /**
  * How often handlers were called, and how long they took.

@@ -3,9 +3,9 @@ package io.kay.inspect;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import io.kay.route.Operation;
-import io.kay.turn.Completions;
-import io.kay.turn.run.Partition;
+import io.kay.internal.route.Operation;
+import io.kay.internal.turn.Completions;
+import io.kay.internal.turn.run.Partition;
 
 /** Looks at a partition on the thread of its owner. */
 record InspectOperation<V>(Partition partition, CompletableFuture<V> result,

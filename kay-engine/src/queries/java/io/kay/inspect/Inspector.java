@@ -18,17 +18,20 @@ import io.kay.Panic;
 import io.kay.SlowCall;
 import io.kay.Snapshot;
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.guard.Durations;
-import io.kay.guard.Spelling;
 import io.kay.index.IndexView;
 import io.kay.inspect.TypeView.Counters;
-import io.kay.inspect.diagnosis.InstanceProbe;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.persistence.SnapshotProgress;
-import io.kay.persistence.Snapshots;
-import io.kay.turn.Watch;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.guard.Spelling;
+import io.kay.internal.inspect.FieldTypes;
+import io.kay.internal.inspect.MemoryView;
+import io.kay.internal.inspect.SlowBroadcast;
+import io.kay.internal.inspect.diagnosis.InstanceProbe;
+import io.kay.internal.lifecycle.LifeCycle;
+import io.kay.internal.storage.save.SnapshotProgress;
+import io.kay.internal.storage.save.Snapshots;
+import io.kay.internal.turn.Watch;
 
 /**
  * Inspects one system. Any thread may use it. It costs nothing while it is not used.

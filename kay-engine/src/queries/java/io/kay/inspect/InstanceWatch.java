@@ -2,8 +2,9 @@ package io.kay.inspect;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.turn.HandlerCall;
-import io.kay.turn.Watch;
+import io.kay.api.Internal;
+import io.kay.internal.turn.HandlerCall;
+import io.kay.internal.turn.Watch;
 
 /**
  * The messages that one instance handles while it is watched. Any thread may use it; each message is taken only once.
@@ -31,6 +32,7 @@ public final class InstanceWatch implements AutoCloseable {
      *
      * @return the reason, null while it is active
      */
+    @Internal
     public Watch.@Nullable End end() {
         return watch.end();
     }

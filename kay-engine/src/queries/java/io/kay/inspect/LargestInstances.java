@@ -4,13 +4,13 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.PriorityQueue;
 
-import io.kay.sample.Ranking;
-import io.kay.scan.RowSink;
-import io.kay.state.FieldKind;
-import io.kay.state.InstanceBytes;
-import io.kay.state.StateField;
-import io.kay.state.StateReader;
-import io.kay.state.Tails;
+import io.kay.internal.query.RowSink;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.InstanceBytes;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StateReader;
+import io.kay.internal.row.Tails;
+import io.kay.internal.sample.Ranking;
 
 /** Keeps the instances that have the most bytes in their row and in some of their growing fields. */
 final class LargestInstances extends RowSink {

@@ -6,13 +6,14 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.guard.Spelling;
-import io.kay.state.FieldKind;
-import io.kay.state.RowAccess;
-import io.kay.state.StateField;
-import io.kay.state.StateLayout;
-import io.kay.state.Tails;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.guard.Spelling;
+import io.kay.internal.inspect.FieldTypes;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.RowAccess;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StateLayout;
+import io.kay.internal.row.Tails;
 
 /**
  * A numeric field, read as a {@code double} without the code generated for its type.

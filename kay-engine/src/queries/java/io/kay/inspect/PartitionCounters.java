@@ -2,13 +2,13 @@ package io.kay.inspect;
 
 import java.time.Duration;
 
-import io.kay.lifecycle.TimeSource;
-import io.kay.route.Counters;
-import io.kay.route.Mailbox;
-import io.kay.route.RegisteredType;
-import io.kay.worker.Activity;
-import io.kay.worker.Worker;
-import io.kay.worker.Workers;
+import io.kay.internal.lifecycle.TimeSource;
+import io.kay.internal.route.Counters;
+import io.kay.internal.route.Mailbox;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.worker.Activity;
+import io.kay.internal.worker.Worker;
+import io.kay.internal.worker.Workers;
 
 /** Reads what partitions have published, without their owners. Any thread. */
 record PartitionCounters(Workers workers, TimeSource time) {

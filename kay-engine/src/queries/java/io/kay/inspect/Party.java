@@ -3,10 +3,10 @@ package io.kay.inspect;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.message.Origin;
-import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
-import io.kay.sample.Second;
+import io.kay.internal.message.Origin;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Registry;
+import io.kay.internal.sample.Second;
 
 /**
  * A sender or recipient. Messages do not carry the id of their sender, so this names no instance.

@@ -9,14 +9,14 @@ import java.util.Map;
 
 import io.kay.Id;
 import io.kay.InspectionException;
-import io.kay.inbox.MessageVisitor;
 import io.kay.inspect.QueueView.Kind;
 import io.kay.inspect.QueueView.QueuedMessage;
 import io.kay.inspect.QueueView.TypeCount;
+import io.kay.internal.inbox.MessageVisitor;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageTypes;
+import io.kay.internal.turn.run.QueuedMessages;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageTypes;
-import io.kay.turn.run.QueuedMessages;
 
 /** Counts the queued messages and decodes the first ones. */
 final class QueueWalk implements MessageVisitor {

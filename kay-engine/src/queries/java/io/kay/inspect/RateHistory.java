@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.kay.lifecycle.TimeSource;
-import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
-import io.kay.timer.Timers;
+import io.kay.internal.lifecycle.TimeSource;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Registry;
+import io.kay.internal.timer.Timers;
 
 /** Reads the counters each second, until a minute after the last look. It costs the workers nothing. Any thread. */
 final class RateHistory {

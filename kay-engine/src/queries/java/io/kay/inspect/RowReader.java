@@ -11,17 +11,17 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.KeyAddress;
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.guard.Spelling;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.guard.Spelling;
+import io.kay.internal.memory.InstanceStore;
+import io.kay.internal.memory.KeyedRows;
+import io.kay.internal.memory.SlotCursor;
+import io.kay.internal.memory.SlotScan;
+import io.kay.internal.query.RowFilter;
+import io.kay.internal.row.StateField;
+import io.kay.internal.sample.Ranking;
+import io.kay.internal.turn.run.Backlog;
 import io.kay.query.Condition;
-import io.kay.sample.Ranking;
-import io.kay.scan.RowFilter;
-import io.kay.state.StateField;
-import io.kay.store.InstanceStore;
-import io.kay.store.KeyedRows;
-import io.kay.store.SlotCursor;
-import io.kay.store.SlotScan;
-import io.kay.turn.run.Backlog;
 
 /**
  * Reads the instances of one actor type by slot or by rank, between turns, also while the system is panicked. Any thread.

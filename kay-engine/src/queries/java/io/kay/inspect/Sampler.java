@@ -8,16 +8,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.lifecycle.TimeSource;
-import io.kay.route.DeadLetters;
-import io.kay.route.Registry;
-import io.kay.sample.HeavyHitters;
-import io.kay.sample.Ranking;
-import io.kay.sample.Sampling;
-import io.kay.sample.Second;
-import io.kay.timer.Timers;
-import io.kay.turn.Watch;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.inspect.Scans;
+import io.kay.internal.lifecycle.TimeSource;
+import io.kay.internal.route.DeadLetters;
+import io.kay.internal.route.Registry;
+import io.kay.internal.sample.HeavyHitters;
+import io.kay.internal.sample.Ranking;
+import io.kay.internal.sample.Sampling;
+import io.kay.internal.sample.Second;
+import io.kay.internal.timer.Timers;
+import io.kay.internal.turn.Watch;
 
 /**
  * The views of one domain that need samples. A call starts the sampling, so the first finds no figures yet. All callers

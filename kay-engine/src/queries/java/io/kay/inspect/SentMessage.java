@@ -3,11 +3,11 @@ package io.kay.inspect;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.internal.route.KeySuffix;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Registry;
+import io.kay.internal.route.SentMessages;
 import io.kay.message.MessageKind;
-import io.kay.route.KeySuffix;
-import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
-import io.kay.route.SentMessages;
 
 /**
  * A message that a watched instance has sent. A broadcast is one for each type or other domain that it reaches.

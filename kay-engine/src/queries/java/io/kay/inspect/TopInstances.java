@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.Instance;
-import io.kay.scan.BackgroundScan;
-import io.kay.scan.HeapSize;
-import io.kay.scan.RowSink;
-import io.kay.state.StateReader;
-import io.kay.state.Tails;
-import io.kay.turn.run.Partition;
+import io.kay.internal.query.BackgroundScan;
+import io.kay.internal.query.HeapSize;
+import io.kay.internal.query.RowSink;
+import io.kay.internal.row.StateReader;
+import io.kay.internal.row.Tails;
+import io.kay.internal.turn.run.Partition;
 
 /**
  * Keeps the instances with the highest or lowest values of a field. Equal values are ordered as in a page of instances:

@@ -9,11 +9,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.RefusedException;
-import io.kay.guard.Text;
-import io.kay.route.Registry;
-import io.kay.state.RowView;
-import io.kay.turn.CallReport;
-import io.kay.turn.HandlerCall;
+import io.kay.internal.guard.Text;
+import io.kay.internal.route.Registry;
+import io.kay.internal.row.RowView;
+import io.kay.internal.turn.CallReport;
+import io.kay.internal.turn.HandlerCall;
 
 /**
  * A message that a watched instance has handled, sent to it alone or as part of a broadcast. A call in a transaction

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /** Makes the records, classes and interfaces of results of their parts. */
 final class Composites {

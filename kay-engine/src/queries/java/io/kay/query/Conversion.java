@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.form.ValueType;
+import io.kay.internal.row.form.ValueType;
 
 /** Makes a part of a result of a row, or of a value in it. */
 interface Conversion {

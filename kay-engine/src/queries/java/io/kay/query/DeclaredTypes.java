@@ -20,11 +20,11 @@ import io.kay.KeyAddress;
 import io.kay.LongMap;
 import io.kay.RecordList;
 import io.kay.TextMap;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.form.ValueClass;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.guard.ActorClasses;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.guard.ActorClasses;
+import io.kay.internal.row.form.ValueClass;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /** The Java types of state and of results. A layout knows neither classes nor the user's converters. Any thread. */
 final class DeclaredTypes {

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.api.Internal;
-import io.kay.form.Form;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /**
  * A field of an actor type. For {@code Car} the processor writes one constant for each into {@code Car__Fields}.

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.api.Internal;
-import io.kay.form.ConverterTrial;
-import io.kay.form.Form;
-import io.kay.form.JdkForms;
-import io.kay.form.Pair;
-import io.kay.form.ValueTexts;
-import io.kay.state.FieldKind;
-import io.kay.state.RowAccess;
-import io.kay.state.StateField;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.RowAccess;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.form.ConverterTrial;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.JdkForms;
+import io.kay.internal.row.form.Pair;
+import io.kay.internal.row.form.ValueTexts;
 
 /**
  * What a name in a query leads to.

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.form.Form;
-import io.kay.state.FieldKind;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.form.Form;
 
 /** Converts what a field is compared with. A number for a whole field becomes a long or a decimal, so that it compares exactly. */
 final class Literals {

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.form.Form;
-import io.kay.form.ValueTexts;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueTexts;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /**
  * Makes records, classes or interfaces of rows. A component takes the field of its name: {@code id} the id,

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.api.Internal;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.guard.Durations;
 import io.kay.index.Explanation;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.row.StateField;
 import io.kay.query.QuerySource.Scope;
 import io.kay.stale.StaleReads;
-import io.kay.state.KeyFormat;
-import io.kay.state.StateField;
 
 /**
  * A query over the instances of one actor type, on all machines. Immutable; any thread may run it, any number of times.

@@ -20,23 +20,23 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.form.ConverterTrial;
-import io.kay.form.Form;
-import io.kay.form.ValueType;
-import io.kay.guard.Spelling;
-import io.kay.message.schema.FieldForms;
-import io.kay.message.schema.Schema;
-import io.kay.message.schema.SchemaParser;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.guard.Spelling;
+import io.kay.internal.message.schema.FieldForms;
+import io.kay.internal.message.schema.Schema;
+import io.kay.internal.message.schema.SchemaParser;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StateLayout;
+import io.kay.internal.row.form.ConverterTrial;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueType;
 import io.kay.query.Condition.AllOf;
 import io.kay.query.Condition.AnyOf;
 import io.kay.query.Condition.Comparison;
 import io.kay.query.Condition.Not;
 import io.kay.query.FieldPath.Part;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
-import io.kay.state.StateLayout;
 
 /** The names that queries of one actor type may use. Immutable. */
 @Internal

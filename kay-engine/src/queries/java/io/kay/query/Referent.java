@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.form.ValueTypes;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.row.form.ValueTypes;
 
 /** The instances that a field refers to, as a result shows them. Immutable. */
 final class Referent<R> {

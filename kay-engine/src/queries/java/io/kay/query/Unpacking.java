@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 import io.kay.KeyAddress;
-import io.kay.form.Form;
-import io.kay.form.ValueTexts;
-import io.kay.form.ValueType;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueTexts;
+import io.kay.internal.row.form.ValueType;
 
 /**
  * Turns a converted or packed value, as a row shows it, into the type of a result. It goes by the declared type, since

@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-import io.kay.state.FieldKind;
-import io.kay.state.StateReader;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateReader;
 
 /** Recognises a value that has no flag, and is still as in a new row: zero or empty in each part. Any thread. */
 final class UnsetValue {

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.api.Internal;
-import io.kay.door.Lease;
+import io.kay.internal.door.Lease;
+import io.kay.internal.storage.remote.Pace;
+import io.kay.internal.storage.remote.StateCopies;
 
 /**
  * The right to change one domain in a {@link DomainStore}, until the next claim. Any thread.

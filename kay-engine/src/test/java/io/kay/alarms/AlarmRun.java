@@ -24,10 +24,10 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /**
  * One seeded run of sleepers, on one thread. Time passes, panics are resolved, and snapshots are taken in the midst of

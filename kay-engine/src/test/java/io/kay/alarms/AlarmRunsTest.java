@@ -41,8 +41,8 @@ class AlarmRunsTest {
     /** Without these calls, the index misses a moved row or a resumed instance, or a snapshot sees a later firing. */
     @FromTier(Tier.SOAK)
     @ParameterizedTest
-    @CsvSource({"io.kay.store.InstanceStore, include", "io.kay.turn.run.PanicResolution, include",
-            "io.kay.turn.run.AlarmPass, touch"})
+    @CsvSource({"io.kay.internal.memory.InstanceStore, include", "io.kay.internal.turn.run.PanicResolution, include",
+            "io.kay.internal.turn.run.AlarmPass, touch"})
     void aPlantedFaultIsFound(String caller, String callee) throws Exception {
         Method run = new FaultyClasses(caller, callee).loadClass(AlarmRun.class.getName())
                 .getDeclaredMethod("run", long.class, Path.class);

@@ -49,9 +49,9 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 import io.kay.test.ActorTestKit;
 
 /** Alarms and idle expiry, in virtual time. */

@@ -51,9 +51,9 @@ import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 import io.kay.test.ActorTestKit;
 
 /** Instances whose idle time is over while they wait for something, or owe an answer. */

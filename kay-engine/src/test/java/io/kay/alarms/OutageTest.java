@@ -40,11 +40,11 @@ import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** Time in which calls are refused is not idle time. The systems take their simulated clock for a real one. */
 @FromTier(Tier.CI)

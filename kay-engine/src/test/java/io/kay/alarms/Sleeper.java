@@ -17,9 +17,9 @@ import io.kay.annotation.ExpireWhenIdle;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Has an alarm of each kind. Each handler counts its call, and then does what a test says. */
 @ActorTrait

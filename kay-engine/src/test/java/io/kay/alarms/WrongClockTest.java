@@ -39,10 +39,10 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /** What a wall clock that is wrong for a while leaves behind. */
 @FromTier(Tier.CI)

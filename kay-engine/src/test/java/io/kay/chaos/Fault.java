@@ -7,13 +7,13 @@ import io.kay.fixtures.FaultyClasses;
 /** Faults that the tests must find. Each leaves out the calls of one method. */
 enum Fault {
     /** Outputs do not wait for their commits. */
-    OPEN_GATE("passes", "door.OutputGate", "guest.GatedInbox"),
+    OPEN_GATE("passes", "internal.door.OutputGate", "internal.link.guest.GatedInbox"),
     /** A commit counts once it is written. */
-    NO_FLUSH("forceData", "storage.log.CommitFile"),
+    NO_FLUSH("forceData", "internal.storage.file.CommitFile"),
     /** The name of a snapshot may be lost. */
-    NO_DIRECTORY_SYNC("syncDirectory", "storage.file.SnapshotDirectory"),
+    NO_DIRECTORY_SYNC("syncDirectory", "internal.storage.file.SnapshotDirectory"),
     /** A partition does not note its changes, so its answers leave as if it had only read. */
-    STALE_WATERMARK("change", "turn.CommitWatermark$Tracking");
+    STALE_WATERMARK("change", "internal.turn.CommitWatermark$Tracking");
 
     private final String method;
     private final List<String> callers;
@@ -27,7 +27,7 @@ enum Fault {
     ClassLoader plant() {
         ClassLoader faulty = new FaultyClasses("io.kay.", method, callers);
         // The gate's own assertion would stop the run before the oracle, which is what is tested, could see anything.
-        faulty.setClassAssertionStatus("io.kay.door.OutputGate", this != OPEN_GATE);
+        faulty.setClassAssertionStatus("io.kay.internal.door.OutputGate", this != OPEN_GATE);
         return faulty;
     }
 }

@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.guest.Guest;
-import io.kay.guest.GuestHost;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.route.EncodedMessage;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
-import io.kay.route.EncodedMessage;
 
 /** A page without a browser, connected to one run of a system. */
 final class Page implements Guest.Receiver {

@@ -21,12 +21,12 @@ import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.persistence.Snapshots;
-import io.kay.route.GuestType;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.save.Snapshots;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.Disk;
 
 /** One simulated life of a system with {@link Clients}, through crashes and failures of its disk. One thread. */
 final class PowerCutRun implements AutoCloseable {

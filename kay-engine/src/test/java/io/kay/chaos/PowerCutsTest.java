@@ -28,9 +28,9 @@ import io.kay.SnapshotSettings;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.Disk;
 
 /** A simulated system with commits loses its power and meets a failing disk. */
 @FromTier(Tier.CI)

@@ -24,10 +24,10 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /**
  * Pays random amounts to random others by random routes, and never overdraws. No handler would do the same twice. All

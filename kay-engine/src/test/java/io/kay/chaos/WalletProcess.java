@@ -19,8 +19,8 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 
 /** A process whose clients use wallets and print each {@link Fact}, until it is killed or its input ends. */
 public final class WalletProcess {

@@ -31,9 +31,9 @@ import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FastDisk;
-import io.kay.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FastDisk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 
 /** Commits on real threads, beside what could hold them up. */
 @FromTier(Tier.CI)

@@ -33,10 +33,10 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Copies;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.Copies;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** A directory with commits through starts, stops, switches and failures. A copy between two steps stands for a kill. */
 @FromTier(Tier.CI)

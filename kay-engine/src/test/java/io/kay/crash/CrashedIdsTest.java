@@ -23,7 +23,7 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Copies;
+import io.kay.internal.storage.file.Copies;
 
 /** Which ids a system gives out that is started on a copy of the directory of a running one, as after a kill. */
 @FromTier(Tier.CI)

@@ -24,8 +24,8 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Copies;
-import io.kay.storage.file.FaultyDisk;
+import io.kay.internal.storage.file.Copies;
+import io.kay.internal.storage.file.FaultyDisk;
 
 /**
  * Every call to the file system fails once, one after the other: while the system starts, commits, takes

@@ -23,7 +23,7 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.SmallDisk;
+import io.kay.internal.storage.file.SmallDisk;
 
 /** A system whose commits have the disk to themselves, and fill it. */
 @FromTier(Tier.CI)

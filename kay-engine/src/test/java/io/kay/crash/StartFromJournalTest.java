@@ -27,10 +27,10 @@ import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FastDisk;
-import io.kay.storage.file.LogFile;
-import io.kay.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FastDisk;
+import io.kay.internal.storage.file.LogFile;
+import io.kay.internal.storage.file.SnapshotDirectory;
 
 /**
  * A start replays the journal that it finds, replaces it by a snapshot, and only then handles anything new.

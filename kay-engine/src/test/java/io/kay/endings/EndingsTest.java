@@ -31,14 +31,14 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.guest.Guest;
-import io.kay.guest.GuestHost;
 import io.kay.inspect.TypeView;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.reply.Throttled;
+import io.kay.internal.route.EncodedMessage;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
-import io.kay.reply.Throttled;
-import io.kay.route.EncodedMessage;
 import io.kay.test.ActorTestKit;
 
 /**

@@ -1,7 +1,7 @@
 package io.kay.endings;
 
 import io.kay.annotation.ActorTrait;
-import io.kay.api.DeathGuard;
+import io.kay.internal.guard.DeathGuard;
 
 @ActorTrait
 @DeathGuard(field = "debts", reason = "it has debts")

@@ -126,7 +126,7 @@ final class AllocationRun {
         String here = StackWalker.getInstance()
                 .walk(frames -> frames.filter(frame -> frame.getClassName().startsWith("io.kay"))
                         .filter(frame -> !frame.getClassName().startsWith("io.kay.engine.AllocationRun"))
-                        .filter(frame -> !frame.getClassName().equals("io.kay.store.ChunkStorage"))
+                        .filter(frame -> !frame.getClassName().equals("io.kay.internal.memory.ChunkStorage"))
                         .limit(5)
                         .map(frame -> frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "."
                                 + frame.getMethodName())

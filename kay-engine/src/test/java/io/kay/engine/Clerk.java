@@ -16,8 +16,8 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Counts, and does in its handlers what a test says. */
 @ActorType

@@ -1,7 +1,7 @@
 package io.kay.engine;
 
-import io.kay.storage.image.AtCut;
-import io.kay.turn.run.Partition;
+import io.kay.internal.storage.image.AtCut;
+import io.kay.internal.turn.run.Partition;
 
 /** Lets tests of other packages know the moment of a cut. */
 public final class CutProbe {

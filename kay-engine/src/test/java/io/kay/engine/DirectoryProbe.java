@@ -3,7 +3,7 @@ package io.kay.engine;
 import java.nio.file.Path;
 import java.util.function.Function;
 
-import io.kay.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.SnapshotDirectory;
 
 /** Lets tests of other packages open the directory of a system in their own way. */
 public final class DirectoryProbe {

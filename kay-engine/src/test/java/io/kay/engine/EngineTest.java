@@ -46,7 +46,7 @@ import io.kay.engine.Counter.Total;
 import io.kay.engine.Counter.Vital;
 import io.kay.engine.Counter.Words;
 import io.kay.failure.FailurePolicy;
-import io.kay.turn.run.Partition;
+import io.kay.internal.turn.run.Partition;
 
 class EngineTest {
 

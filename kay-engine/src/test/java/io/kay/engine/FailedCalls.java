@@ -33,9 +33,9 @@ import io.kay.Question;
 import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.reactive.ReactiveActorSystem;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** Makes each row of the manual's table of failed calls happen, in each way that it can. */
 final class FailedCalls {

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import io.kay.door.Lease;
+import io.kay.internal.door.Lease;
 
 /** Keeps the commits of a system with threads from becoming durable, as a slow disk would, until it is closed. */
 public final class HeldCommits implements AutoCloseable {

@@ -24,8 +24,8 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.commits.CommitSync;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 
 /**
  * A process with {@code sync=interval} whose clients move money and print each {@link Acknowledged} order, until it is

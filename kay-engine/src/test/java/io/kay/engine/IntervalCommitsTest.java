@@ -21,10 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
 import io.kay.SnapshotSettings;
-import io.kay.commit.Commits;
 import io.kay.commits.CommitException;
 import io.kay.commits.CommitSync;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.Purse.Cause;
 import io.kay.engine.Purse.Cents;
@@ -33,11 +31,13 @@ import io.kay.engine.Purse.Open;
 import io.kay.engine.Purse.Put;
 import io.kay.engine.Purse.Take;
 import io.kay.engine.Purse.TakeOnce;
+import io.kay.internal.commit.Commits;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** With {@code sync=interval}, callers do not wait for commits that keep up, and a crash loses a bounded time. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -41,8 +41,6 @@ import io.kay.RefusedException;
 import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.Timer;
-import io.kay.commit.Commits;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.Purse.Cause;
 import io.kay.engine.Purse.Cents;
@@ -53,6 +51,8 @@ import io.kay.engine.Purse.Take;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.commit.Commits;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.simulation.Simulation;
 

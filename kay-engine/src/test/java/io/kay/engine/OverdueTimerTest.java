@@ -9,11 +9,11 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.internal.timer.Repeat;
+import io.kay.internal.timer.StoredTimer;
+import io.kay.internal.timer.TimerSpec;
 import io.kay.test.ActorTestKit;
 import io.kay.timer.Clockwork;
-import io.kay.timer.Repeat;
-import io.kay.timer.StoredTimer;
-import io.kay.timer.TimerSpec;
 
 /** Snapshots of format 1 and 2 have no uptime, so the missed times of their timers lie before zero. */
 class OverdueTimerTest {

@@ -1,6 +1,6 @@
 package io.kay.engine;
 
-import io.kay.route.Mailbox;
+import io.kay.internal.route.Mailbox;
 
 /** Finds out whether a system has nothing left to do. One look proves nothing; two with the same result do. */
 public final class QuietProbe {

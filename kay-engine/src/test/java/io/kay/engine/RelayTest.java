@@ -16,10 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
-import io.kay.turn.run.Partition;
-import io.kay.worker.Worker;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.turn.run.Partition;
+import io.kay.internal.worker.Worker;
 
 class RelayTest {
 

@@ -5,12 +5,12 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 import io.kay.fixtures.Seeds;
-import io.kay.guard.Invariants;
+import io.kay.internal.guard.Invariants;
+import io.kay.internal.memory.StoreReplica;
+import io.kay.internal.timer.PartitionTimers;
+import io.kay.internal.timer.TimerReplica;
+import io.kay.internal.turn.run.Partition;
 import io.kay.simulation.BetweenSteps;
-import io.kay.store.StoreReplica;
-import io.kay.timer.PartitionTimers;
-import io.kay.timer.TimerReplica;
-import io.kay.turn.run.Partition;
 
 /**
  * Keeps a replica of a partition from commits alone, and compares it with the memory while a random program runs. That

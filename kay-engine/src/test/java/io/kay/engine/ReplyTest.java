@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 class ReplyTest {
 

@@ -32,8 +32,8 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
+import io.kay.internal.memory.ChunkStorage;
 import io.kay.query.Query;
-import io.kay.store.ChunkStorage;
 import io.kay.test.ActorTestKit;
 
 /** Under the policy undo, a full memory fails only new work, and what was acknowledged is done once there is room. */

@@ -18,7 +18,7 @@ import io.kay.SnapshotSettings;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
-import io.kay.store.ChunkStorage;
+import io.kay.internal.memory.ChunkStorage;
 
 /** A system in JVMs with other modules, directories and compiler options than usual. */
 @FromTier(Tier.CI)

@@ -31,9 +31,9 @@ import io.kay.engine.Chatter.Tell;
 import io.kay.engine.Chatter.Word;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.Disk;
 
 /** Domains restart and move between simulated machines while they talk. A seed decides each step. */
 class SimulatedRestartsTest {

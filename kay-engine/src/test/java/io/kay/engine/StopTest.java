@@ -41,9 +41,9 @@ import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
-import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.image.AtCut;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.image.AtCut;
 
 /** Whoever stops a system, from which thread, in which state: the last snapshot is taken, and everything ends. */
 @Timeout(120)

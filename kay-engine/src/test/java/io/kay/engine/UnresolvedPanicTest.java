@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.Panic;
 import io.kay.ResumeAction;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.failure.FailurePolicy;
-import io.kay.panic.PanicCase;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.panic.PanicCase;
 
 /** A panic whose resolution failed, as when there is no memory to set the instance back, is not lost. */
 class UnresolvedPanicTest {

@@ -26,8 +26,6 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.Unruly.Accompany;
 import io.kay.engine.Unruly.Act;
@@ -37,7 +35,9 @@ import io.kay.engine.Unruly.Deeds;
 import io.kay.engine.Unruly.End;
 import io.kay.engine.Unruly.Sum;
 import io.kay.failure.FailurePolicy;
-import io.kay.lifecycle.LifeCycle;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.lifecycle.LifeCycle;
 
 class UsersCodeTest {
 

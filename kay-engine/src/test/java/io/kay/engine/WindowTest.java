@@ -22,13 +22,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.Id;
 import io.kay.World;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.Keeper.Act;
 import io.kay.engine.Keeper.Done;
 import io.kay.engine.Keeper.Elsewhere;
 import io.kay.engine.Keeper.Number;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** An actor object, its lists and its World belong to one handler call; whoever keeps one is told so by name. */
 class WindowTest {

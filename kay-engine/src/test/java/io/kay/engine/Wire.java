@@ -9,14 +9,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-import io.kay.link.Arrival;
-import io.kay.link.Channel;
-import io.kay.link.PeerMessages;
-import io.kay.link.StreamId;
-import io.kay.link.endpoint.LocalEndpoint;
-import io.kay.link.stream.UnreadableMessageException;
+import io.kay.internal.link.Arrival;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.link.endpoint.LocalEndpoint;
+import io.kay.internal.link.stream.UnreadableMessageException;
+import io.kay.internal.message.MessageType;
 import io.kay.message.Block;
-import io.kay.message.MessageType;
 
 /** Carries blocks between the domains of a test, in one thread and without ever failing. */
 public final class Wire implements AutoCloseable {

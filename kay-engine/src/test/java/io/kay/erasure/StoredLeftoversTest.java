@@ -25,7 +25,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.erasure.ErasureTest.Way;
 import io.kay.failure.FailurePolicy;
-import io.kay.storage.file.Copies;
+import io.kay.internal.storage.file.Copies;
 
 /** State that 72ba3d1d stored has the remains of what was erased. Its first snapshots after the upgrade have none. */
 class StoredLeftoversTest {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.FastDisk;
+import io.kay.internal.storage.file.FastDisk;
 
 /** Runs seeds of {@link ForwardingRun}. */
 @FromTier(Tier.CI)

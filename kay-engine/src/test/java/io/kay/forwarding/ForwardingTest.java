@@ -24,8 +24,8 @@ import io.kay.fixtures.Tier;
 import io.kay.forwarding.Ledger.Content;
 import io.kay.forwarding.Ledger.Enter;
 import io.kay.forwarding.Ledger.Open;
-import io.kay.storage.file.Copies;
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Copies;
+import io.kay.internal.storage.file.Disk;
 
 /** The cases that {@link ForwardingRunsTest} does not reach. */
 class ForwardingTest {

@@ -14,9 +14,9 @@ import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /** A simulated cluster of ledgers with commits, one domain on each machine. One thread. */
 final class Ledgers implements AutoCloseable {

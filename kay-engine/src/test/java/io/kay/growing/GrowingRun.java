@@ -22,11 +22,11 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /**
  * One seed of {@link GrowingRunsTest}. One thread sends single messages and broadcasts, so that what every instance must

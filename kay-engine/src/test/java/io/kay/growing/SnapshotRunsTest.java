@@ -23,7 +23,6 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
@@ -32,8 +31,9 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /**
  * As {@link GrowingRunsTest}, but snapshots are taken at random moments, while what was sent is handled and while more

@@ -39,8 +39,8 @@ import io.kay.heap.Flooded.Drain;
 import io.kay.heap.Flooded.Front;
 import io.kay.heap.Flooded.Note;
 import io.kay.heap.Flooded.Sink;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 
 /**
  * Each place where work waits is offered ten times what it takes, in a process with little memory. Callers of another

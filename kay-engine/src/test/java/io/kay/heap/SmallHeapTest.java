@@ -29,10 +29,6 @@ import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.commit.CommitOutput;
-import io.kay.commit.Edits;
-import io.kay.commit.Section;
-import io.kay.commit.StoredCommits;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
@@ -44,9 +40,13 @@ import io.kay.heap.Archives.Book;
 import io.kay.heap.Archives.Mote;
 import io.kay.heap.Archives.NewArchive;
 import io.kay.heap.Archives.NewBook;
-import io.kay.link.Channel;
+import io.kay.internal.commit.CommitOutput;
+import io.kay.internal.commit.Edits;
+import io.kay.internal.commit.Section;
+import io.kay.internal.commit.StoredCommits;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.StreamId;
 import io.kay.link.DomainIdentity;
-import io.kay.link.StreamId;
 
 /** Whatever ran also stops, starts and converts with the same heap. Each step is a process that prints one result. */
 @FromTier(Tier.SOAK)

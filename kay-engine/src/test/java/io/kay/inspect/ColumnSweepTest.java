@@ -8,9 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
-import io.kay.state.StateLayout;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StateLayout;
 
 class ColumnSweepTest {
 

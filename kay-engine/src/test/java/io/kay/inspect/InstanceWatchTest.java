@@ -31,7 +31,7 @@ import io.kay.inspect.Sensor.Move;
 import io.kay.inspect.Sensor.Remove;
 import io.kay.inspect.Sensor.Vital;
 import io.kay.inspect.WatchedMessage.Outcome;
-import io.kay.turn.Watch.End;
+import io.kay.internal.turn.Watch.End;
 
 class InstanceWatchTest {
 

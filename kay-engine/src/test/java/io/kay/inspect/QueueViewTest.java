@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.PanicScope;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
@@ -29,6 +28,7 @@ import io.kay.inspect.Chronicle.Text;
 import io.kay.inspect.QueueView.Kind;
 import io.kay.inspect.QueueView.QueuedMessage;
 import io.kay.inspect.QueueView.TypeCount;
+import io.kay.internal.dispatch.ActorTypeDefinition;
 
 class QueueViewTest {
 

@@ -27,9 +27,9 @@ import io.kay.inspect.Article.Fill;
 import io.kay.inspect.Article.Offer;
 import io.kay.inspect.Article.Price;
 import io.kay.inspect.Article.View;
+import io.kay.internal.sample.Ranking;
+import io.kay.internal.sample.Ranking.Entry;
 import io.kay.link.DomainIdentity;
-import io.kay.sample.Ranking;
-import io.kay.sample.Ranking.Entry;
 import io.kay.simulation.Simulation;
 
 /** The hot, backlogged and large instances of a domain, in simulated time. */

@@ -20,13 +20,19 @@ import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.route.KeySchema;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StateLayout;
+import io.kay.internal.storage.file.Manifest;
+import io.kay.internal.storage.file.SnapshotReader;
 import io.kay.keys.Seats.Equivalent;
 import io.kay.keys.Seats.First;
 import io.kay.keys.Seats.Hall;
@@ -36,12 +42,6 @@ import io.kay.keys.Seats.Place;
 import io.kay.keys.Seats.Pokable;
 import io.kay.keys.Seats.Reordered;
 import io.kay.link.DomainIdentity;
-import io.kay.route.KeySchema;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
-import io.kay.state.StateLayout;
-import io.kay.storage.snapshot.Manifest;
-import io.kay.storage.snapshot.SnapshotReader;
 
 /** A version in which the bytes of a key mean something else rebuilds the index or refuses, like its dry run. */
 @FromTier(Tier.CI)

@@ -12,25 +12,25 @@ import io.kay.annotation.Spawn;
 
 /** Has a message whose class begins to refuse what it took before, as in a new version of a program. */
 @ActorType
-abstract class Fussy implements Actor<Fussy> {
+public abstract class Fussy implements Actor<Fussy> {
 
     /** Set by a test while workers read messages. */
-    static final AtomicBoolean STRICT = new AtomicBoolean();
+    public static final AtomicBoolean STRICT = new AtomicBoolean();
 
-    record Start() implements Spawning<Fussy> {}
+    public record Start() implements Spawning<Fussy> {}
 
-    record Checked(int value) implements Message<Fussy> {
+    public record Checked(int value) implements Message<Fussy> {
 
-        Checked {
+        public Checked {
             if (STRICT.get()) {
                 throw new IllegalArgumentException("the value must be below 7 now");
             }
         }
     }
 
-    record Add(int value) implements Message<Fussy> {}
+    public record Add(int value) implements Message<Fussy> {}
 
-    record Sum() implements Question<Fussy, Integer> {}
+    public record Sum() implements Question<Fussy, Integer> {}
 
     protected abstract int sum();
 

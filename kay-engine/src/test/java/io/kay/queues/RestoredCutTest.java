@@ -26,13 +26,13 @@ import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.storage.file.Disk;
 import io.kay.queues.Courier.Carry;
 import io.kay.queues.Courier.Confirm;
 import io.kay.queues.Courier.Hire;
 import io.kay.queues.Courier.Last;
 import io.kay.queues.Courier.Rush;
-import io.kay.state.KeyFormat;
-import io.kay.storage.file.Disk;
 
 /** Random handlers spawn, ask, broadcast, die and panic, between commits, snapshots and crashes. */
 @FromTier(Tier.CI)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
-import io.kay.storage.file.Copies;
+import io.kay.internal.storage.file.Copies;
 
 /** Only real workers stand for a cut between two rows. */
 @Timeout(300)

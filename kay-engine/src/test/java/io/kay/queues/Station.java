@@ -11,14 +11,14 @@ import java.util.function.UnaryOperator;
 import io.kay.Fate;
 import io.kay.Id;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.FastDisk;
+import io.kay.internal.storage.save.Committer;
 import io.kay.simulation.Simulation;
-import io.kay.storage.commit.Committer;
-import io.kay.storage.file.FastDisk;
 
 /** A simulated system of couriers with commits, which crashes right after a commit. */
 final class Station implements AutoCloseable {

@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.KayException;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.inspect.Inspector;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.random.ExternalSender.Awaited;
 import io.kay.simulation.SimulatedNetwork;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /** One run of several machines on one thread: random programs on all of them, disturbances between them, then checks. */
 final class ClusterRun {

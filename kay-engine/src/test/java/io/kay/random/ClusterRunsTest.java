@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.random.ClusterRun.Connector;
-import io.kay.storage.file.FastDisk;
 
 /**
  * Runs seeds of three machines each, with a network that a seed disturbs. In a quarter of them, domains stop and

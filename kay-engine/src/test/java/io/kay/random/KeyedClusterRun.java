@@ -19,16 +19,16 @@ import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.random.Twin.Add;
 import io.kay.random.Twin.Begin;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /**
  * One run of up to three machines on one thread, some of which join later. All of them give birth to the same few instances

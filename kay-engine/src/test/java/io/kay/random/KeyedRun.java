@@ -15,10 +15,10 @@ import io.kay.Id;
 import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.random.Twin.Add;
 import io.kay.random.Twin.Begin;
 

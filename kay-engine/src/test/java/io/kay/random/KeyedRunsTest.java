@@ -22,7 +22,7 @@ import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.FastDisk;
+import io.kay.internal.storage.file.FastDisk;
 
 /** Compares random runs with a plain map, also over restarts and over a crash. */
 @FromTier(Tier.CI)

@@ -14,9 +14,9 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
-import io.kay.link.stream.FaultyNetwork;
-import io.kay.link.stream.PlantedFault;
-import io.kay.link.stream.ResumeFault;
+import io.kay.internal.link.stream.FaultyNetwork;
+import io.kay.internal.link.stream.PlantedFault;
+import io.kay.internal.link.stream.ResumeFault;
 import io.kay.random.ClusterRun.Connector;
 import io.kay.simulation.SimulatedNetwork;
 

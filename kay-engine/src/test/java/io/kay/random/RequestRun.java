@@ -13,19 +13,19 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.link.DomainIdentity;
 import io.kay.random.Cashier.Receipt;
 import io.kay.random.Cashier.Way;
 import io.kay.random.RequestOracle.Invariant;
 import io.kay.random.RequestOracle.Request;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /**
  * One seed: threads and handlers ask and repeat requests, in a single system or on up to three machines, with or

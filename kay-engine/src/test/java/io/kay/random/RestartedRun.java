@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KayException;
 import io.kay.Snapshot;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
@@ -28,8 +27,9 @@ import io.kay.engine.Engine;
 import io.kay.engine.QuietProbe;
 import io.kay.engine.ReplicaCheck;
 import io.kay.inspect.Inspector;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.random.ExternalSender.Awaited;
-import io.kay.storage.file.FastDisk;
 
 /**
  * One run that is interrupted: a snapshot is taken while all senders continue. Later the system is thrown away, and

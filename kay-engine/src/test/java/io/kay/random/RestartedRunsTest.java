@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.FastDisk;
+import io.kay.internal.storage.file.FastDisk;
 
 /**
  * Interrupts runs, a third each with 1, 2 and 4 workers, and lets them go on from a snapshot that was taken while

@@ -39,7 +39,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.route.WatchedQuestion;
+import io.kay.internal.route.WatchedQuestion;
 
 class WatchAnswersTest {
 

@@ -27,15 +27,15 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.PanicScope;
 import io.kay.ResumeAction;
-import io.kay.dispatch.Dispatcher;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /** The replay of a stored journal ends where its run did: each desk has the same log, with the same times. */
 @FromTier(Tier.CI)
@@ -225,7 +225,7 @@ class ReplayTest {
 
     @Test
     void theDispatcherOfAReplayPassesOnEveryCall() throws ClassNotFoundException {
-        assertThat(Stream.of(Class.forName("io.kay.storage.former.replay.ReplayDispatcher").getMethods())
+        assertThat(Stream.of(Class.forName("io.kay.internal.storage.former.replay.ReplayDispatcher").getMethods())
                 .filter(method -> method.getDeclaringClass() == Dispatcher.class
                         && (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) == 0)
                 .map(Method::getName)).isEmpty();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.NamedTimer;
 import io.kay.engine.Engine;
-import io.kay.storage.file.Copies;
+import io.kay.internal.storage.file.Copies;
 
 /** A stored journal with each kind of record gives the log that its run had, with the same times. */
 class StoredEventsTest {

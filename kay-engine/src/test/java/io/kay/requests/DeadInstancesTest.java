@@ -28,10 +28,10 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Copies;
 import io.kay.requests.Sales.Ledger;
 import io.kay.requests.Sales.Order;
 import io.kay.requests.Sales.Voucher;
-import io.kay.storage.file.Copies;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 

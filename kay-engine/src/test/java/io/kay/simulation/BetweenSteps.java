@@ -3,7 +3,7 @@ package io.kay.simulation;
 import java.lang.reflect.Field;
 import java.util.List;
 
-import io.kay.engine.Execution;
+import io.kay.internal.engine.Execution;
 
 /** Runs an action before each step of a simulation. It is no step itself, so a seed keeps its order. */
 public final class BetweenSteps implements StepSource {

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.engine.Execution;
+import io.kay.internal.engine.Execution;
 
 /**
  * Runs blocking code, such as the lambdas of transactions, beside the rest of a simulation. Each client has a thread, which

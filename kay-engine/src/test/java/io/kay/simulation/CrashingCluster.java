@@ -19,8 +19,8 @@ import io.kay.SnapshotSettings;
 import io.kay.commits.CommitSync;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.Disk;
 import io.kay.link.DomainIdentity;
-import io.kay.storage.file.Disk;
 
 /** Simulated domains with commits, by default of {@link Purse}s, each on a disk that can lose its power. */
 final class CrashingCluster implements AutoCloseable {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.CrashingCluster.Domain;
-import io.kay.storage.file.FastDisk;
 
 /** Where an {@link IndexRun} runs. */
 interface Deployment extends AutoCloseable {

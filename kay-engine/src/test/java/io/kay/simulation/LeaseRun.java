@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.KayException;
-import io.kay.door.Lease;
+import io.kay.internal.door.Lease;
 import io.kay.remote.ClaimedDomain;
 import io.kay.simulation.LeasedDomains.Owner;
 import io.kay.simulation.Tally.Marks;

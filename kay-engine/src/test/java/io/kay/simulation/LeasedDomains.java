@@ -18,9 +18,9 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.storage.file.Disk;
 import io.kay.link.DomainIdentity;
 import io.kay.remote.ClaimedDomain;
-import io.kay.storage.file.Disk;
 
 /**
  * Simulated domains of {@link Tally}s on three pods. Unlike in {@link PodDomains}, a domain may have several running owners:

@@ -3,13 +3,13 @@ package io.kay.simulation;
 import java.util.List;
 import java.util.SplittableRandom;
 
-import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.memory.IndexDefinition;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
 import io.kay.query.Row;
-import io.kay.store.IndexDefinition;
 
 /** A random query with an order and a limit. It tends to fit one of the ordered indexes or an indexed list. */
 record Listing(Condition<Object> condition, List<Ordering<?>> order, int skip, int limit) {

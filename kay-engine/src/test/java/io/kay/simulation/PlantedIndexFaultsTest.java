@@ -37,17 +37,19 @@ class PlantedIndexFaultsTest {
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
-        NO_MARK_IN_A_BROADCAST(IN_MEMORY, "store.TailStore", "markWritten", "store.IndexFaults#markUnlessInBroadcast"),
-        NO_MARK_FOR_A_LIST(IN_MEMORY, "state.Tails", "beforeTailWrite", ""),
-        CHANGED_ROW_STAYS_IN_THE_TREE(IN_MEMORY, "store.RowsInOrder#update", "remove", ""),
-        TIES_ARE_NOT_SEEN(IN_MEMORY, "scan.FirstRows$Search", "isTie", "scan.LookupFaults#noTie"),
-        NO_MARK_AT_A_BIRTH(IN_MEMORY, "store.InstanceStore", "markBorn", ""),
-        NO_MARK_WHEN_A_BIRTH_IS_RETRIED(PANICS, "turn.run.Births", "touchForRollback",
-                "store.IndexFaults#touchWithoutMark"),
-        NO_MARK_FOR_THE_ROW_THAT_A_DEATH_MOVES(IN_MEMORY, "store.InstanceStore", "markMoved", ""),
-        PAUSED_INSTANCES_ARE_NO_CANDIDATES(PANICS, "scan.Pass$Reader", "ids", "scan.LookupFaults#nobody"),
-        CANDIDATES_REPEAT(IN_MEMORY, "scan.Lookup#rows", "distinct", "scan.LookupFaults#sorted"),
-        PAGES_ARE_NOT_RETURNED(IN_MEMORY, "store.IndexTable", "trim", "");
+        NO_MARK_IN_A_BROADCAST(IN_MEMORY, "internal.memory.TailStore", "markWritten",
+                "internal.memory.IndexFaults#markUnlessInBroadcast"),
+        NO_MARK_FOR_A_LIST(IN_MEMORY, "internal.row.Tails", "beforeTailWrite", ""),
+        CHANGED_ROW_STAYS_IN_THE_TREE(IN_MEMORY, "internal.memory.RowsInOrder#update", "remove", ""),
+        TIES_ARE_NOT_SEEN(IN_MEMORY, "internal.query.FirstRows$Search", "isTie", "internal.query.LookupFaults#noTie"),
+        NO_MARK_AT_A_BIRTH(IN_MEMORY, "internal.memory.InstanceStore", "markBorn", ""),
+        NO_MARK_WHEN_A_BIRTH_IS_RETRIED(PANICS, "internal.turn.run.Births", "touchForRollback",
+                "internal.memory.IndexFaults#touchWithoutMark"),
+        NO_MARK_FOR_THE_ROW_THAT_A_DEATH_MOVES(IN_MEMORY, "internal.memory.InstanceStore", "markMoved", ""),
+        PAUSED_INSTANCES_ARE_NO_CANDIDATES(PANICS, "internal.query.Pass$Reader", "ids",
+                "internal.query.LookupFaults#nobody"),
+        CANDIDATES_REPEAT(IN_MEMORY, "internal.query.Lookup#rows", "distinct", "internal.query.LookupFaults#sorted"),
+        PAGES_ARE_NOT_RETURNED(IN_MEMORY, "internal.memory.IndexTable", "trim", "");
 
         private final Predicate<Plan> showsIn;
         private final Change change;

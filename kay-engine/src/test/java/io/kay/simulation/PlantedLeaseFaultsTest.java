@@ -25,38 +25,40 @@ import io.kay.fixtures.Tier;
 class PlantedLeaseFaultsTest {
 
     private static final int SEEDS = 30;
-    private static final String END_OF_TURN = "turn.CommitWatermark$Tracking#endTurn";
+    private static final String END_OF_TURN = "internal.turn.CommitWatermark$Tracking#endTurn";
     /** The engine scans only plain classes whose origin it knows. In any other, each call would wait as a write does. */
     private static final Change KNOWN_ORIGINS =
-            new Change("guard.ActorClasses#file", "getProtectionDomain", "door.LeaseFaults#originOf");
+            new Change("internal.guard.ActorClasses#file", "getProtectionDomain", "internal.door.LeaseFaults#originOf");
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 
         A_SUCCESSOR_DOES_NOT_WAIT(Tier.CI, new Change("engine.RemoteStart#resume", "awaitPredecessors", "")),
-        A_RELEASE_SKIPS_AN_EARLIER_LEASE(Tier.CI, new Change("door.Lease#end", "nanosToWait", "")),
+        A_RELEASE_SKIPS_AN_EARLIER_LEASE(Tier.CI, new Change("internal.door.Lease#end", "nanosToWait", "")),
         /** Each store grants its leases itself, so this one lies in the simulated store. */
         A_LEASE_COUNTS_FROM_THE_END_OF_ITS_STATEMENT(Tier.CI,
-                new Change("simulation.SteppedStore$Claim#answered", "grant", "door.LeaseFaults#grantFromNow")),
+                new Change("simulation.SteppedStore$Claim#answered", "grant",
+                        "internal.door.LeaseFaults#grantFromNow")),
         THE_LEASE_IS_CHECKED_BEFORE_THE_LAST_READ(Tier.CI,
-                new Change("turn.transaction.Participant#join", "now",
-                        "turn.transaction.ReaderFaults#checkAtFirstRead"),
-                new Change("turn.transaction.Participant#voteAsReader", "sendAfterRead",
-                        "turn.transaction.ReaderFaults#voteAsChecked")),
+                new Change("internal.transaction.Participant#join", "now",
+                        "internal.transaction.ReaderFaults#checkAtFirstRead"),
+                new Change("internal.transaction.Participant#voteAsReader", "sendAfterRead",
+                        "internal.transaction.ReaderFaults#voteAsChecked")),
         THE_WAIT_LEAVES_NO_ROOM_FOR_DRIFT(Tier.SOAK,
-                new Change("door.Lease#<init>", "toNanos", "door.LeaseFaults#waitWithoutMargin")),
+                new Change("internal.door.Lease#<init>", "toNanos", "internal.door.LeaseFaults#waitWithoutMargin")),
         ONLY_THE_MONOTONIC_CLOCK_ENDS_A_LEASE(Tier.SOAK,
-                new Change("door.Lease#check", "isWithin", "door.LeaseFaults#isWithinByMonotonicClock")),
+                new Change("internal.door.Lease#check", "isWithin",
+                        "internal.door.LeaseFaults#isWithinByMonotonicClock")),
         ONLY_THE_WALL_CLOCK_ENDS_A_LEASE(Tier.SOAK,
-                new Change("door.Lease#check", "isWithin", "door.LeaseFaults#isWithinByWallClock")),
-        NO_CHANGE_OF_A_ROW_IS_NOTED(Tier.SOAK, new Change("store.InstanceStore#noteRecent", "add", "")),
+                new Change("internal.door.Lease#check", "isWithin", "internal.door.LeaseFaults#isWithinByWallClock")),
+        NO_CHANGE_OF_A_ROW_IS_NOTED(Tier.SOAK, new Change("internal.memory.InstanceStore#noteRecent", "add", "")),
         AN_ANSWER_IS_CLEARED_BEFORE_ITS_COMMIT(Tier.SOAK,
-                new Change(END_OF_TURN, "neededForRead", "door.LeaseFaults#neededWithoutChanges")),
+                new Change(END_OF_TURN, "neededForRead", "internal.door.LeaseFaults#neededWithoutChanges")),
         AN_ANSWER_IS_CLEARED_WITHOUT_A_LEASE(Tier.SOAK,
-                new Change(END_OF_TURN, "neededForRead", "door.LeaseFaults#neededWithoutLease")),
+                new Change(END_OF_TURN, "neededForRead", "internal.door.LeaseFaults#neededWithoutLease")),
         A_READER_VOTES_BEFORE_THE_COMMIT_OF_WHAT_IT_HAS_SHOWN(Tier.SOAK,
-                new Change("turn.transaction.Site#endTurn", "neededForRead",
-                        "door.LeaseFaults#neededWithoutChanges"));
+                new Change("internal.transaction.Site#endTurn", "neededForRead",
+                        "internal.door.LeaseFaults#neededWithoutChanges"));
 
         private final Tier tier;
         private final List<Change> changes;

@@ -29,10 +29,11 @@ class PlantedRoundFaultsTest {
     enum Fault {
 
         A_PUBLICATION_BEFORE_THE_STATEMENT_HAS_RETURNED(Tier.CI,
-                new Change("storage.commit.Committer#appendInRound", "store",
-                        "storage.commit.RoundFaults#storeAndPublish")),
+                new Change("internal.storage.save.Committer#appendInRound", "store",
+                        "internal.storage.save.RoundFaults#storeAndPublish")),
         A_READ_IS_PUBLISHED_WITHOUT_THE_CONFIRMATION(Tier.CI, without("appendInRound", "confirmAtFlush")),
-        A_READ_LEAVES_WITHOUT_ASKING_THE_STORE(Tier.CI, new Change("door.OutputGate#holdAnswer", "getAsLong", "")),
+        A_READ_LEAVES_WITHOUT_ASKING_THE_STORE(Tier.CI,
+                new Change("internal.door.OutputGate#holdAnswer", "getAsLong", "")),
         A_DOMAIN_IS_LEFT_BEHIND_FOR_EVER(Tier.CI, without("cutInRound", "wake")),
         NOBODY_PUBLISHES_A_REPEATED_STATEMENT(Tier.SOAK, without("publishInRound", "wake")),
         THE_ROUND_FORGETS_A_DOMAIN_THAT_WAS_LOCKED(Tier.SOAK, without("unlock", "raised"));
@@ -46,7 +47,7 @@ class PlantedRoundFaultsTest {
         }
 
         private static Change without(String caller, String method) {
-            return new Change("storage.commit.Committer#" + caller, method, "");
+            return new Change("internal.storage.save.Committer#" + caller, method, "");
         }
     }
 

@@ -32,22 +32,27 @@ class PlantedUndoFaultsTest {
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 
-        NO_TRUNCATION(IN_MEMORY, without("turn.UndoableCall", "truncate")),
-        FULL_BLOCKS_ARE_PUBLISHED(IN_MEMORY, instead("route.Outbox#touch", "publishEarly", "publishFullBlock")),
-        THE_CALL_ENDS_AT_ITS_RETURN(IN_MEMORY, instead("turn.run.MessageLoop", "message", "keepEffectsIfReturned")),
-        NO_BOUNDARY_WITHIN_A_BATCH(IN_MEMORY, without("turn.UndoableCall", "follow"),
-                without("world.TurnWorld", "follow")),
-        ANSWERS_LEAVE_AT_ONCE(IN_MEMORY, instead("turn.Completions", "whenKept", "runAtOnce")),
-        A_WATCH_PUBLISHES(IN_MEMORY, instead("turn.CallProbe#stopRecording", "publishSent", "publishForWatch")),
+        NO_TRUNCATION(IN_MEMORY, without("internal.turn.UndoableCall", "truncate")),
+        FULL_BLOCKS_ARE_PUBLISHED(IN_MEMORY,
+                instead("internal.route.Outbox#touch", "publishEarly", "publishFullBlock")),
+        THE_CALL_ENDS_AT_ITS_RETURN(IN_MEMORY,
+                instead("internal.turn.run.MessageLoop", "message", "keepEffectsIfReturned")),
+        NO_BOUNDARY_WITHIN_A_BATCH(IN_MEMORY, without("internal.turn.UndoableCall", "follow"),
+                without("internal.turn.world.TurnWorld", "follow")),
+        ANSWERS_LEAVE_AT_ONCE(IN_MEMORY, instead("internal.turn.Completions", "whenKept", "runAtOnce")),
+        A_WATCH_PUBLISHES(IN_MEMORY,
+                instead("internal.turn.CallProbe#stopRecording", "publishSent", "publishForWatch")),
         BLOCKS_STAY_HELD_OVER_A_CUT(CRASHES, instead("simulation.SteppedWorker#publishForCut", "flush", "holdAtCut"),
                 instead("simulation.SteppedOutbox#publishOne", "outbox", "publishHeld")),
-        AN_UNDONE_ID_IS_ONLY_DECLINED(IN_MEMORY, instead("turn.UndoableCall$Withdrawal", "retire", "decline")),
-        PARKING_FROM_ANOTHER_THREAD(CRASHES, instead("turn.failure.FailedCalls", "park", "parkLater")),
-        A_FAILURE_IS_REMEMBERED(IN_MEMORY, instead("turn.request.Requests#ask", "answer", "answerOrRefuse")),
-        AN_ID_IS_REUSED(Plan::stored, instead("route.Outbox#spawn", "next", "nextId"),
-                instead("turn.UndoableCall$Withdrawal", "retire", "giveBack")),
-        A_PARKED_HANDLE_IS_REFUSED(IN_MEMORY, instead("turn.request.HandleAnswers#fail", "failed", "refuseHandle")),
-        A_PARKED_MESSAGE_IS_NOT_CONVERTED(Plan::upgrades, without("parking.run.ParkedRows#restore", "change"));
+        AN_UNDONE_ID_IS_ONLY_DECLINED(IN_MEMORY, instead("internal.turn.UndoableCall$Withdrawal", "retire", "decline")),
+        PARKING_FROM_ANOTHER_THREAD(CRASHES, instead("internal.turn.failure.FailedCalls", "park", "parkLater")),
+        A_FAILURE_IS_REMEMBERED(IN_MEMORY, instead("internal.turn.request.Requests#ask", "answer", "answerOrRefuse")),
+        AN_ID_IS_REUSED(Plan::stored, instead("internal.route.Outbox#spawn", "next", "nextId"),
+                instead("internal.turn.UndoableCall$Withdrawal", "retire", "giveBack")),
+        A_PARKED_HANDLE_IS_REFUSED(IN_MEMORY,
+                instead("internal.turn.request.HandleAnswers#fail", "failed", "refuseHandle")),
+        A_PARKED_MESSAGE_IS_NOT_CONVERTED(Plan::upgrades,
+                without("internal.storage.parking.ParkedRows#restore", "change"));
 
         private final Predicate<Plan> showsIn;
         private final List<Change> changes;
@@ -62,7 +67,7 @@ class PlantedUndoFaultsTest {
         }
 
         private static Change instead(String caller, String method, String replacement) {
-            return new Change(caller, method, "turn.UndoFaults#" + replacement);
+            return new Change(caller, method, "internal.turn.UndoFaults#" + replacement);
         }
     }
 

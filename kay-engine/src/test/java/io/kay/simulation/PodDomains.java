@@ -13,12 +13,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotSettings;
-import io.kay.door.Lease;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.door.Lease;
+import io.kay.internal.storage.file.Disk;
 import io.kay.link.DomainIdentity;
 import io.kay.remote.ClaimedDomain;
-import io.kay.storage.file.Disk;
 
 /** Simulated domains of {@link Purse}s on two pods, which commit in rounds to one database. */
 final class PodDomains implements AutoCloseable {

@@ -2,8 +2,8 @@ package io.kay.simulation;
 
 import java.util.function.LongConsumer;
 
-import io.kay.door.Lease;
-import io.kay.door.Lease.Moment;
+import io.kay.internal.door.Lease;
+import io.kay.internal.door.Lease.Moment;
 
 /**
  * The monotonic clock and the wall clock of one simulated process, as its leases see them. Both follow the time of the

@@ -3,7 +3,7 @@ package io.kay.simulation;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-import io.kay.storage.commit.Committer;
+import io.kay.internal.storage.save.Committer;
 
 /** A thread that makes commits, step by step. It sleeps as long as it was told to, so a lost wake-up stops it for good. */
 final class SteppedLoop {

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.commit.Commits;
-import io.kay.storage.commit.CommitRound;
-import io.kay.storage.commit.Committer;
+import io.kay.internal.commit.Commits;
+import io.kay.internal.storage.save.CommitRound;
+import io.kay.internal.storage.save.Committer;
 
 /** The commits of one pod as steps: those of its {@link CommitRound}, of its store, and of each domain's own thread. */
 final class SteppedPod implements StepSource {
@@ -92,7 +92,7 @@ final class SteppedPod implements StepSource {
         schedule.add(this);
     }
 
-    /** As {@link io.kay.storage.commit.PodCommits#add}, and the start of the domain's own thread. */
+    /** As {@link io.kay.internal.storage.save.PodCommits#add}, and the start of the domain's own thread. */
     Member add(SteppedExecution execution, Committer committer, Commits commits) {
         Member member = new Member(execution, committer, commits);
         committer.joinRounds(rounds::wake);

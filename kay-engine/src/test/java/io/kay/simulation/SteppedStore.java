@@ -19,9 +19,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
-import io.kay.door.Lease;
+import io.kay.internal.door.Lease;
+import io.kay.internal.storage.remote.Pace;
 import io.kay.remote.ClaimedDomain;
-import io.kay.remote.Pace;
 
 /**
  * One pod's connection to a simulated database. One statement at a time writes for all claims, in three steps: it is

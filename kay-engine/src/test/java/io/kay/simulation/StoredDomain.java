@@ -11,11 +11,11 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.storage.file.CacheDisk;
-import io.kay.storage.file.IdFile;
-import io.kay.storage.log.CommitLogCopy;
-import io.kay.storage.snapshot.SnapshotWriter;
-import io.kay.storage.start.DomainFiles;
+import io.kay.internal.storage.file.CacheDisk;
+import io.kay.internal.storage.file.CommitLogCopy;
+import io.kay.internal.storage.file.IdFile;
+import io.kay.internal.storage.file.SnapshotWriter;
+import io.kay.internal.storage.start.DomainFiles;
 
 /** What a simulated database has of one domain. It outlives all pods. */
 final class StoredDomain {

@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.kay.Id;
+import io.kay.internal.turn.run.Partition;
 import io.kay.query.Query;
 import io.kay.query.Row;
 import io.kay.simulation.CallHistory.Operation;
 import io.kay.simulation.LeasedDomains.Owner;
 import io.kay.simulation.Tally.Reading;
-import io.kay.turn.run.Partition;
 
 /** Reads and writes {@link Tally}s in each way that a client has, and records that in a {@link CallHistory}. */
 final class TallyClients {

@@ -28,14 +28,14 @@ import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Manifest;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.SnapshotReader;
+import io.kay.internal.storage.file.SnapshotWriter;
 import io.kay.snapshot.Account.Close;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
 import io.kay.snapshot.Account.PayIfGood;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.snapshot.Manifest;
-import io.kay.storage.snapshot.SnapshotReader;
-import io.kay.storage.snapshot.SnapshotWriter;
 
 /**
  * Bytes are flipped and files are cut off: the damage is found, or it is where nothing is and the state is what it was.

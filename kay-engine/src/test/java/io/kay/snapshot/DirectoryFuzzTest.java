@@ -32,13 +32,13 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Copies;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FastDisk;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.former.JournalRecords;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
-import io.kay.storage.file.Copies;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FastDisk;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.former.JournalRecords;
 
 /**
  * Directories in which something is not as it was left: flipped bits, noise, holes, files that are shorter, longer,

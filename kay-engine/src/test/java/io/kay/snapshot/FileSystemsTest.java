@@ -20,10 +20,10 @@ import io.kay.Snapshot;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.Rollback;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.snapshot.Account.Open;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.Rollback;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** Snapshots on file systems that can do less than a local one of Linux. */
 class FileSystemsTest {

@@ -19,10 +19,10 @@ import io.kay.Id;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.SmallDisk;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
 import io.kay.snapshot.Account.Payments;
-import io.kay.storage.file.SmallDisk;
 
 class FullDiskSnapshotTest {
 

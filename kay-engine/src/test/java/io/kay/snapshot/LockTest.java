@@ -26,10 +26,10 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** A directory belongs to one system at a time, whatever happens to the lock file. */
 @Guards("storage")

@@ -26,7 +26,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.FastDisk;
+import io.kay.internal.storage.file.FastDisk;
 
 /** A snapshot of 16 MB is restored under several memory limits. */
 class MemoryFitTest {

@@ -32,6 +32,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
 import io.kay.snapshot.Account.Close;
 import io.kay.snapshot.Account.DepositAndWait;
 import io.kay.snapshot.Account.IsLit;
@@ -44,7 +45,6 @@ import io.kay.snapshot.Account.PayAsMuchAs;
 import io.kay.snapshot.Account.PayIfGood;
 import io.kay.snapshot.Account.Teller;
 import io.kay.snapshot.Account.Wait;
-import io.kay.storage.file.Disk;
 
 @FromTier(Tier.CI)
 class SnapshotTest {

@@ -19,15 +19,15 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.persistence.Snapshots;
+import io.kay.internal.memory.ChunkPart;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FaultyDisk;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.SpareFiles;
+import io.kay.internal.storage.image.AtCut;
+import io.kay.internal.storage.save.Snapshots;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FaultyDisk;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.image.AtCut;
-import io.kay.storage.snapshot.SpareFiles;
-import io.kay.store.ChunkPart;
 
 class SpareFilesTest {
 

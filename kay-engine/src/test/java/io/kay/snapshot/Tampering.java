@@ -7,10 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.kay.storage.file.Checksum;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.snapshot.ManifestWriter;
-import io.kay.storage.snapshot.SnapshotWriter;
+import io.kay.internal.storage.file.Checksum;
+import io.kay.internal.storage.file.ManifestWriter;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.SnapshotWriter;
 
 /** Changes snapshots as only somebody with bad intent or another version would: with the right checksum. */
 final class Tampering {

@@ -22,13 +22,13 @@ import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.ReadAhead;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.SnapshotReader;
 import io.kay.link.DomainIdentity;
 import io.kay.link.FileChecksum;
 import io.kay.snapshot.Account.Open;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.ReadAhead;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.snapshot.SnapshotReader;
 
 /** A domain resumes from files that were read while another system still ran it. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no key there, so nothing is read ahead")

@@ -27,12 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.ActorSystem;
 import io.kay.JournalException;
 import io.kay.SnapshotException;
-import io.kay.storage.file.Checksum;
-import io.kay.storage.file.FileFormat;
-import io.kay.storage.file.IdFile;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.former.JournalContents;
-import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.internal.storage.file.Checksum;
+import io.kay.internal.storage.file.FileFormat;
+import io.kay.internal.storage.file.IdFile;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.SnapshotReader;
+import io.kay.internal.storage.former.JournalContents;
 
 /** What a newer version of kay stored is refused as newer, and the directory stays as it is. */
 class NewerFormatsTest {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.kay.Id;
-import io.kay.storage.file.Copies;
+import io.kay.internal.storage.file.Copies;
 
 /** The directories in {@code src/test/resources/stored}. They never change; a new format adds one beside them. */
 final class Stored {

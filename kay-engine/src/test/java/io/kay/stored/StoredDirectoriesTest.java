@@ -25,7 +25,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.FastDisk;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.stored.Keyed.Day;
 import io.kay.stored.Keyed.Kind;
 import io.kay.stored.Keyed.Sensor;

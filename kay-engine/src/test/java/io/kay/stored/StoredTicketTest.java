@@ -14,9 +14,9 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Copies;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.Copies;
 import io.kay.test.ActorTestKit;
 
 /** Alarms, idle times, requests, answer handles and texts in a snapshot. */

@@ -9,9 +9,9 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-import io.kay.inbox.BlockPool;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.memory.ChunkStorage;
 import io.kay.message.Block;
-import io.kay.store.ChunkStorage;
 
 /** A block belongs to one thread from acquiring to releasing it: what it writes there stays. */
 @JCStressTest

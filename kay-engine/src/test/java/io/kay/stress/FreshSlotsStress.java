@@ -11,8 +11,8 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.JZ_Result;
 
 import io.kay.Id;
-import io.kay.store.SlotRange;
-import io.kay.store.SlotReservations;
+import io.kay.internal.memory.SlotRange;
+import io.kay.internal.memory.SlotReservations;
 
 /** Producers that take ids at the same time never get the same one. */
 @JCStressTest

@@ -8,7 +8,7 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZJJ_Result;
 
-import io.kay.inbox.Inbox;
+import io.kay.internal.inbox.Inbox;
 import io.kay.message.Block;
 
 /** The depth of an inbox is never below zero, whoever looks, and zero when all is handled. */

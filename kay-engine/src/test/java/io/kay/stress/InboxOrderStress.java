@@ -9,7 +9,7 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.III_Result;
 
-import io.kay.inbox.Inbox;
+import io.kay.internal.inbox.Inbox;
 import io.kay.message.Block;
 
 /**

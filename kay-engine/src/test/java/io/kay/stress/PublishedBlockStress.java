@@ -10,11 +10,11 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-import io.kay.inbox.BlockPool;
-import io.kay.inbox.BlockShelf;
-import io.kay.inbox.Inbox;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.inbox.BlockShelf;
+import io.kay.internal.inbox.Inbox;
+import io.kay.internal.memory.ChunkStorage;
 import io.kay.message.Block;
-import io.kay.store.ChunkStorage;
 
 /**
  * What was written into a block is there when it comes out of the inbox, whether it travels itself or as a small copy,

@@ -11,11 +11,11 @@ import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZZ_Result;
 
 import io.kay.Id;
-import io.kay.state.StateLayout;
-import io.kay.store.ChunkStorage;
-import io.kay.store.InstanceStore;
-import io.kay.store.SlotRange;
-import io.kay.store.SlotReservations;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.memory.InstanceStore;
+import io.kay.internal.memory.SlotRange;
+import io.kay.internal.memory.SlotReservations;
+import io.kay.internal.row.StateLayout;
 
 /**
  * While a partition gives back the slots of its dead, producers take ids: each gets an id that nobody has, either of a

@@ -6,11 +6,11 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.LockSupport;
 
 import io.kay.Id;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** A system with one bell, for tests that ring it and wait until it was heard. Any thread. */
 final class Tower {

@@ -16,9 +16,9 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.dispatch.SingleCalls;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.dispatch.SingleCalls;
 
 /** Its handlers misbehave only in the process of {@link #main}. In a test's own process they are the fixed build. */
 @ActorType

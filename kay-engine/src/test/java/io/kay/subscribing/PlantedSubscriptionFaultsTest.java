@@ -14,7 +14,7 @@ import io.kay.fixtures.FaultyClasses.Change;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
-import io.kay.turn.UndoableCall;
+import io.kay.internal.turn.UndoableCall;
 
 /** Shows that {@link SubscriptionRun} would notice if a rule of subscriptions were missing from the product. */
 @FromTier(Tier.SOAK)
@@ -25,12 +25,13 @@ public class PlantedSubscriptionFaultsTest {
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
-        VALUE_BEFORE_COMMIT("once and in order", new Change("emit.Feeds#queue", "awaitCommit", "")),
+        VALUE_BEFORE_COMMIT("once and in order", new Change("internal.emit.Feeds#queue", "awaitCommit", "")),
         UNDONE_CALL_EMITS("once and in order",
-                new Change("world.TurnWorld#emit", "whenKept", "subscribing.PlantedSubscriptionFaultsTest#atOnce")),
-        LOST_FEED_TELLS_NOBODY("no silent gap", new Change("subscriber.FeedReader#end", "forEach", "")),
-        DEAD_POD_STAYS("no ghost", new Change("emit.Feeds#review", "lose", "")),
-        START_TELLS_NOBODY("no ghost", new Change("turn.run.Presence#begin", "forEach", ""));
+                new Change("internal.turn.world.TurnWorld#emit", "whenKept",
+                        "subscribing.PlantedSubscriptionFaultsTest#atOnce")),
+        LOST_FEED_TELLS_NOBODY("no silent gap", new Change("internal.link.subscriber.FeedReader#end", "forEach", "")),
+        DEAD_POD_STAYS("no ghost", new Change("internal.emit.Feeds#review", "lose", "")),
+        START_TELLS_NOBODY("no ghost", new Change("internal.turn.run.Presence#begin", "forEach", ""));
 
         private final String broken;
         private final Change change;

@@ -36,7 +36,7 @@ import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.Flood;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.guard.Heap;
+import io.kay.internal.guard.Heap;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.Simulation;
 import io.kay.subscription.SubscriptionLostException;

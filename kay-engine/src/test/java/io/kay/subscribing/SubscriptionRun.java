@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Actors;
 import io.kay.AskTimeoutException;
 import io.kay.failure.FailurePolicy;
-import io.kay.link.DomainCallException;
+import io.kay.internal.link.DomainCallException;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.CrashingDomains.Domain;
 import io.kay.simulation.Simulation;

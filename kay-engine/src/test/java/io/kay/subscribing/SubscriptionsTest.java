@@ -29,7 +29,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.guard.UserCode;
+import io.kay.internal.guard.UserCode;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.subscribing.Room.Left;
 import io.kay.subscribing.Room.Line;

@@ -17,26 +17,26 @@ import io.kay.annotation.Spawn;
 
 /** Refuses to be born with a negative limit, after it has changed all its state. */
 @ActorType
-abstract class Account implements Actor<Account> {
+public abstract class Account implements Actor<Account> {
 
     /** The limit at which the handler of a birth fails instead of refusing it. */
-    static final int UNLUCKY = 13;
+    public static final int UNLUCKY = 13;
 
     /** Companions that are not closed yet. */
-    static final AtomicInteger COMPANIONS = new AtomicInteger();
+    public static final AtomicInteger COMPANIONS = new AtomicInteger();
 
-    record Open(int limit, Id<Bank> at) implements Spawning<Account> {
+    public record Open(int limit, Id<Bank> at) implements Spawning<Account> {
 
-        Open(int limit) {
+        public Open(int limit) {
             this(limit, Id.none());
         }
     }
 
-    record Refuse() implements Message<Account> {}
+    public record Refuse() implements Message<Account> {}
 
-    record Raise() implements Message<Account> {}
+    public record Raise() implements Message<Account> {}
 
-    record Limit() implements Question<Account, Integer> {}
+    public record Limit() implements Question<Account, Integer> {}
 
     protected abstract int limit();
 

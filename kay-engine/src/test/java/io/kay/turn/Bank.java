@@ -11,17 +11,17 @@ import io.kay.annotation.Spawn;
 
 /** Opens accounts for its customers, and learns what becomes of them. */
 @ActorType
-abstract class Bank implements Actor<Bank> {
+public abstract class Bank implements Actor<Bank> {
 
-    record Found() implements Spawning<Bank> {}
+    public record Found() implements Spawning<Bank> {}
 
-    record Wish(int limit) implements Message<Bank> {}
+    public record Wish(int limit) implements Message<Bank> {}
 
-    record Opened(Id<Account> account) implements Message<Bank> {}
+    public record Opened(Id<Account> account) implements Message<Bank> {}
 
-    record Refused(String reason) implements Message<Bank> {}
+    public record Refused(String reason) implements Message<Bank> {}
 
-    record Seen(Id<Account> account) implements Message<Bank> {}
+    public record Seen(Id<Account> account) implements Message<Bank> {}
 
     @Spawn
     void found(Found found) {}

@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import io.kay.World;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 

@@ -35,9 +35,9 @@ import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator;
-import io.kay.storage.file.FastDisk;
 
 /** With real workers, where generated loops handle whole batches and cuts fall within turns. */
 @FromTier(Tier.CI)

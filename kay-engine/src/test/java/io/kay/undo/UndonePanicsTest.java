@@ -35,7 +35,7 @@ import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.FastDisk;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.FastDisk;
 
 /** Runs versions of {@link Parcels} in one simulation. A system takes no snapshot when it stops. */
 final class Depot implements AutoCloseable {

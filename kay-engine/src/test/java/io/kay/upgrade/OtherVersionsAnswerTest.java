@@ -13,14 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.UnknownMessageException;
 import io.kay.engine.Engine;
-import io.kay.link.Arrival;
-import io.kay.link.Channel;
+import io.kay.internal.link.Arrival;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.route.EncodedMessage;
 import io.kay.link.DomainIdentity;
-import io.kay.link.PeerMessages;
-import io.kay.link.StreamId;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.route.EncodedMessage;
 import io.kay.upgrade.Parcels.First;
 
 /** A domain is upgraded with an unread question, whose asker still runs the old version. */

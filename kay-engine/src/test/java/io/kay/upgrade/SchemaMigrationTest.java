@@ -24,10 +24,10 @@ import io.kay.Message;
 import io.kay.SnapshotException;
 import io.kay.annotation.ActorTrait;
 import io.kay.annotation.Formerly;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.storage.migration.Backfills;
+import io.kay.internal.storage.migration.SchemaMigration;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.storage.migration.Backfills;
-import io.kay.storage.migration.SchemaMigration;
 
 /** What one generated codec writes, another one reads after the conversion. */
 class SchemaMigrationTest {

@@ -30,8 +30,8 @@ import io.kay.annotation.MaxLength;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.SnapshotDirectory;
 
 class BoundsTest {
 

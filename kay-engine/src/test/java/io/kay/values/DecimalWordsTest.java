@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.internal.message.Decimals;
+import io.kay.internal.row.DecimalWords;
 import io.kay.message.Block;
-import io.kay.message.Decimals;
-import io.kay.state.DecimalWords;
 
 class DecimalWordsTest {
 

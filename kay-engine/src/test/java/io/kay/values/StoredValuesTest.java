@@ -20,9 +20,9 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.storage.file.Copies;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.simulation.Simulation;
-import io.kay.storage.file.Copies;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** Directories of killed systems, with decimals in every place where kay stores them. */
 class StoredValuesTest {

@@ -2,10 +2,10 @@ package io.kay.waiting;
 
 import java.time.Duration;
 
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** A system of clerks. */
 final class Bureau implements AutoCloseable {

@@ -11,10 +11,10 @@ import org.springframework.core.convert.ConverterNotFoundException;
 
 import io.kay.InvalidIdException;
 import io.kay.KeyAddress;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.state.KeyFormat;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.row.KeyFormat;
 
 /** Checks keys from outside against their actor type, and converts them from and to text. Any thread may use it. */
 public final class KeyConversion {

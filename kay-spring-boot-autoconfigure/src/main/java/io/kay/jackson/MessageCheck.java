@@ -17,17 +17,17 @@ import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.RequestId;
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.form.Form;
-import io.kay.form.TextBounds;
-import io.kay.form.ValueClass;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.message.BlockCheck;
-import io.kay.message.Decimals;
-import io.kay.state.KeyFormat;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.Decimals;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.TextBounds;
+import io.kay.internal.row.form.ValueClass;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /** Refuses messages that could not be sent, in words for those who wrote the values. */
 @Internal

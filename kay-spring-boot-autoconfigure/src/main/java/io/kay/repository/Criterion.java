@@ -12,11 +12,11 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
 import io.kay.KeyAddress;
+import io.kay.internal.row.FieldKind;
 import io.kay.query.Condition;
 import io.kay.query.FieldPath;
 import io.kay.query.Operator;
 import io.kay.query.QuerySchema;
-import io.kay.state.FieldKind;
 
 /** One comparison in the name of a method, such as {@code PriceLessThan}. */
 final class Criterion {

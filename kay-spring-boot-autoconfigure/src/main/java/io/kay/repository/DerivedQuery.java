@@ -27,9 +27,10 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.Actors;
 import io.kay.Id;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.engine.SystemTransactions;
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.engine.SystemTransactions;
+import io.kay.internal.row.FieldKind;
 import io.kay.query.Condition;
 import io.kay.query.FieldPath;
 import io.kay.query.InvalidQueryException;
@@ -38,7 +39,6 @@ import io.kay.query.Ordering;
 import io.kay.query.Query;
 import io.kay.query.QuerySchema;
 import io.kay.stale.StaleReads;
-import io.kay.state.FieldKind;
 
 /** The condition and the order that the name and the parameters of a method mean. Immutable. */
 final class DerivedQuery<A> {

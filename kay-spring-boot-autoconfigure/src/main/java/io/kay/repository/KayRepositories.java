@@ -17,9 +17,9 @@ import org.springframework.util.ReflectionUtils;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
-import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.row.redact.HiddenFields;
 import io.kay.query.Query;
-import io.kay.redact.HiddenFields;
 import io.kay.stale.StaleReads;
 
 /** Makes repositories. Spring Boot calls it for each one that it finds; so can a test, with the test kit's system. */

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.KeysetScrollPosition;
 import org.springframework.data.domain.ScrollPosition;
 
+import io.kay.internal.row.FieldKind;
 import io.kay.query.Condition;
 import io.kay.query.Condition.Comparison;
 import io.kay.query.FieldPath;
@@ -22,7 +23,6 @@ import io.kay.query.QuerySchema;
 import io.kay.query.Row;
 import io.kay.scroll.InvalidPositionException;
 import io.kay.scroll.PositionMarks;
-import io.kay.state.FieldKind;
 
 /** An order without ties, and the translation between its rows and Spring Data's keyset positions. Immutable. */
 final class Keyset {

@@ -14,11 +14,11 @@ import org.springframework.data.core.PropertyReferenceException;
 import org.springframework.data.repository.query.parser.PartTree;
 import org.springframework.util.StringUtils;
 
-import io.kay.dispatch.KeyDefinition;
-import io.kay.guard.Spelling;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.guard.Spelling;
+import io.kay.internal.row.redact.HiddenFields;
 import io.kay.query.FieldPath;
 import io.kay.query.QuerySchema;
-import io.kay.redact.HiddenFields;
 
 /**
  * Has Spring Data parse the names of methods. It looks properties up as Java fields or JavaBeans getters, and an actor

@@ -27,7 +27,7 @@ import org.springframework.data.domain.Window;
 import org.springframework.data.util.Streamable;
 import org.springframework.util.ClassUtils;
 
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.query.Matches;
 import io.kay.query.Ordering;
 import io.kay.query.Query;

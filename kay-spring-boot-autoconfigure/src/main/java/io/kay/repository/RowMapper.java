@@ -16,7 +16,7 @@ import org.springframework.data.projection.ProjectionInformation;
 import org.springframework.data.projection.SpelAwareProxyProjectionFactory;
 
 import io.kay.Id;
-import io.kay.form.ValueTypes;
+import io.kay.internal.row.form.ValueTypes;
 import io.kay.query.Projection;
 import io.kay.query.Query;
 import io.kay.query.QueryCursor;

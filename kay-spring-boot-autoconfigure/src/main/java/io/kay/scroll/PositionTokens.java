@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.domain.KeysetScrollPosition;
 import org.springframework.data.domain.ScrollPosition;
 
-import io.kay.form.ValueTexts;
+import io.kay.internal.row.form.ValueTexts;
 
 /**
  * Writes the keyset positions of kay's repositories as texts that are safe in URLs, and reads them. Any thread.

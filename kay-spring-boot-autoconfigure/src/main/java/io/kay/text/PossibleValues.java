@@ -5,8 +5,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.row.FieldKind;
 import io.kay.query.FieldPath;
-import io.kay.state.FieldKind;
 import io.kay.text.Tokens.Token;
 
 /**

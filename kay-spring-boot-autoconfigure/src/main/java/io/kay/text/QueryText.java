@@ -17,6 +17,7 @@ import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 import io.kay.api.Internal;
+import io.kay.internal.row.FieldKind;
 import io.kay.query.Condition;
 import io.kay.query.FieldPath;
 import io.kay.query.InvalidQueryException;
@@ -24,7 +25,6 @@ import io.kay.query.Operator;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
 import io.kay.query.QuerySchema;
-import io.kay.state.FieldKind;
 import io.kay.text.Tokens.Token;
 
 /**

@@ -18,7 +18,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.validation.BindException;
 
 import io.kay.api.Internal;
-import io.kay.guard.Text;
+import io.kay.internal.guard.Text;
 
 /** Gives a client of GraphQL what a problem detail would give one of HTTP. The status and the components of a refusal are extensions. */
 @Internal

@@ -11,6 +11,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.server.ContentTooLargeException;
 
 import io.kay.InvalidIdException;
+import io.kay.api.Internal;
 import io.kay.jackson.InvalidMessageException;
 
 /**
@@ -18,6 +19,7 @@ import io.kay.jackson.InvalidMessageException;
  * response gives no reason.
  */
 @ControllerAdvice
+@Internal
 public final class InvalidInputAdvice implements Ordered {
 
     private final int order;

@@ -18,8 +18,8 @@ import io.kay.Id;
 import io.kay.InvalidIdException;
 import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.guard.Durations;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.guard.Durations;
 
 /**
  * Finds instances for the parameters that are annotated {@link ByKey}. Any thread.

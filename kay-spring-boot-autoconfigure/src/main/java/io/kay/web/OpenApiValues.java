@@ -34,10 +34,10 @@ import org.springframework.util.function.SingletonSupplier;
 import io.kay.Question;
 import io.kay.annotation.RequestId;
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.message.MessageCodec;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /**
  * Describes the records and classes that actors take and answer: which parts may be null, and which are required. The

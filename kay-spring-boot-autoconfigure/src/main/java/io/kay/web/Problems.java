@@ -36,12 +36,12 @@ import io.kay.RequestConflictException;
 import io.kay.SendInterruptedException;
 import io.kay.SnapshotException;
 import io.kay.UnknownMessageException;
-import io.kay.durability.ReadOnly;
 import io.kay.failure.HandlerFailedException;
+import io.kay.internal.reply.FailureSummary;
+import io.kay.internal.reply.Throttled;
+import io.kay.internal.row.redact.HiddenValues;
+import io.kay.internal.storage.mode.ReadOnly;
 import io.kay.query.InvalidQueryException;
-import io.kay.redact.HiddenValues;
-import io.kay.reply.FailureSummary;
-import io.kay.reply.Throttled;
 import io.kay.scroll.InvalidPositionException;
 import io.kay.subscription.SubscriptionLostException;
 

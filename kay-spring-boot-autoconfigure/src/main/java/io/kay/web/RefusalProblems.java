@@ -19,9 +19,9 @@ import org.springframework.util.StringUtils;
 
 import io.kay.RefusedException;
 import io.kay.failure.Refusal;
-import io.kay.guard.HiddenComponents;
-import io.kay.guard.ReachedTypes;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.guard.ReachedTypes;
+import io.kay.internal.row.redact.HiddenValues;
 
 /** Makes the problem detail of what a handler has refused: its text, and its {@link Refusal} record. */
 final class RefusalProblems {

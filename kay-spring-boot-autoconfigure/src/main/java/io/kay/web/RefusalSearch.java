@@ -29,8 +29,8 @@ import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.Spawning;
 import io.kay.failure.Refusal;
-import io.kay.guard.ActorClasses;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.guard.ActorClasses;
+import io.kay.internal.row.redact.HiddenValues;
 
 /**
  * Finds the refusals that a controller's method can lead to. It follows calls and lambdas through the class files of the application,

@@ -17,8 +17,10 @@ import reactor.core.scheduler.Schedulers;
 
 import io.kay.ActorSystem;
 import io.kay.InvalidIdException;
+import io.kay.api.Internal;
 
 /** Resolves parameters that are annotated {@link ByKey}, in WebFlux. No thread waits for the instance. */
+@Internal
 public final class WebFluxKeyResolver extends AbstractNamedValueArgumentResolver {
 
     private final KeyLookup lookup;

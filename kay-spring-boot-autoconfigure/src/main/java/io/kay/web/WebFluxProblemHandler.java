@@ -14,10 +14,13 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebExceptionHandler;
 import reactor.core.publisher.Mono;
 
+import io.kay.api.Internal;
+
 /**
  * Maps exceptions of kay to problem details in WebFlux, for controllers and functional endpoints. Its order is just
  * before Spring Boot's fallback handler.
  */
+@Internal
 public final class WebFluxProblemHandler implements WebExceptionHandler, Ordered {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebFluxProblemHandler.class);

@@ -20,7 +20,7 @@ import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
 import io.kay.api.Internal;
-import io.kay.reply.SystemFuture;
+import io.kay.internal.reply.SystemFuture;
 
 /**
  * Lets the virtual thread of a request wait for a future of kay, which saves Spring MVC's second dispatch. A future that

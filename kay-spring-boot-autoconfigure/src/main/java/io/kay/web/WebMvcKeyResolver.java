@@ -15,8 +15,10 @@ import org.springframework.web.servlet.HandlerMapping;
 
 import io.kay.ActorSystem;
 import io.kay.InvalidIdException;
+import io.kay.api.Internal;
 
 /** Resolves parameters that are annotated {@link ByKey}, in MVC. The thread of the request waits for the instance. */
+@Internal
 public final class WebMvcKeyResolver extends AbstractNamedValueMethodArgumentResolver {
 
     private final KeyLookup lookup;

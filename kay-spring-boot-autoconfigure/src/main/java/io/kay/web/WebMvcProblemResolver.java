@@ -18,10 +18,13 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.function.ServerResponse;
 
+import io.kay.api.Internal;
+
 /**
  * Maps exceptions of kay to problem details in MVC, for controllers and functional endpoints. It is the last resolver,
  * so the application's own exception handling comes first.
  */
+@Internal
 public final class WebMvcProblemResolver implements HandlerExceptionResolver, Ordered {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebMvcProblemResolver.class);

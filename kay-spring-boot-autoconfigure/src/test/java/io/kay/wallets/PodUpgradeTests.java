@@ -29,11 +29,11 @@ import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.start.StateLocation;
 import io.kay.jdbc.JdbcStore;
 import io.kay.jdbc.JdbcStoreSettings;
 import io.kay.spring.boot.autoconfigure.DryRunException;
-import io.kay.storage.file.Disk;
-import io.kay.storage.start.StateLocation;
 import io.kay.wallets.first.Wallet;
 
 /** Pods on PostgreSQL refuse a renamed field, and keep each domain's state from before it is dropped. */

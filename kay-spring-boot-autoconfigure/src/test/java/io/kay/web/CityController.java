@@ -45,7 +45,7 @@ import io.kay.city.RoadUser;
 import io.kay.city.Where;
 import io.kay.failure.HandlerFailedException;
 import io.kay.failure.Refusal;
-import io.kay.reply.Throttled;
+import io.kay.internal.reply.Throttled;
 import io.kay.subscription.SubscriptionLostException;
 
 /** Controllers as applications write them, without a line about kay's exceptions. */

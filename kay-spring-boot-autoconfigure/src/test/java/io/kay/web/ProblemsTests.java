@@ -17,8 +17,8 @@ import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
+import io.kay.internal.reply.FailureSummary;
 import io.kay.query.InvalidQueryException;
-import io.kay.reply.FailureSummary;
 
 class ProblemsTests {
 

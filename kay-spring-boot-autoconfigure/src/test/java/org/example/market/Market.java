@@ -39,6 +39,7 @@ import io.kay.cluster.ClusterDomain;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CommandServer;
 import io.kay.fixtures.Pods;
+import io.kay.internal.transaction.DomainTransactions;
 import io.kay.query.Query;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -46,7 +47,6 @@ import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
 import io.kay.transaction.Transactions;
 import io.kay.transaction.Unique;
-import io.kay.turn.transaction.DomainTransactions;
 
 /** One pod of {@link MarketPodsTests}. Its second version has another row for accounts. */
 @Configuration(proxyBeanMethods = false)
@@ -189,7 +189,7 @@ public class Market {
                         .list(Member.Profile.class)
                         .join()
                         .toArray(Member.Profile[]::new);
-                case "claims" -> Query.from(system.actors(io.kay.turn.transaction.Claim.class)).count().join();
+                case "claims" -> Query.from(system.actors(io.kay.internal.transaction.Claim.class)).count().join();
                 case "locked" -> system.domainTransactions().stream().mapToLong(DomainTransactions::locked).sum();
                 case "domains" -> cluster.domains().stream().map(Api::describe).toArray(Pods.Domain[]::new);
                 default -> throw new IllegalArgumentException("No command " + path[0]);

@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.city.SharedApplications;
-import io.kay.engine.SystemTransactions;
+import io.kay.internal.engine.SystemTransactions;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayRepositoriesAutoConfiguration;
 import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;

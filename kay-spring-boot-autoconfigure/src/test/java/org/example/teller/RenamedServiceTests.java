@@ -36,10 +36,10 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.transaction.Receipt;
+import io.kay.internal.turn.request.RequestHash;
 import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;
 import io.kay.test.ActorTestKit;
-import io.kay.turn.request.RequestHash;
-import io.kay.turn.transaction.Receipt;
 
 /** Each version of a service is the only one in its application, and all applications use one system. */
 @FromTier(Tier.CI)

@@ -50,9 +50,9 @@ import io.kay.Actors;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
-import io.kay.engine.SystemTransactions;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.engine.SystemTransactions;
 import io.kay.transaction.Transactions;
 
 /** The annotation and a lambda do the same, with and without Spring Boot's own transaction manager. */

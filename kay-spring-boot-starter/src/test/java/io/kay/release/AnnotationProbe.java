@@ -18,23 +18,23 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.Question;
 import io.kay.Spawning;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.events.changes.RecordedType;
 import io.kay.events.route.Routes;
 import io.kay.events.runtime.BeanMethod;
-import io.kay.form.FormerConstants;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.guard.ActorClasses;
-import io.kay.guard.HiddenComponents;
-import io.kay.message.MessageCodec;
-import io.kay.redact.HiddenFields;
-import io.kay.route.Sharding;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.guard.ActorClasses;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.route.Sharding;
+import io.kay.internal.row.form.FormerConstants;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
+import io.kay.internal.row.redact.HiddenFields;
+import io.kay.internal.storage.migration.Backfills;
+import io.kay.internal.transaction.rule.UniqueRule;
 import io.kay.stale.StaleReads;
-import io.kay.storage.migration.Backfills;
 import io.kay.test.ActorTestKit;
-import io.kay.turn.transaction.rule.UniqueRule;
 
 /** Runs the code of the engine that acts on an annotation, on the classes of one cell. */
 record AnnotationProbe(ClassLoader loader, AnnotationCell cell) {
@@ -76,7 +76,7 @@ record AnnotationProbe(ClassLoader loader, AnnotationCell cell) {
 
     /** The names of an enum's constants, and those of a migration's parameters. */
     private List<?> formerNames() {
-        Class<?> values = load("io.kay.storage.migration.FormerFields");
+        Class<?> values = load("io.kay.internal.storage.migration.FormerFields");
         return List.of(own("Value").filter(Class::isEnum).map(FormerConstants::of).toList(),
                 Stream.of(ActorClasses.withAccessors(actor()).getDeclaredClasses())
                         .filter(type -> type.getSimpleName().startsWith("Former$"))

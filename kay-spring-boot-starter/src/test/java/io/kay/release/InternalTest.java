@@ -56,7 +56,6 @@ class InternalTest {
             }
         }
         named.retainAll(known);
-        named.remove("io/kay/lifecycle/LifeCycle"); // only as the first half of LifeCycle.Phase
 
         assertThat(named).contains("io/kay/Actors").allMatch(PublicTypes::isOffered);
     }
@@ -66,9 +65,10 @@ class InternalTest {
         assertThat(PublicTypes.offered()).map(type -> type.thisClass().asInternalName())
                 .containsAll(PublicTypes.exceptions().toList())
                 .contains("io/kay/route/ContextPropagator", "io/kay/dispatch/Dependencies",
-                        "io/kay/spring/boot/actuate/endpoint/KayEndpoint", "io/kay/lifecycle/LifeCycle$Phase")
-                .doesNotContain("io/kay/cluster/consensus/RaftConsensus", "io/kay/commit/Edits", "io/kay/engine/Front",
-                        "io/kay/lifecycle/LifeCycle", "io/kay/cluster/HostEntry$Arrive");
+                        "io/kay/spring/boot/actuate/endpoint/KayEndpoint")
+                .doesNotContain("io/kay/cluster/consensus/RaftConsensus", "io/kay/internal/commit/Edits",
+                        "io/kay/engine/Front", "io/kay/internal/lifecycle/LifeCycle",
+                        "io/kay/cluster/HostEntry$Arrive");
     }
 
     private void check(String name, AttributedElement member, AccessFlags flags, Utf8Entry descriptor) {

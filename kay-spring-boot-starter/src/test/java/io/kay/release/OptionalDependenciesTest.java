@@ -77,7 +77,7 @@ class OptionalDependenciesTest {
         }
 
         assertThat(unguarded).isEmpty();
-        assertThat(seen).containsKeys("io.kay.jdbc.History", "io.kay.engine.Engine", "io.kay.events.lane.Lane");
+        assertThat(seen).containsKeys("io.kay.jdbc.ServerHistory", "io.kay.engine.Engine", "io.kay.events.lane.Lane");
         assertThat(seen.keySet().stream().map(OptionalDependenciesTest::simple))
                 .containsAll(rules.get("guarded").keySet());
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 import io.kay.api.Internal;
 
-/** The public types of all published modules, and which of them {@link Internal} keeps from users. */
+/** The public types of all published modules, and which of them their package or {@link Internal} keeps from users. */
 final class PublicTypes {
 
     private static final String PACKAGE_INFO = "/package-info";
@@ -38,7 +38,7 @@ final class PublicTypes {
 
     static boolean isOffered(String name) {
         String folder = name.substring(0, name.lastIndexOf('/'));
-        boolean excepted = !isMarked(CLASSES.get(folder + PACKAGE_INFO));
+        boolean excepted = !name.startsWith("io/kay/internal/") && !isMarked(CLASSES.get(folder + PACKAGE_INFO));
         for (String around = name; !around.isEmpty(); around = enclosing(around)) {
             ClassModel type = CLASSES.get(around);
             if (!type.flags().has(AccessFlag.PUBLIC) || isMarked(type)) {

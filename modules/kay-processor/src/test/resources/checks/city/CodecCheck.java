@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 import city.base.Watched;
 import io.kay.Id;
 import io.kay.fixtures.Seeds;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.QuestionCodec;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.message.QuestionCodec;
 import org.assertj.core.api.recursive.comparison.RecursiveComparisonConfiguration;
 import org.junit.jupiter.api.Test;
 

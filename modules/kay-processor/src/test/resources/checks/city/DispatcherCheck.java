@@ -10,10 +10,10 @@ import java.util.stream.LongStream;
 import city.base.Watched;
 import io.kay.Fate;
 import io.kay.Id;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.Dispatcher;
-import io.kay.message.MessageCodec;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.message.MessageCodec;
 import org.junit.jupiter.api.Test;
 
 class DispatcherCheck {

@@ -12,12 +12,12 @@ import java.util.UUID;
 import city.base.Named;
 import city.base.Named__Codecs;
 import io.kay.KeyedSpawning;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.Dispatcher;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.state.KeyFormat;
-import io.kay.state.StateField;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.row.StateField;
 import org.junit.jupiter.api.Test;
 
 class KeyCheck {

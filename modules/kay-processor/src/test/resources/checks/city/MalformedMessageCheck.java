@@ -18,11 +18,11 @@ import com.sun.management.ThreadMXBean;
 import io.kay.Id;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.MalformedMessageException;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.QuestionCodec;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.MalformedMessageException;
-import io.kay.message.MessageCodec;
-import io.kay.message.QuestionCodec;
 import org.junit.jupiter.api.Test;
 
 /** Bytes from another process are checked before they are read. */

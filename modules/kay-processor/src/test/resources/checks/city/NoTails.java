@@ -2,8 +2,8 @@ package city;
 
 import java.lang.foreign.MemorySegment;
 
-import io.kay.state.StateLayout;
-import io.kay.state.Tails;
+import io.kay.internal.row.StateLayout;
+import io.kay.internal.row.Tails;
 
 /** For rows without growing state. */
 final class NoTails extends Tails {

@@ -16,10 +16,10 @@ import java.util.UUID;
 
 import io.kay.Id;
 import io.kay.fixtures.Seeds;
-import io.kay.state.FieldKind;
-import io.kay.state.RowAccess;
-import io.kay.state.StateField;
-import io.kay.state.StateReader;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.RowAccess;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StateReader;
 import org.junit.jupiter.api.Test;
 
 class RowCheck {

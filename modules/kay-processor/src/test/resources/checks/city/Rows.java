@@ -9,15 +9,15 @@ import java.util.Map;
 
 import io.kay.Fate;
 import io.kay.World;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
-import io.kay.dispatch.Dispatcher;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.message.MessageCodec;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
 
 /** A chunk of cars, a dispatcher over it, and what the cars logged. */
-final class Rows implements Log, Dependencies, io.kay.state.Rows {
+final class Rows implements Log, Dependencies, io.kay.internal.row.Rows {
 
     static final ActorTypeDefinition<Car> DEFINITION = ActorTypeDefinitions.of(Car.class);
     static final int STRIDE = DEFINITION.layout().stride();

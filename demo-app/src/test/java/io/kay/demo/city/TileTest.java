@@ -14,13 +14,13 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.demo.map.GeneratedCity;
 import io.kay.demo.map.Squares;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.domain.DomainListener;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.route.GuestType;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.route.GuestType;
 
 /** One tile, and visitors whose pages are not there: what they would get becomes dead letters. */
 @FromTier(Tier.CI)

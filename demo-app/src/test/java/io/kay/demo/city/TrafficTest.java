@@ -23,12 +23,12 @@ import io.kay.demo.Patience;
 import io.kay.demo.map.CityMap;
 import io.kay.demo.map.GeneratedCity;
 import io.kay.demo.map.Routes;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Cars, buses and roads without Spring, without a ticker: time passes when a test says so. */
 @FromTier(Tier.SOAK)

@@ -21,7 +21,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.InstanceWatch;
 import io.kay.inspect.WatchedMessage;
-import io.kay.turn.Watch;
+import io.kay.internal.turn.Watch;
 
 /** A car crashes in a running city. The city, all cars or that car are paused; then the city resumes. */
 @FromTier(Tier.SOAK)

@@ -25,7 +25,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
 import io.kay.index.Index;
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.repository.KayRepositories;
 import io.kay.repository.KayRepository;
 import io.kay.repository.ReactiveKayRepository;

@@ -35,7 +35,7 @@ import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.query.Condition;
 import io.kay.query.Ordering;
 import io.kay.query.Query;

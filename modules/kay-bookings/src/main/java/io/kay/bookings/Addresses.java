@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import io.kay.KeyAddress;
 import io.kay.annotation.ActorType;
 import io.kay.bookings.protocol.Participant;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.extension.KeyText;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.extension.KeyText;
 
 /**
  * Key addresses of any type as texts, such as {@code Section A}: a stored {@code KeyAddress} can name only one type. The

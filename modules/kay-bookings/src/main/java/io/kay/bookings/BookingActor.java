@@ -27,8 +27,6 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.api.TaggedKeys;
-import io.kay.api.UsesReserve;
 import io.kay.bookings.Booking.State;
 import io.kay.bookings.Declined.Kind;
 import io.kay.bookings.protocol.Coordinator;
@@ -40,10 +38,12 @@ import io.kay.bookings.protocol.Participant.Wanted;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.failure.OnFailure;
-import io.kay.guard.Invariants;
 import io.kay.hidden.Hidden;
-import io.kay.lifecycle.Pauses;
-import io.kay.state.ExpiryClock;
+import io.kay.internal.guard.Invariants;
+import io.kay.internal.guard.TaggedKeys;
+import io.kay.internal.guard.UsesReserve;
+import io.kay.internal.lifecycle.Pauses;
+import io.kay.internal.row.ExpiryClock;
 
 /**
  * One booking. It collects a vote for each part, decides once, and collects an acknowledgement for each part.

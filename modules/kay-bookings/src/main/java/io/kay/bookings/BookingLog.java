@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.lifecycle.LogLimit;
+import io.kay.internal.lifecycle.LogLimit;
 
 /** Logs a line in ten seconds for each kind of trouble. Any thread. */
 final class BookingLog {

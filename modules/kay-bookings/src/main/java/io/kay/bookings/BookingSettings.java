@@ -5,9 +5,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Adds bookings to a system without Spring, with other times than {@link Bookings#addTo} does. It is immutable. */
 public final class BookingSettings {

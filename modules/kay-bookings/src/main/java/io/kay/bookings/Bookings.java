@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.kay.ActorSystem;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.route.Sharding;
+import io.kay.internal.route.Sharding;
 
 /**
  * Books at several {@link Holdable} instances, all or none. It is a bean in a Spring application. Handlers use a

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.ActorSystem;
 import io.kay.Excerpt;
 import io.kay.Id;
-import io.kay.extension.DiagnosisPart;
-import io.kay.extension.Listing;
+import io.kay.internal.extension.DiagnosisPart;
+import io.kay.internal.extension.Listing;
 
 /** Shows an operator the open holds of an instance, from the excerpt of the state that {@link OpenHolds} keeps. */
 final class HoldsDiagnosis implements DiagnosisPart {

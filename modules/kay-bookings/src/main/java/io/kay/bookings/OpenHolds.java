@@ -12,7 +12,7 @@ import io.kay.TextList;
 import io.kay.bookings.protocol.Coordinator;
 import io.kay.bookings.protocol.Participant;
 import io.kay.bookings.protocol.Participant.Entry;
-import io.kay.guard.Invariants;
+import io.kay.internal.guard.Invariants;
 
 /**
  * The open holds in the state of one instance, for one handler call. The holds of a part lie next to each other.

@@ -16,8 +16,8 @@ import io.kay.bookings.protocol.Participant.Prepare;
 import io.kay.bookings.protocol.Participant.Settle;
 import io.kay.bookings.protocol.Participant.Thrown;
 import io.kay.bookings.protocol.Participant.Wanted;
-import io.kay.guard.Invariants;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.guard.Invariants;
+import io.kay.internal.row.redact.HiddenValues;
 
 /** The handlers of {@link Holdable}, for one call. */
 final class Participation {

@@ -3,7 +3,7 @@ package io.kay.bookings;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.RefusedException;
-import io.kay.reply.InstanceOutcome;
+import io.kay.internal.reply.InstanceOutcome;
 
 /** The record with which an instance has refused a hold, in the engine's encoding. Without it, callers get only its text. */
 final class StoredRefusal {

@@ -27,10 +27,10 @@ import io.kay.bookings.Booking;
 import io.kay.bookings.Bookings;
 import io.kay.bookings.Hold;
 import io.kay.bookings.Holdable;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.Simulation;
 

@@ -14,7 +14,7 @@ import io.kay.Id;
 import io.kay.Instance;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.extension.DiagnosisPart;
+import io.kay.internal.extension.DiagnosisPart;
 
 class HoldsDiagnosisTests {
 

@@ -12,11 +12,12 @@ import io.kay.NoSuchInstanceException;
 import io.kay.Question;
 import io.kay.RefusedException;
 import io.kay.World;
+import io.kay.api.Internal;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.message.MessageTypes;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
-import io.kay.message.MessageTypes;
 
 /**
  * The actors of one page, for as long as it has its number in ids. One thread runs them, and only while {@link #turn} is
@@ -25,6 +26,7 @@ import io.kay.message.MessageTypes;
  * <p>A handler that throws pauses nothing. The state of its instance is set back, the message is skipped, and
  * {@link PagePort#failed} is told. A page has nobody who could resolve a panic.
  */
+@Internal
 public final class BrowserWorld {
 
     /** A turn handles at most this many messages, so that the page can draw in between. */

@@ -20,8 +20,8 @@ import io.kay.Reply;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.World;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
 
 /** What handlers of a page can do, and what its {@link PageStart} can do. */
 final class HandlerWorld implements World {
@@ -249,7 +249,7 @@ final class HandlerWorld implements World {
         return nanos(period);
     }
 
-    /** As {@code io.kay.guard.Durations}, which uses more of the JDK than TeaVM has. */
+    /** As {@code io.kay.internal.guard.Durations}, which uses more of the JDK than TeaVM has. */
     static long nanos(Duration time) {
         return time.compareTo(FOREVER) >= 0 ? Long.MAX_VALUE / 2 : time.toNanos();
     }

@@ -19,6 +19,6 @@ public final class JdkSubstitutions extends SimpleSubstitutionPolicy {
     public void contribute(SubstitutionSink sink) {
         sink.selectClasses(inPackage("java.lang.foreign", true)).packagePrefix("io.kay.browser.emulation.");
         sink.selectClasses(named("java.util.UUID")).packagePrefix("io.kay.browser.emulation.");
-        sink.selectClasses(named("io.kay.state.StateInvariants")).packagePrefix("io.kay.browser.emulation.");
+        sink.selectClasses(named("io.kay.internal.row.StateInvariants")).packagePrefix("io.kay.browser.emulation.");
     }
 }

@@ -2,11 +2,11 @@ package io.kay.browser;
 
 import io.kay.Fate;
 import io.kay.World;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.AlarmRules;
-import io.kay.dispatch.Dispatcher;
-import io.kay.state.AlarmClock;
-import io.kay.state.RowAlarm;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.AlarmRules;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.row.AlarmClock;
+import io.kay.internal.row.RowAlarm;
 
 /** The alarms of one actor type in a page. A page has few instances, so a tick looks at all rows. */
 final class PageAlarms implements AlarmClock {

@@ -3,8 +3,8 @@ package io.kay.browser;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.World;
+import io.kay.internal.message.MessageType;
 import io.kay.message.Block;
-import io.kay.message.MessageType;
 
 /**
  * A message on its way to all instances of one actor type, in ascending order of rows. When an instance dies, the last

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.message.Envelope;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
 
 /** Messages that wait for their handlers, as bytes in blocks. The last block is filled while the first one is read. */
 final class PageInbox {

@@ -6,9 +6,9 @@ import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.UnknownMessageException;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
 
 /**
  * Reads the messages, questions and answers that a page receives, and puts them into its inboxes. The server has checked

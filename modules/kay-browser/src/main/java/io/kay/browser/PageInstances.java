@@ -5,10 +5,10 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 import io.kay.Id;
-import io.kay.state.RowAccess;
-import io.kay.state.Rows;
-import io.kay.state.StateLayout;
-import io.kay.state.StateReader;
+import io.kay.internal.row.RowAccess;
+import io.kay.internal.row.Rows;
+import io.kay.internal.row.StateLayout;
+import io.kay.internal.row.StateReader;
 
 /**
  * The instances of one actor type in a page, in rows without gaps. When one dies, the last row takes its place. The ids

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.UnknownMessageException;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.message.MessageTypes;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
-import io.kay.message.MessageTypes;
 
 /**
  * Brings messages to where their recipients are: to an inbox of this page, or out of it. As on a server a message is

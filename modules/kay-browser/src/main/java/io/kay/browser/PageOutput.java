@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.MessageTooLargeException;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.message.MessageTypes;
 import io.kay.message.Block;
-import io.kay.message.BrowserCodec;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
-import io.kay.message.MessageTypes;
 
 /**
  * What a page sends to the server and to actors written in JavaScript: frames of records, as {@code frames.js} describes

@@ -6,6 +6,7 @@ import io.kay.api.Internal;
 import io.kay.message.Block;
 
 /** What a {@link BrowserWorld} needs of the page around it. */
+@Internal
 public interface PagePort {
 
     /**
@@ -25,7 +26,6 @@ public interface PagePort {
     }
 
     /** {@return a random UUID of version 4} {@code World.newUuid()} returns it. */
-    @Internal
     default UUID randomUuid() {
         return UUID.randomUUID();
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTraitDefinition;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageTypes;
+import io.kay.internal.dispatch.ActorTraitDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageTypes;
 
 /**
  * All that a page consists of. The annotation processor writes a main class that makes one.
@@ -17,12 +17,12 @@ import io.kay.message.MessageTypes;
  * @param traits the traits whose actors live in pages, also those written in JavaScript
  * @param messages what the page sends to the server
  */
+@Internal
 public record PageProgram(PageStart start, List<ActorTypeDefinition<?>> types,
         @Internal List<ActorTraitDefinition<?>> traits,
         @Internal List<MessageCodec<?>> messages) {
 
     /** For generated code. */
-    @Internal
     public PageProgram {}
 
     /** All messages that the page knows. */

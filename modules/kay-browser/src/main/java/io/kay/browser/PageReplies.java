@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
 import io.kay.Timer;
-import io.kay.message.MessageType;
+import io.kay.internal.message.MessageType;
 
 /** The questions of a page that wait for answers, by number. */
 final class PageReplies {

@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.kay.state.StateField;
-import io.kay.state.StateLayout;
-import io.kay.state.Tails;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StateLayout;
+import io.kay.internal.row.Tails;
 
 /** The growing values of one actor type, each in a segment of its own. A reference is its place in a list, from 1. */
 final class PageTails extends Tails {

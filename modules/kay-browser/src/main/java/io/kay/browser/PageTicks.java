@@ -5,7 +5,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.state.RowAlarm;
+import io.kay.internal.row.RowAlarm;
 
 /** Says when a page looks at its alarms. A tick waits in the inbox, so no alarm overtakes a message or starves. */
 final class PageTicks {

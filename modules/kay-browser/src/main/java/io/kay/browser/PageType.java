@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.World;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.Dispatcher;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.message.MessageTypes;
+import io.kay.internal.row.RowAccess;
+import io.kay.internal.row.StateBefore;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
-import io.kay.message.MessageTypes;
-import io.kay.state.RowAccess;
-import io.kay.state.StateBefore;
 
 /** One actor type of a page: its instances, and the calls of their handlers. */
 final class PageType {

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.Spawning;
-import io.kay.dispatch.ActorTraitDefinition;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
-import io.kay.message.MessageTypes;
+import io.kay.internal.dispatch.ActorTraitDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.message.MessageTypes;
 
 /**
  * The actor types and traits of a page by number and class. The server says the numbers of those that it knows. Others get

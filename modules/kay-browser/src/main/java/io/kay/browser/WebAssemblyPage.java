@@ -12,9 +12,10 @@ import org.teavm.interop.Export;
 import org.teavm.interop.Import;
 
 import io.kay.Question;
+import io.kay.api.Internal;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageType;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
 
 /**
  * Joins the actors of a page to its JavaScript, in the file {@code java.js}. Both sides call few functions with plain
@@ -23,6 +24,7 @@ import io.kay.message.MessageType;
  * <p>{@code shared-link.js} stands between the connection of the page and its link to the server. It brings each record
  * to Java, to JavaScript or to the server.
  */
+@Internal
 public final class WebAssemblyPage {
 
     /** Kinds of text. */

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.World;
+import io.kay.internal.message.Envelope;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
 
 /** What a page exchanges with its server. {@code ConformanceTest} covers what happens inside of it. */
 class BrowserWorldTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** No compiler compares the engine's assertions with the class that a page gets in their place. */
 class SubstitutedAssertionsTest {
 
-    private static final String ASSERTIONS = "io.kay.state.StateInvariants";
+    private static final String ASSERTIONS = "io.kay.internal.row.StateInvariants";
 
     private static List<String> methodsOf(String name) throws ClassNotFoundException {
         return Arrays.stream(Class.forName(name).getDeclaredMethods())

@@ -8,7 +8,7 @@ import java.util.Set;
 
 import io.kay.cluster.ClusterEntry.Join;
 import io.kay.cluster.ClusterTable.Outcome;
-import io.kay.route.GuestIncarnations;
+import io.kay.internal.route.GuestIncarnations;
 
 /**
  * Applies a {@link Join}, which takes the machine's word for what it has stored. Logs of format 2 contain such entries,

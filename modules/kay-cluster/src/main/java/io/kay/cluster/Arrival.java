@@ -10,7 +10,7 @@ import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFacts.Knowledge;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StoredDomain;
-import io.kay.route.GuestIncarnations;
+import io.kay.internal.route.GuestIncarnations;
 
 /**
  * Decides whether a machine may join. The table says which domains belong to it, and the machine must have the state of

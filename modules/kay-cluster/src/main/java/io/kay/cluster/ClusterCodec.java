@@ -55,7 +55,7 @@ import io.kay.cluster.table.PodFacts;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
-import io.kay.storage.file.FileFormat;
+import io.kay.internal.storage.file.FileFormat;
 
 /** The binary form of entries and tables, as it is sent to other machines and kept on disk. */
 @SuppressWarnings("doclint:missing")

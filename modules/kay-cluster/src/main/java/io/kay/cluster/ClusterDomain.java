@@ -1,7 +1,7 @@
 package io.kay.cluster;
 
 import io.kay.api.Internal;
-import io.kay.link.stream.Location;
+import io.kay.internal.link.stream.Location;
 
 /**
  * One domain of a cluster: a movable part of the system with instances of its own. Ids name it.

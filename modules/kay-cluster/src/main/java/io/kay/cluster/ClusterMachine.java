@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.kay.link.stream.Machine;
+import io.kay.internal.link.stream.Machine;
 
 /**
  * One machine that belongs to a cluster: one process.

@@ -37,7 +37,7 @@ import io.kay.cluster.OperatorEntry.ChangeVoters;
 import io.kay.cluster.OperatorEntry.Drain;
 import io.kay.cluster.OperatorEntry.GiveUp;
 import io.kay.cluster.consensus.NetworkConsensus;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /**
  * This machine's part in a cluster: it joins, follows the table, and leaves. While it leads, it also removes machines that
@@ -46,10 +46,10 @@ import io.kay.guard.Durations;
  * <p>The order at a start: {@link #join}, then build the engine with the domain and the numbers of the table, then
  * {@link #up}. At the end: {@link #leave}, then stop the engine, then {@link #close(boolean)}.
  */
+@Internal
 public final class ClusterMember implements Cluster, AutoCloseable {
 
     /** Between two attempts to join. */
-    @Internal
     @SuppressWarnings("doclint:missing") public static final long TICK_MILLIS = Membership.TICK_MILLIS;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
@@ -123,7 +123,6 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     }
 
     /** As {@link #join(Luggage)}, with a new entry for each attempt. It passes on what the supplier throws. */
-    @Internal
     @SuppressWarnings("doclint:missing")
     public ClusterDomain join(Supplier<? extends ClusterEntry> entries) {
         enter(entries);
@@ -132,7 +131,6 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     }
 
     /** The same for a machine that needs no domain of its own. */
-    @Internal
     @SuppressWarnings("doclint:missing")
     public void enter(Supplier<? extends ClusterEntry> entries) {
         long since = System.nanoTime();
@@ -292,7 +290,6 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     }
 
     /** Rolls back the locked directory of a domain. It asks first, as this machine's table may be old. */
-    @Internal
     @SuppressWarnings("doclint:missing")
     public void rollBack(int domain, LongConsumer toSnapshot) {
         change(new RollBackDomain(self.name(), self.incarnation(), domain, false));
@@ -345,7 +342,6 @@ public final class ClusterMember implements Cluster, AutoCloseable {
     }
 
     /** Proposes an entry until it is agreed. The result is the reason for a refusal, or empty. */
-    @Internal
     @SuppressWarnings("doclint:missing")
     public CompletableFuture<String> propose(ClusterEntry entry) {
         return membership.propose(entry);

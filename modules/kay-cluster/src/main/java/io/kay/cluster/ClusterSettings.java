@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 import io.kay.api.Internal;
-import io.kay.guard.Durations;
-import io.kay.lifecycle.EngineModule;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.lifecycle.EngineModule;
 
 /**
  * How a machine takes part in a cluster.

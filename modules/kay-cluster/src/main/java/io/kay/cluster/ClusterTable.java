@@ -46,9 +46,9 @@ import io.kay.cluster.table.PodFacts;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Topology;
-import io.kay.route.GuestIncarnations;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.route.GuestIncarnations;
 
 /**
  * Who belongs to a cluster, and which machine runs which domain. All machines apply the same entries in the same order,

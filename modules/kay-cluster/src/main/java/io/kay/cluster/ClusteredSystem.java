@@ -15,16 +15,16 @@ import io.kay.cluster.hosting.DeferredPodHost;
 import io.kay.cluster.hosting.Host;
 import io.kay.cluster.hosting.MachineHost;
 import io.kay.cluster.hosting.PodHost;
-import io.kay.copy.StateCopy;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.link.stream.Incoming;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.storage.copy.StateCopy;
 import io.kay.link.LinkView;
-import io.kay.link.StreamId;
-import io.kay.link.stream.Incoming;
-import io.kay.link.stream.Location;
-import io.kay.route.GuestType;
 
 /**
  * An actor system that is part of a cluster. Each machine has a domain of its own, whose system the application uses. A
@@ -117,6 +117,7 @@ public final class ClusteredSystem implements AutoCloseable {
      * @return this machine's part of the cluster
      * @throws ClusterException if the cluster refuses the machine or cannot be reached
      */
+    @Internal
     public static ClusteredSystem join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
             Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory) {
         return join(settings, types, guestTypes, directory, drainTimeout, factory, "");
@@ -136,6 +137,7 @@ public final class ClusteredSystem implements AutoCloseable {
      * @return this machine's part of the cluster
      * @throws ClusterException if the cluster refuses the machine or cannot be reached
      */
+    @Internal
     public static ClusteredSystem join(ClusterSettings settings, Collection<ActorTypeDefinition<?>> types,
             Collection<GuestType> guestTypes, Optional<Path> directory, Duration drainTimeout, DomainFactory factory,
             String acceptLoss) {

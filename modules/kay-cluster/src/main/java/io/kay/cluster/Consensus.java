@@ -6,10 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
+import io.kay.api.Internal;
+
 /**
  * Lets machines agree on a sequence of entries. An entry counts once a majority of the voters has it on disk, so a
  * minority can change nothing. Any thread may call the methods.
  */
+@Internal
 public interface Consensus extends AutoCloseable {
 
     /**

@@ -5,8 +5,8 @@ import java.util.function.LongFunction;
 
 import io.kay.api.Internal;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.internal.route.GuestIncarnations;
 import io.kay.remote.DomainStore;
-import io.kay.route.GuestIncarnations;
 
 /**
  * Domains that belong to no machine. They lie in a store and spread over the machines, which need neither disks nor

@@ -16,7 +16,7 @@ import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
-import io.kay.route.GuestIncarnations;
+import io.kay.internal.route.GuestIncarnations;
 
 /**
  * Founds a table on what the machines have on their disks. An empty table may belong to a new cluster, or to one that

@@ -12,7 +12,7 @@ import io.kay.cluster.ClusterEntry.BeginSnapshot;
 import io.kay.cluster.ClusterEntry.Move;
 import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.Consensus.Peer;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /** What the leader of a cluster proposes by itself. One thread; the caller gives the time. */
 final class LeaderDuties {

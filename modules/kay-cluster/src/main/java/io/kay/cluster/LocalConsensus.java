@@ -7,10 +7,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
+import io.kay.api.Internal;
+
 /**
  * Agreement inside one process, without network and disk: for simulated clusters and for tests. Entries are agreed in the
  * order of the calls, so the same calls lead to the same result. All replicas are called by the thread that calls.
  */
+@Internal
 public final class LocalConsensus implements Consensus {
 
     private final Group group;

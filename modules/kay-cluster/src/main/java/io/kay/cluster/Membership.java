@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.cluster.ClusterEntry.Remove;
 import io.kay.cluster.ClusterException.Reason;
 import io.kay.cluster.Consensus.Peer;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /**
  * The life of one start of a machine in its cluster. It has no thread, reads no clock and never blocks, so a simulation

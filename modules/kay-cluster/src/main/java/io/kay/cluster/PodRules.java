@@ -17,8 +17,8 @@ import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFacts.Knowledge;
 import io.kay.cluster.table.FrontLease;
 import io.kay.cluster.table.StateMark;
-import io.kay.route.Fronts;
-import io.kay.route.GuestIncarnations;
+import io.kay.internal.route.Fronts;
+import io.kay.internal.route.GuestIncarnations;
 
 /**
  * How pods enter and leave a table.

@@ -1,6 +1,6 @@
 package io.kay.cluster;
 
-import io.kay.guard.Invariants;
+import io.kay.internal.guard.Invariants;
 
 /**
  * What no entry may do to a {@link ClusterTable}. Links and stores tell a deposed owner from the present one by the

@@ -7,10 +7,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.guest.Guest;
-import io.kay.guest.GuestHost;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.message.MessageType;
 import io.kay.message.Block;
-import io.kay.message.MessageType;
 
 /** A page without a browser that notes what its alarms are told. */
 final class AlarmPage implements Guest.Receiver {

@@ -25,9 +25,9 @@ import io.kay.DomainLostException;
 import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.cluster.Account.Statement;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.link.DomainIdentity;
 import io.kay.link.LinkView;
 

@@ -21,8 +21,8 @@ import io.kay.cluster.ClusterEntry.Restore;
 import io.kay.cluster.ClusterEntry.Restored;
 import io.kay.cluster.ClusterEntry.Up;
 import io.kay.cluster.ClusterTable.Outcome;
-import io.kay.link.stream.Location;
-import io.kay.route.GuestIncarnations;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.route.GuestIncarnations;
 
 class ClusterTableTest {
 

@@ -37,8 +37,8 @@ import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
+import io.kay.internal.route.GuestType;
 import io.kay.link.DomainIdentity;
-import io.kay.route.GuestType;
 
 /** Three machines, here in one process, share their actors. */
 @FromTier(Tier.SOAK)

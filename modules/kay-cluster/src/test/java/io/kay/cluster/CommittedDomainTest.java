@@ -21,10 +21,10 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.Fence;
-import io.kay.storage.file.Rollback;
-import io.kay.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.Fence;
+import io.kay.internal.storage.file.Rollback;
+import io.kay.internal.storage.file.SnapshotDirectory;
 
 /** A real machine whose domain makes commits. It is the only voter. */
 @FromTier(Tier.CI)

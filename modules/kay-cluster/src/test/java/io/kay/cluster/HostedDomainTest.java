@@ -24,15 +24,15 @@ import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.cluster.ClusterDomain.State;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.image.AtCut;
 import io.kay.link.DomainIdentity;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.image.AtCut;
 
 /** What real systems report when they stop or fail to start. Machine a is the only voter. */
 @FromTier(Tier.CI)

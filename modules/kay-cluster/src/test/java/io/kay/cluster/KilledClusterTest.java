@@ -20,12 +20,12 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /**
  * A cluster that was killed while it wrote journals opens whole.

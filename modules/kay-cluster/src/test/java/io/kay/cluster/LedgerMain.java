@@ -18,9 +18,9 @@ import io.kay.DomainLostException;
 import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.cluster.Ledger.Content;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.link.DomainIdentity;
 
 /** A machine with ledgers and with threads that write into them, as a process of its own. */

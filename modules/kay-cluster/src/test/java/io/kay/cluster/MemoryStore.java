@@ -19,13 +19,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 import io.kay.SnapshotException;
+import io.kay.internal.storage.file.CacheDisk;
+import io.kay.internal.storage.file.CommitLogCopy;
+import io.kay.internal.storage.file.IdFile;
+import io.kay.internal.storage.remote.Pace;
+import io.kay.internal.storage.start.DomainFiles;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
-import io.kay.remote.Pace;
-import io.kay.storage.file.CacheDisk;
-import io.kay.storage.file.IdFile;
-import io.kay.storage.log.CommitLogCopy;
-import io.kay.storage.start.DomainFiles;
 
 /** One pod's connection to domains on the heap. Each download goes to a new directory, as if the disk were wiped. */
 final class MemoryStore implements DomainStore {

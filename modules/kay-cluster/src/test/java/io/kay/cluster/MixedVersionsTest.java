@@ -33,8 +33,8 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
-import io.kay.link.Channel;
-import io.kay.link.StreamId;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.StreamId;
 
 /** An old and a new pod run one of two domains each, as in the middle of an update. */
 @FromTier(Tier.SOAK)

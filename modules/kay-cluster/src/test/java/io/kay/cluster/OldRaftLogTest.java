@@ -24,7 +24,7 @@ import io.kay.cluster.former.OldRaftLog;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Disk;
 
 /**
  * The logs were written by 135ccb18, with the voters a, b and c. Beside each lies the table that its machine had in

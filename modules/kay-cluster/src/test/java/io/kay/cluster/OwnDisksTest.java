@@ -18,11 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
 import io.kay.cluster.StoredCluster.Guest;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Real systems with a disk each and no failover: the voter {@code a}, and {@code b}. */
 @FromTier(Tier.CI)

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
-import io.kay.route.GuestType;
+import io.kay.internal.route.GuestType;
 
 /** Pods in one process, with real systems and sockets, and a store and a consensus on the heap. One thread. */
 final class Pods implements AutoCloseable {

@@ -22,9 +22,9 @@ import io.kay.cluster.Clerk.Notes;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.route.WatchedQuestion;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator;
-import io.kay.route.WatchedQuestion;
 
 /** The asks of {@code watchAnswers}, with a store that tells a former owner nothing until it writes. */
 @FromTier(Tier.CI)

@@ -18,9 +18,9 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Tools that merge jars into one drop or overwrite the files in {@code META-INF/services}. */
 class RepackagedJarTest {

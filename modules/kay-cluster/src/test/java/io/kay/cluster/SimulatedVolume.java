@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 import io.kay.cluster.hosting.DomainDirectories;
 import io.kay.cluster.table.DomainFolder;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 
 /**
  * A {@code kay.snapshot.directory}. Labels and the names of snapshots and journals are real files, for the real

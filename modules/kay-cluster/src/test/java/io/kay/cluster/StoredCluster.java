@@ -28,10 +28,10 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.cluster.ClusterSnapshot.Part;
 import io.kay.cluster.ClusterSnapshot.Step;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /**
  * The program that writes a directory of {@code src/test/resources/stored}: the voter {@code a} and the machine {@code b},

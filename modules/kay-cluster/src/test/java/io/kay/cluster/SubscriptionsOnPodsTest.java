@@ -25,7 +25,7 @@ import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.guest.Guest;
+import io.kay.internal.link.guest.Guest;
 import io.kay.subscription.PageWatcher;
 import io.kay.subscription.SubscriptionListener;
 import io.kay.subscription.SubscriptionLostException;

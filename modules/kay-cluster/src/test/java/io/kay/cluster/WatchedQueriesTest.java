@@ -24,8 +24,8 @@ import io.kay.cluster.Clerk.Notes;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.query.WatchedQuery;
 import io.kay.query.Query;
-import io.kay.scan.WatchedQuery;
 
 /** The looks of {@code watchQuery} on pods, with a store that tells a former owner nothing until it writes. */
 @FromTier(Tier.CI)

@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.inbox.BlockPool;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MalformedMessageException;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MalformedMessageException;
 
 /**
  * One connection of a page, from the first byte to the last. It has a virtual thread, which sends and watches the time.

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.guest.Guest;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.message.MalformedMessageException;
 import io.kay.message.Block;
-import io.kay.message.MalformedMessageException;
 
 /**
  * One page. It outlives its connection: when that breaks, the page may come back on another one for a while, with a secret

@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.kay.message.BrowserCodec;
-import io.kay.message.MessageType;
-import io.kay.message.MessageTypes;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.message.MessageTypes;
 
 /**
  * The messages that pages in browsers send or receive. A page compares them with those that it was built for, as it may be
@@ -22,7 +22,7 @@ record BrowserSchema(List<WireMessage> messages, long hash) {
      *
      * @param tag the number that identifies it in frames
      * @param name of the class
-     * @param hash as in {@link io.kay.message.BrowserCodec#hash}
+     * @param hash as in {@link io.kay.internal.message.BrowserCodec#hash}
      */
     record WireMessage(short tag, String name, long hash) {}
 

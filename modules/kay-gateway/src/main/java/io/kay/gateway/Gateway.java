@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.emit.SubscriberBudget.Backlog;
 import io.kay.engine.Engine;
-import io.kay.guard.Quota;
-import io.kay.guest.Guest;
-import io.kay.guest.GuestHost;
+import io.kay.internal.emit.SubscriberBudget.Backlog;
+import io.kay.internal.guard.Quota;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.link.guest.GuestHost;
 
 /**
  * Connects pages of browsers with the actor system. Knows the protocol and the limits, but no web framework. Any thread.

@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.kay.guest.Guest;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.MalformedMessageException;
+import io.kay.internal.row.KeyFormat;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.MalformedMessageException;
-import io.kay.state.KeyFormat;
 
 /**
  * The first record in both directions. After the header, the page says:

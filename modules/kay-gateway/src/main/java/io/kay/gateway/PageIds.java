@@ -1,9 +1,9 @@
 package io.kay.gateway;
 
 import io.kay.Id;
-import io.kay.guest.Guest;
-import io.kay.message.BrowserIds;
-import io.kay.route.OtherDomains;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.message.BrowserIds;
+import io.kay.internal.route.OtherDomains;
 
 /**
  * Decides which ids one page may send. It names its own actors, and instances of servers, but neither other pages nor many
@@ -37,7 +37,7 @@ record PageIds(PageTypes types, Guest page) implements BrowserIds {
 
     private static void require(boolean allowed) {
         if (!allowed) {
-            throw new RefusedException(Refusal.FOREIGN_ID);
+            throw new PageRefusedException(PageRefusal.FOREIGN_ID);
         }
     }
 }

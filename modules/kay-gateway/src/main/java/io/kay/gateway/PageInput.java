@@ -7,19 +7,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.LimitExceededException;
-import io.kay.form.TextBounds;
-import io.kay.guest.Guest;
-import io.kay.guest.Guest.Outcome;
-import io.kay.inbox.BlockPool;
+import io.kay.internal.dispatch.plain.CallChecks;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.link.guest.Guest.Outcome;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MalformedMessageException;
+import io.kay.internal.message.MessageCodec.Kind;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.route.EncodedMessage;
+import io.kay.internal.row.form.TextBounds;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.BrowserCodec;
-import io.kay.message.Envelope;
-import io.kay.message.MalformedMessageException;
-import io.kay.message.MessageCodec.Kind;
-import io.kay.message.MessageType;
-import io.kay.plain.CallChecks;
-import io.kay.route.EncodedMessage;
 
 /**
  * Checks what one page sends, record by record, and passes it on. Nothing is trusted: the engine writes envelopes of its
@@ -131,8 +131,8 @@ final class PageInput {
         int from = BlockCheck.bytes(at + WireRecord.HEADER, end, Long.BYTES, "question");
         long number = Envelope.number(frame, at);
         if (!asks.begin(number, now)) {
-            traffic.refused(Refusal.FULL);
-            output.rejected(number, new RefusedException(Refusal.FULL,
+            traffic.refused(PageRefusal.FULL);
+            output.rejected(number, new PageRefusedException(PageRefusal.FULL,
                     "the page has as many open questions as kay.browser.asks allows; wait for answers"));
             return;
         }
@@ -145,7 +145,7 @@ final class PageInput {
         try {
             BrowserCodec codec = permitted(call);
             if (backlog.isFull()) {
-                throw new RefusedException(Refusal.FULL, "too much waits for keys to be looked up; send less");
+                throw new PageRefusedException(PageRefusal.FULL, "too much waits for keys to be looked up; send less");
             }
             PageKey.Read key = byKey ? keys.of(call.to()).read(frame, from, end) : null;
             byte[] payload = accepted(codec, frame, key == null ? from : key.end(), end);
@@ -154,7 +154,7 @@ final class PageInput {
             } else {
                 backlog.runInBackground(end - from, () -> deliver(call, () -> keys.find(key.address(), now), payload));
             }
-        } catch (RefusedException e) {
+        } catch (PageRefusedException e) {
             refuse(call, e);
         }
     }
@@ -163,7 +163,7 @@ final class PageInput {
         try {
             long to = recipient.getAsLong();
             if (!rights.maySend(call.type().codec().type(), to)) {
-                throw new RefusedException(Refusal.FORBIDDEN);
+                throw new PageRefusedException(PageRefusal.FORBIDDEN);
             }
             requireValid(call.type(), payload);
             Outcome outcome = call.isQuestion() ? page.ask(to, call.type(), call.number(), payload)
@@ -173,7 +173,7 @@ final class PageInput {
                 asks.end(call.number());
                 output.noAnswer(call.number(), WireRecord.PANICKED);
             }
-        } catch (RefusedException e) {
+        } catch (PageRefusedException e) {
             refuse(call, e);
         }
     }
@@ -185,14 +185,14 @@ final class PageInput {
         try {
             var _ = checks.checked(TextBounds.checked(EncodedMessage.checked(type, payload).decode(memory)));
         } catch (LimitExceededException e) {
-            throw new RefusedException(Refusal.INVALID, String.valueOf(e.getMessage()));
+            throw new PageRefusedException(PageRefusal.INVALID, String.valueOf(e.getMessage()));
         } catch (RuntimeException e) { // a record's constructor or a validator has thrown; its text is not for pages
             LOG.debug("{} of page {} cannot be validated: {}", type.codec().name(), page.domain(), e.getClass());
-            throw new RefusedException(Refusal.INVALID, "its arguments cannot be validated");
+            throw new PageRefusedException(PageRefusal.INVALID, "its arguments cannot be validated");
         }
     }
 
-    private void refuse(Call call, RefusedException reason) {
+    private void refuse(Call call, PageRefusedException reason) {
         traffic.refused(reason.refusal());
         if (call.isQuestion()) {
             asks.end(call.number());
@@ -212,9 +212,9 @@ final class PageInput {
 
     private static void requireSent(Outcome outcome) {
         if (outcome == Outcome.FULL) {
-            throw new RefusedException(Refusal.FULL);
+            throw new PageRefusedException(PageRefusal.FULL);
         } else if (outcome == Outcome.NOBODY) {
-            throw new RefusedException(Refusal.NOBODY);
+            throw new PageRefusedException(PageRefusal.NOBODY);
         }
     }
 
@@ -222,7 +222,7 @@ final class PageInput {
     private BrowserCodec permitted(Call call) {
         BrowserCodec codec = call.type().codec().browser();
         if (codec == null || !has(codec.authority()) || !has(types.authority(call.to(), call.type()))) {
-            throw new RefusedException(Refusal.FORBIDDEN);
+            throw new PageRefusedException(PageRefusal.FORBIDDEN);
         }
         return codec;
     }
@@ -230,15 +230,15 @@ final class PageInput {
     /** The checked payload, with the name of the user if it belongs there. */
     private byte[] accepted(BrowserCodec codec, Block frame, int from, int end) {
         if (end - from > messageBytes) {
-            throw new RefusedException(Refusal.INVALID,
+            throw new PageRefusedException(PageRefusal.INVALID,
                     "it takes " + (end - from) + " bytes, and kay.max-message-size allows " + messageBytes);
         }
         String caller = codec.callerLength() == 0 ? "" : rights.name();
         if (caller == null) {
-            throw new RefusedException(Refusal.FORBIDDEN, "it has a @Caller, and nobody is signed in");
+            throw new PageRefusedException(PageRefusal.FORBIDDEN, "it has a @Caller, and nobody is signed in");
         }
         if (caller.length() > codec.callerLength()) {
-            throw new RefusedException(Refusal.FORBIDDEN,
+            throw new PageRefusedException(PageRefusal.FORBIDDEN,
                     "the user's name exceeds the @MaxLength(" + codec.callerLength() + ") of its @Caller");
         }
         Block copy = memory.acquire(end - from + Block.stringBound(caller));
@@ -247,7 +247,7 @@ final class PageInput {
             copy.copyTo(0, payload, 0, payload.length);
             return payload;
         } catch (MalformedMessageException e) {
-            throw e.exceedsLimit() ? new RefusedException(Refusal.INVALID, String.valueOf(e.getMessage())) : e;
+            throw e.exceedsLimit() ? new PageRefusedException(PageRefusal.INVALID, String.valueOf(e.getMessage())) : e;
         } finally {
             memory.release(copy);
         }
@@ -277,7 +277,7 @@ final class PageInput {
                 value = new byte[end - from];
                 frame.copyTo(from, value, 0, value.length);
                 told = Envelope.ANSWERED;
-            } catch (RefusedException e) {
+            } catch (PageRefusedException e) {
                 LOG.debug("An answer of page {} names an id that it must not name", page.domain(), e);
             } catch (MalformedMessageException e) {
                 if (!e.exceedsLimit()) {

@@ -10,16 +10,16 @@ import java.util.Objects;
 import java.util.UUID;
 
 import io.kay.KeyAddress;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.extension.KeyText;
-import io.kay.guard.ActorClasses;
-import io.kay.guard.UserCode;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.extension.KeyText;
+import io.kay.internal.guard.ActorClasses;
+import io.kay.internal.guard.UserCode;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.row.StateField;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.route.RegisteredType;
-import io.kay.state.FieldKind;
-import io.kay.state.KeyFormat;
-import io.kay.state.StateField;
 
 /** The key of one actor type as pages write it: its parts in order, each like a component of a message. Immutable. */
 final class PageKey {
@@ -72,8 +72,8 @@ final class PageKey {
     /**
      * Checks and reads a key.
      *
-     * @throws io.kay.message.MalformedMessageException if no page writes such bytes
-     * @throws RefusedException if no instance can have the key
+     * @throws io.kay.internal.message.MalformedMessageException if no page writes such bytes
+     * @throws PageRefusedException if no instance can have the key
      */
     Read read(Block frame, int from, int end) {
         List<Object> values = new ArrayList<>();
@@ -87,7 +87,8 @@ final class PageKey {
             return made;
         }).value();
         if (key == null) {
-            throw new RefusedException(Refusal.INVALID, type.name() + "." + definition.name() + ": the key exceeds its"
+            throw new PageRefusedException(PageRefusal.INVALID, type.name() + "." + definition.name()
+                    + ": the key exceeds its"
                     + " @MaxLength or " + KeyFormat.MAX_BYTES + " bytes, or its constructor rejects it");
         }
         return new Read(new KeyAddress<>(type.type(), key), frame.cursor());

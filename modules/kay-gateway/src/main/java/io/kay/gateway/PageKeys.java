@@ -14,7 +14,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KayException;
 import io.kay.KeyAddress;
-import io.kay.route.RegisteredType;
+import io.kay.internal.route.RegisteredType;
 
 /**
  * Turns the keys that pages send into ids. A message by key then takes the way of one by id, so the same rules decide
@@ -50,12 +50,12 @@ final class PageKeys {
     /**
      * The key of the type that an address names.
      *
-     * @throws RefusedException if pages cannot address that type by key
+     * @throws PageRefusedException if pages cannot address that type by key
      */
     PageKey of(long address) {
         PageKey key = keys.get(Id.type(address));
         if (key == null) {
-            throw new RefusedException(Refusal.FORBIDDEN);
+            throw new PageRefusedException(PageRefusal.FORBIDDEN);
         }
         return key;
     }
@@ -64,7 +64,7 @@ final class PageKeys {
      * Waits for the id of the instance with a key; that of none if no instance has it.
      *
      * @param arrived when the message arrived, in nanoseconds
-     * @throws RefusedException if that cannot be found out in time
+     * @throws PageRefusedException if that cannot be found out in time
      */
     long find(KeyAddress<?> address, long arrived) {
         long left = arrived + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS) - System.nanoTime();
@@ -83,8 +83,8 @@ final class PageKeys {
         }
     }
 
-    private static RefusedException unavailable(KeyAddress<?> address) {
-        return new RefusedException(Refusal.FULL, address.type().getSimpleName()
+    private static PageRefusedException unavailable(KeyAddress<?> address) {
+        return new PageRefusedException(PageRefusal.FULL, address.type().getSimpleName()
                 + " is busy, paused or unreachable, so the key could not be looked up; try again later");
     }
 }

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-import io.kay.guest.Guest;
+import io.kay.internal.link.guest.Guest;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
 import io.kay.message.Block;
-import io.kay.message.BrowserCodec;
-import io.kay.message.Envelope;
-import io.kay.message.MessageType;
 
 /** Writes what the server sends to one page into its queue. Any thread; never waits. */
 final class PageOutput implements Guest.Receiver {
@@ -108,19 +108,19 @@ final class PageOutput implements Guest.Receiver {
     }
 
     /** Tells the page that its message was refused. */
-    void refused(short tag, long to, RefusedException reason) {
+    void refused(short tag, long to, PageRefusedException reason) {
         byte[] why = bytes(reason);
         add(WireRecord.REFUSED, tag, to, why.length, frame -> frame.put(why));
     }
 
     /** Tells the page that its question was refused. */
-    void rejected(long number, RefusedException reason) {
-        byte outcome = reason.refusal() == Refusal.NOBODY ? WireRecord.NOBODY : WireRecord.REJECTED;
+    void rejected(long number, PageRefusedException reason) {
+        byte outcome = reason.refusal() == PageRefusal.NOBODY ? WireRecord.NOBODY : WireRecord.REJECTED;
         byte[] why = bytes(reason);
         add(WireRecord.ANSWER, NO_TAG, number, 1 + why.length, frame -> frame.put(outcome).put(why));
     }
 
-    private static byte[] bytes(RefusedException reason) {
+    private static byte[] bytes(PageRefusedException reason) {
         WireWriter out = new WireWriter();
         out.putByte(reason.refusal().number());
         if (!reason.detail().isEmpty()) {

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.Id;
-import io.kay.guard.UserCode;
+import io.kay.internal.guard.UserCode;
 
 /**
  * What the user of one page may do, as {@link PageAccess} decides. That is user code: if it throws, the page is refused.

@@ -22,12 +22,12 @@ public final class PageTraffic {
     private final LongAdder bytesReceived = new LongAdder();
     private final LongAdder replaced = new LongAdder();
     private final LongAdder panics = new LongAdder();
-    private final Map<Refusal, LongAdder> refused = new EnumMap<>(Refusal.class);
+    private final Map<PageRefusal, LongAdder> refused = new EnumMap<>(PageRefusal.class);
 
     /** @param all the sums of all pages, null if these are the sums */
     PageTraffic(@Nullable PageTraffic all) {
         this.all = all;
-        for (Refusal reason : Refusal.values()) {
+        for (PageRefusal reason : PageRefusal.values()) {
             refused.put(reason, new LongAdder());
         }
     }
@@ -55,7 +55,7 @@ public final class PageTraffic {
     }
 
     /** A message of the page was refused. */
-    void refused(Refusal reason) {
+    void refused(PageRefusal reason) {
         add(traffic -> Objects.requireNonNull(traffic.refused.get(reason)), 1);
     }
 

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.Message;
 import io.kay.Question;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.guest.GuestHost;
-import io.kay.message.BrowserCodec;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
-import io.kay.route.GuestType;
-import io.kay.route.RegisteredType;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.route.RegisteredType;
 
 /** The actor types and messages by which pages and the server understand each other. Immutable. */
 final class PageTypes {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.emit.SubscriberBudget.Backlog;
+import io.kay.internal.emit.SubscriberBudget.Backlog;
 
 /**
  * What waits for one page. While one frame is on its way, the next records gather in another, so frames grow with the

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.guard.UserCode;
+import io.kay.internal.guard.UserCode;
 
 /**
  * Closes connections whose HTTP session has ended. It polls, because most stores publish no event, and a session may

@@ -2,9 +2,9 @@ package io.kay.gateway;
 
 import java.nio.ByteBuffer;
 
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.MalformedMessageException;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.MalformedMessageException;
 
 /**
  * The records of which frames consist, in both directions. Values are little-endian.
@@ -25,7 +25,7 @@ public final class WireRecord {
     static final byte ANSWER = 3;
     /** The first record in both directions, see {@link Hello}. */
     static final byte HELLO = 16;
-    /** To a page: its messages of this class were refused. A {@link Refusal} follows as a byte, perhaps a text. */
+    /** To a page: its messages of this class were refused. A {@link PageRefusal} follows as a byte, perhaps a text. */
     static final byte REFUSED = 17;
     /** From a page: an actor failed. The type, the message and the error follow as texts. */
     static final byte PANIC = 18;

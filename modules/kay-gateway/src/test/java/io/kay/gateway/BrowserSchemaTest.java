@@ -12,9 +12,9 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Caller;
 import io.kay.annotation.FromBrowser;
 import io.kay.annotation.Receive;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageTypes;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageTypes;
 
 class BrowserSchemaTest {
 

@@ -13,8 +13,8 @@ import io.kay.Id;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.Launcher;
+import io.kay.internal.route.Fronts;
 import io.kay.link.DomainIdentity;
-import io.kay.route.Fronts;
 
 class GatewayOfDeferredSystemTest {
 

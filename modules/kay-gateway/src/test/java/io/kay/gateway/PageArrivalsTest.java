@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.guard.Quota;
+import io.kay.internal.guard.Quota;
 
 class PageArrivalsTest {
 

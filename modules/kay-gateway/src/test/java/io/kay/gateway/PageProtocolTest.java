@@ -54,7 +54,7 @@ class PageProtocolTest {
                 "RATE 4009", "REPLACED 4010", "SIGN_IN 4012", "FULL 4013");
         assertThat(new byte[] {WireRecord.PING, WireRecord.MESSAGE_BY_KEY, WireRecord.QUESTION_BY_KEY})
                 .containsExactly(22, 23, 24);
-        assertThat(Stream.of(Refusal.values()).map(refusal -> refusal + " " + refusal.number()))
+        assertThat(Stream.of(PageRefusal.values()).map(refusal -> refusal + " " + refusal.number()))
                 .containsExactly("NOBODY 0", "FORBIDDEN 1", "FOREIGN_ID 2", "FULL 3", "INVALID 4");
         assertThat(WireRecord.FRAME_BYTES).isEqualTo(65_536);
     }

@@ -13,10 +13,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
-import io.kay.emit.SubscriberBudget.Backlog;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.emit.SubscriberBudget.Backlog;
 
 class SendQueueTest {
 

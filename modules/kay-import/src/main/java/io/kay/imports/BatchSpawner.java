@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
 import io.kay.PanickedException;
-import io.kay.guard.StoredName;
 import io.kay.imports.Batch.Failure;
 import io.kay.imports.Batch.Status;
 import io.kay.imports.Batch.Taken;
+import io.kay.internal.guard.StoredName;
 
 /** Has each row spawned by its {@link Batch}, which it sends them to in pieces. */
 final class BatchSpawner implements Spawner {

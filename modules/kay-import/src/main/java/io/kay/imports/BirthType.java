@@ -6,12 +6,12 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.dispatch.TextLimit;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.dispatch.TextLimit;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.row.KeyFormat;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.state.KeyFormat;
 
 /** One class of births, with its encoding, its key and the bounds of its texts. Immutable. */
 final class BirthType {

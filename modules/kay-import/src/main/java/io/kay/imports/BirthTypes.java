@@ -6,8 +6,8 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.message.MessageCodec;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.message.MessageCodec;
 
 /** The births of an application's own actor types. A name is only looked up here, so it cannot load a class. Immutable. */
 final class BirthTypes {

@@ -12,11 +12,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.KeyAddress;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.guard.HiddenComponents;
-import io.kay.guard.Text;
 import io.kay.imports.read.Shown;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.guard.Text;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /**
  * Shows an operator what some calls contain. All values are texts, as JavaScript would round large numbers. A hidden

@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.kay.Actors;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.extension.HandlerMethods;
-import io.kay.form.TextBounds;
 import io.kay.imports.correction.Correction;
 import io.kay.imports.read.CallReader;
 import io.kay.imports.read.ExpectedColumn;
 import io.kay.imports.read.ReadOptions;
-import io.kay.message.MessageCodec;
-import io.kay.plain.CallingActors;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.plain.CallingActors;
+import io.kay.internal.extension.HandlerMethods;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.row.form.TextBounds;
 
 /** A handler with {@link Correction}. */
 record CorrectingHandler(Actors<?> actors, String name, MessageCodec<?> codec) {

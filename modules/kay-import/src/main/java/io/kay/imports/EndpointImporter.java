@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.guard.StoredName;
 import io.kay.imports.read.ExpectedColumn;
+import io.kay.internal.guard.StoredName;
 import io.kay.spring.boot.actuate.upload.Importer;
 
 /** Runs the imports that are posted to the endpoint. Any thread. */

@@ -14,11 +14,11 @@ import org.springframework.util.function.SingletonSupplier;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.annotation.ActorType;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.guard.StoredName;
-import io.kay.message.MessageCodec;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.message.MessageCodec;
 
 /**
  * Imports CSV and JSON Lines as births. A Spring application has it as a bean. Any thread may use it, but no handler.
@@ -45,7 +45,7 @@ public final class Imports {
                         .map(Actors::type)
                         // The engine's own types have no generated definition.
                         .filter(type -> type.isAnnotationPresent(ActorType.class)
-                                && !type.getName().startsWith("io.kay.turn."))
+                                && !type.getName().startsWith("io.kay.internal.transaction."))
                         .map(ActorTypeDefinitions::of)
                         .toList()));
     }

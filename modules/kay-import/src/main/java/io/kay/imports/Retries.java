@@ -10,7 +10,7 @@ import io.kay.AskTimeoutException;
 import io.kay.DomainLostException;
 import io.kay.InboxFullException;
 import io.kay.commits.CommitException;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.lifecycle.Pauses;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointException;
 
 /** Decides whether a step of a correction is tried again. With the default timeouts, it outlasts a failover. */

@@ -16,18 +16,18 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
-import io.kay.dispatch.TextLimit;
 import io.kay.engine.Engine;
-import io.kay.form.TextBounds;
 import io.kay.imports.ImportException.Reason;
 import io.kay.imports.ImportProgress.Phase;
 import io.kay.imports.ImportResult.Outcome;
 import io.kay.imports.read.Row;
 import io.kay.imports.read.RowReader;
 import io.kay.imports.read.UnreadableFileException;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.message.MessageType;
-import io.kay.plain.CallingActors;
+import io.kay.internal.dispatch.TextLimit;
+import io.kay.internal.dispatch.plain.CallingActors;
+import io.kay.internal.lifecycle.LifeCycle;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.row.form.TextBounds;
 
 /** One call of {@link Import#from}. It reads the file twice: to check all rows, and then to spawn them. */
 final class Run {

@@ -8,10 +8,10 @@ import io.kay.PanickedException;
 import io.kay.QueuedBehindPanicException;
 import io.kay.RefusedException;
 import io.kay.failure.HandlerFailedException;
-import io.kay.guard.Text;
 import io.kay.hidden.Hidden;
 import io.kay.imports.read.Shown;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.guard.Text;
+import io.kay.internal.row.redact.HiddenValues;
 
 /**
  * What has become of one birth.

@@ -14,7 +14,7 @@ import io.kay.DomainLostException;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.imports.ImportException.Reason;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.row.redact.HiddenValues;
 
 /**
  * The calls of one run that await their answer. It bounds their rows and bytes, and so the memory of an import. It begins

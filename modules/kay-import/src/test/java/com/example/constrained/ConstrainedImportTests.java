@@ -18,7 +18,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.imports.ImportProblem;
 import io.kay.imports.ImportResult;
 import io.kay.imports.Imports;
-import io.kay.plain.CallChecks;
+import io.kay.internal.dispatch.plain.CallChecks;
 import io.kay.plain.Calls;
 
 class ConstrainedImportTests {

@@ -30,9 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.KeyAddress;
-import io.kay.form.ValueTexts;
 import io.kay.hidden.Hidden;
 import io.kay.imports.read.ReadOptions;
+import io.kay.internal.row.form.ValueTexts;
 import io.kay.value.ConvertedBy;
 
 /** Null, the classes of the JDK that have a form, ordinary classes and converters. */

@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
-import io.kay.door.Lease;
-import io.kay.door.Lease.Clocks;
-import io.kay.door.Lease.Moment;
-import io.kay.guard.Invariants;
+import io.kay.internal.door.Lease;
+import io.kay.internal.door.Lease.Clocks;
+import io.kay.internal.door.Lease.Moment;
+import io.kay.internal.guard.Invariants;
 
 /** What the owner of one domain has yet to write, and what it knows to be durable. Any thread. */
 final class Backlog {
@@ -41,7 +41,7 @@ final class Backlog {
     private @Nullable String closed;
     /** Whether a statement has carried the first commit, so that the database may have it. */
     private boolean attempted;
-    /** The id of the server to which the domain may write; see {@link History#SERVER}. */
+    /** The id of the server to which the domain may write; see {@link ServerHistory#SERVER}. */
     private String server;
     /** When the last step began that has passed the fence. Volatile: stale reads take no lock. */
     private volatile @Nullable Moment confirmed;

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.postgresql.util.ByteStreamWriter;
 
 import io.kay.SnapshotException;
-import io.kay.storage.file.Checksum;
+import io.kay.internal.storage.file.Checksum;
 
 /**
  * The frame around the bytes in a column.

@@ -24,11 +24,11 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.DirectoryInUseException;
 import io.kay.SnapshotException;
-import io.kay.storage.file.CacheDisk;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FileProblems;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.DomainFiles;
+import io.kay.internal.storage.file.CacheDisk;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FileProblems;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.start.DomainFiles;
 
 /**
  * The local copies of one store, in {@code kay-cache-N/domain-D/copy-RANDOM}. Each download fills a new directory, and

@@ -19,8 +19,9 @@ final class ClaimCheck {
 
     private static final String SEEN =
             "d.owner || '/' || d.xmin || '/' || extract(epoch from pg_postmaster_start_time())";
-    private static final String FULL = "select d.domain, " + SEEN + " from " + History.STEPS
-            + " join kay_domain d on d.domain = n.domain where " + History.INTACT + " and " + History.SERVER + " = ?";
+    private static final String FULL = "select d.domain, " + SEEN + " from " + ServerHistory.STEPS
+            + " join kay_domain d on d.domain = n.domain where " + ServerHistory.INTACT + " and "
+            + ServerHistory.SERVER + " = ?";
     /** A range may return the domains of other pods too, and still costs the server less than an array. */
     private static final String BRIEF =
             "select " + SEEN + " from kay_domain d where d.domain between ? and ? and not pg_is_in_recovery()";
@@ -61,7 +62,8 @@ final class ClaimCheck {
 
     private boolean areIntact(Sql sql, String server, List<Step> steps) throws SQLException {
         List<Map.Entry<Integer, String>> rows =
-                sql.query(FULL, row -> Map.entry(row.getInt(1), row.getString(2)), History.parameters(steps, server));
+                sql.query(FULL, row -> Map.entry(row.getInt(1), row.getString(2)),
+                        ServerHistory.parameters(steps, server));
         if (rows.size() < steps.size()) {
             return false;
         }

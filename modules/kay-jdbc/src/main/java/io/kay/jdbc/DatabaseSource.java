@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import javax.sql.DataSource;
 
 import io.kay.api.Internal;
-import io.kay.copy.StateCopy;
-import io.kay.storage.file.CacheDisk;
+import io.kay.internal.storage.copy.StateCopy;
+import io.kay.internal.storage.file.CacheDisk;
 
 /** Copies all domains from one snapshot of the database. It only reads, so a standby and the right to select are enough. */
 @Internal

@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
-import io.kay.remote.StateCopies;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.DomainFiles;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.remote.StateCopies;
+import io.kay.internal.storage.start.DomainFiles;
 
 /** Writes all domains of a store as a snapshot directory. */
 final class DirectoryExport {

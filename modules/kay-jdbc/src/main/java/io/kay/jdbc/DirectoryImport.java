@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.remote.Pace;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.DomainFiles;
-import io.kay.storage.start.Persistence;
-import io.kay.storage.start.StateLocation;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.remote.Pace;
+import io.kay.internal.storage.start.DomainFiles;
+import io.kay.internal.storage.start.Persistence;
+import io.kay.internal.storage.start.StateLocation;
 
 /** Copies a snapshot directory into an empty store, file by file. The first start then reads them as it would there. */
 final class DirectoryImport {

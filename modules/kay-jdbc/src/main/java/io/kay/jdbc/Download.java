@@ -14,10 +14,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.IdFile;
-import io.kay.storage.log.CommitLogCopy;
-import io.kay.storage.start.DomainFiles;
+import io.kay.internal.storage.file.CommitLogCopy;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.IdFile;
+import io.kay.internal.storage.start.DomainFiles;
 
 /** Writes the stored state of a domain as a snapshot directory. Use it within {@link Sql#consistently}. */
 final class Download {
@@ -76,7 +76,7 @@ final class Download {
     }
 
     private void logAfter(Path snapshot, long after, @Nullable DownloadedLog earlier) throws SQLException, IOException {
-        String server = sql.text("select coalesce(" + History.SERVER + ", '')"); // empty on a standby
+        String server = sql.text("select coalesce(" + ServerHistory.SERVER + ", '')"); // empty on a standby
         CommitLogCopy resumed = null;
         long from = after;
         if (earlier != null && !server.isEmpty() && earlier.isBeginning(sql, domain, server, after)) {

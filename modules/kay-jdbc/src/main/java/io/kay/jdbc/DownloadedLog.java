@@ -2,7 +2,7 @@ package io.kay.jdbc;
 
 import java.sql.SQLException;
 
-import io.kay.storage.log.CommitLogCopy;
+import io.kay.internal.storage.file.CommitLogCopy;
 
 /**
  * How far a download has copied the log. A start downloads twice, for its trial and after its claim, and the second download

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
-import io.kay.door.Lease;
+import io.kay.internal.door.Lease;
+import io.kay.internal.storage.file.IdFile;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.remote.Pace;
+import io.kay.internal.storage.remote.StateCopies;
+import io.kay.internal.storage.start.DomainFiles;
 import io.kay.remote.ClaimedDomain;
-import io.kay.remote.Pace;
-import io.kay.remote.StateCopies;
-import io.kay.storage.file.IdFile;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.DomainFiles;
 
 /** A domain that this process has claimed. Its commits go to the {@link LogWriter}, its snapshots past it. */
 final class JdbcClaim implements ClaimedDomain {

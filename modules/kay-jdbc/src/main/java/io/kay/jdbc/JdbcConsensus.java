@@ -24,7 +24,7 @@ import io.kay.cluster.ClusterCodec;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
-import io.kay.guard.Interrupts;
+import io.kay.internal.guard.Interrupts;
 
 /**
  * Lets the machines of a cluster agree in PostgreSQL, on one more connection. To propose is to insert the next row of
@@ -178,8 +178,11 @@ public final class JdbcConsensus implements Consensus {
         return next != null;
     }
 
-    /** Lets the history {@linkplain History#follow follow} an entry. If it knows of a loss, this machine stops instead. */
-    static void follow(History history, Sql sql, long seq, long token) throws SQLException {
+    /**
+     * Lets the history {@linkplain ServerHistory#follow follow} an entry. If it knows of a loss, this machine stops
+     * instead.
+     */
+    static void follow(ServerHistory history, Sql sql, long seq, long token) throws SQLException {
         if (!history.follow(sql, seq, token)) {
             throw markLoss(sql);
         }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.kay.SnapshotException;
-import io.kay.remote.Pace;
-import io.kay.remote.StateCopies;
+import io.kay.internal.storage.remote.Pace;
+import io.kay.internal.storage.remote.StateCopies;
 
 /**
  * Keeps copies of a domain's state in the tables. Each is a row {@code before-upgrade/NAME} of {@code kay_file} with a

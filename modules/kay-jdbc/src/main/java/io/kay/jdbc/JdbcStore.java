@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
 import io.kay.JournalException;
 import io.kay.SnapshotException;
 import io.kay.api.Internal;
-import io.kay.door.Lease;
-import io.kay.guard.Interrupts;
+import io.kay.internal.door.Lease;
+import io.kay.internal.guard.Interrupts;
+import io.kay.internal.storage.start.DomainFiles;
+import io.kay.internal.storage.start.StateLocation;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
-import io.kay.storage.start.DomainFiles;
-import io.kay.storage.start.StateLocation;
 
 /**
  * Keeps the state of a system, or of a cluster's domains, in PostgreSQL. It holds up to three connections until it is
@@ -109,7 +109,7 @@ public final class JdbcStore implements DomainStore, AutoCloseable {
         return sessions.open(purpose);
     }
 
-    History history() {
+    ServerHistory history() {
         return writer.history();
     }
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /**
  * Where and for whom a {@link JdbcStore} keeps state.

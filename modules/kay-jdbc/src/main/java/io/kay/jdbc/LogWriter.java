@@ -44,7 +44,7 @@ final class LogWriter implements AutoCloseable {
                     select n.* from (select unnest(?::int[]) as domain, unnest(?::bigint[]) as owner, unnest(?::bigint[]) as head,
                                             unnest(?::bigint[]) as snapshot, unnest(?::bytea[]) as body) n
                     join kay_domain d on d.domain = n.domain"""
-                    + " where " + History.INTACT + " and " + History.SERVER + " = ?";
+                    + " where " + ServerHistory.INTACT + " and " + ServerHistory.SERVER + " = ?";
     /**
      * Appends only if all steps pass, as a commit may be an effect of one that another domain has lost. Without the
      * lock, a claim could read the log between this check and this commit.
@@ -59,13 +59,14 @@ final class LogWriter implements AutoCloseable {
             insert into kay_log select d.domain, n.head + 1, d.epoch, n.body
             from (select ?::int, ?::bigint, ?::bigint, ?::bigint, ?::bytea) n(domain, owner, head, snapshot, body)
             join kay_domain d on d.domain = n.domain"""
-            + " where " + History.INTACT + " and " + History.SERVER + " = ? for share of d returning domain";
+            + " where " + ServerHistory.INTACT + " and " + ServerHistory.SERVER
+            + " = ? for share of d returning domain";
     /** A repetition updates its row instead of just finding it: only a write waits for the standby. */
     private static final String REPEAT =
             INSERT + " on conflict (domain, seq) do update set epoch = excluded.epoch returning domain";
     private static final String SAVE =
             "with owned as (select domain, epoch from kay_domain where domain = ? and owner = ?"
-                    + " and " + History.SERVER
+                    + " and " + ServerHistory.SERVER
                     + """
                              = ? for share),
                             saved as (insert into kay_file as f select domain, ?, epoch, ?, ? from owned on conflict (domain, name)
@@ -75,7 +76,7 @@ final class LogWriter implements AutoCloseable {
 
     private final Session session;
     private final Duration timeout;
-    private final History history = new History();
+    private final ServerHistory history = new ServerHistory();
     private final ClaimCheck claims = new ClaimCheck();
     private final Outage outage = new Outage();
     private final Thread thread = Thread.ofPlatform().name("kay-store").daemon().unstarted(this::run);
@@ -140,7 +141,7 @@ final class LogWriter implements AutoCloseable {
         }
     }
 
-    History history() {
+    ServerHistory history() {
         return history;
     }
 
@@ -219,7 +220,7 @@ final class LogWriter implements AutoCloseable {
             }
             server = history.verify(sql);
         }
-        throw History.changing();
+        throw ServerHistory.changing();
     }
 
     /** Backlogs have last written to different servers only if these change in quick succession; they take turns. */
@@ -286,7 +287,7 @@ final class LogWriter implements AutoCloseable {
             }
             appended = steps.size() == 1 && !repeats ? appendOne(sql, server, steps.getFirst())
                     : sql.query(repeats ? REPEAT : APPEND, row -> row.getInt(1),
-                            History.parameters(steps, steps.stream().map(LogWriter::body).toArray(byte[][]::new),
+                            ServerHistory.parameters(steps, steps.stream().map(LogWriter::body).toArray(byte[][]::new),
                                     server,
                                     steps.size()));
             if (appended.isEmpty()) {

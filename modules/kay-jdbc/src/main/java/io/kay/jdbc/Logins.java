@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 import io.kay.SnapshotException;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.lifecycle.Pauses;
 
 /**
  * Makes the connections of one session, each on a virtual thread of its own. That bounds the wait whatever the data

@@ -10,7 +10,7 @@ import io.kay.SnapshotException;
  *
  * @param owner random; each write checks it under a lock on that row
  * @param seq the empty row with which this owner's log begins
- * @param server the id of the one that took the claim; see {@link History#SERVER}
+ * @param server the id of the one that took the claim; see {@link ServerHistory#SERVER}
  */
 record Ownership(int domain, long epoch, long owner, long seq, String server) {
 
@@ -36,7 +36,7 @@ record Ownership(int domain, long epoch, long owner, long seq, String server) {
             throw Body.damaged("The rows of domain " + domain + " in kay_log are missing");
         }
         sql.update("insert into kay_log values (?, ?, ?, ?)", domain, last + 1, epoch, Body.of(new byte[0]));
-        return new Ownership(domain, epoch, owner, last + 1, History.identify(sql));
+        return new Ownership(domain, epoch, owner, last + 1, ServerHistory.identify(sql));
     }
 
     /** An older connection may still lead to a former primary, whose state lacks commits. */

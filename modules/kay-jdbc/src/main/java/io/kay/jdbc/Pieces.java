@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Disk;
 
 /**
  * Cuts files into pieces and packs them, in buffers that each call overwrites. A row resembles the one before it, so

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.kay.remote.Pace;
+import io.kay.internal.storage.remote.Pace;
 
 /**
  * Deletes the pieces and commits that the stored snapshot of a domain has replaced. All that it must know is in the tables,

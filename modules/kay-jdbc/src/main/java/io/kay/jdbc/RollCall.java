@@ -21,7 +21,7 @@ import io.kay.jdbc.DatabaseProblems.Finding;
  *
  * <p>An answer is the row {@code server} of a domain in {@code kay_file}. It names both servers, as it says nothing
  * about commits on a third. A domain that is claimed on the new server neither answers nor waits: a pod sends to it
- * only after it has {@linkplain History#follow verified} its own commits.
+ * only after it has {@linkplain ServerHistory#follow verified} its own commits.
  */
 final class RollCall {
 

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
-import io.kay.guard.Interrupts;
+import io.kay.internal.guard.Interrupts;
+import io.kay.internal.storage.file.FileProblems;
 import io.kay.jdbc.driver.WatchedConnection;
-import io.kay.storage.file.FileProblems;
 
 /**
  * One connection for one purpose, opened on demand and replaced after any failure. Threads take turns.

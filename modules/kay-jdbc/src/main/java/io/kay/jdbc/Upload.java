@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.kay.SnapshotException;
-import io.kay.remote.Pace;
+import io.kay.internal.storage.remote.Pace;
 
 /**
  * Stores files as the snapshot of a domain: first the pieces that are new, then the row that names them. What that

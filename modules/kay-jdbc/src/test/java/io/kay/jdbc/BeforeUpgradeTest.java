@@ -23,12 +23,12 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.remote.Pace;
+import io.kay.internal.storage.remote.StateCopies;
+import io.kay.internal.storage.start.StateLocation;
 import io.kay.remote.ClaimedDomain;
-import io.kay.remote.Pace;
-import io.kay.remote.StateCopies;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.StateLocation;
 
 /** The tables keep the state from before a start that drops values, for its time. */
 @FromTier(Tier.SOAK)

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.door.Lease;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.door.Lease;
 import io.kay.remote.ClaimedDomain;
 
 /** These claims have no writer, whose own check each second might notice a change first. */

@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
-import io.kay.storage.file.FileProblems;
+import io.kay.internal.storage.file.FileProblems;
 
 /** The network between a pod and PostgreSQL. It knows the protocol's framing, so it can fail at a chosen message. */
 final class DatabaseProxy implements AutoCloseable {

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
 import io.kay.JournalException;
-import io.kay.door.Lease;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.door.Lease;
 import io.kay.jdbc.DatabaseProxy.Fault;
 import io.kay.remote.ClaimedDomain;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.storage.file.Checksum;
+import io.kay.internal.storage.file.Checksum;
 
 class FormatsTest {
 

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.door.Lease;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.OneAtATime;
@@ -24,6 +23,7 @@ import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
 import io.kay.fixtures.Relay;
 import io.kay.fixtures.Tier;
+import io.kay.internal.door.Lease;
 
 /**
  * Processes under load lose their domains while they still live. No call, query or transaction may miss what any process was

@@ -21,10 +21,10 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.start.StateLocation;
 import io.kay.remote.ClaimedDomain;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.StateLocation;
 
 @FromTier(Tier.CI)
 @Guards("storage")

@@ -22,8 +22,8 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.remote.Pace;
 import io.kay.jdbc.Notebook.Step;
-import io.kay.remote.Pace;
 
 /**
  * A snapshot is uploaded and its predecessor removed in many steps, and its owner may die or be deposed at each. A rehearsal

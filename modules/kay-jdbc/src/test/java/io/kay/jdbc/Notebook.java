@@ -15,8 +15,8 @@ import org.postgresql.ds.PGSimpleDataSource;
 import io.kay.Actors;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.remote.Pace;
 import io.kay.remote.ClaimedDomain;
-import io.kay.remote.Pace;
 
 /** A state of a few megabytes, whose snapshot takes several steps to upload and to remove. A test can act at each. */
 final class Notebook {

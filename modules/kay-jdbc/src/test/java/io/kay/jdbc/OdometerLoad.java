@@ -17,7 +17,7 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.KayException;
 import io.kay.NoSuchInstanceException;
-import io.kay.guard.Interrupts;
+import io.kay.internal.guard.Interrupts;
 import io.kay.jdbc.Logbook.Call;
 import io.kay.query.Query;
 import io.kay.transaction.Transactions;

@@ -26,7 +26,7 @@ import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.CommandServer;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.Pods;
-import io.kay.guard.Invariants;
+import io.kay.internal.guard.Invariants;
 
 /**
  * A process with {@link Odometer}s, which makes its own load. It is a pod, or a single process that claims the state whenever

@@ -19,10 +19,10 @@ import io.kay.Id;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.IdFile;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.remote.ClaimedDomain;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.IdFile;
-import io.kay.storage.file.SnapshotDirectory;
 
 @FromTier(Tier.CI)
 class OnePodTest extends StoreFixture {

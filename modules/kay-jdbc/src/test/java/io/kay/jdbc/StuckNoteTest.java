@@ -16,8 +16,8 @@ import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.stuck.StuckNote;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.start.StuckNote;
 
 /** The note of {@code kay.failures.stuck} reaches a pod that shares no disk with the one that halted. */
 class StuckNoteTest extends StoreFixture {

@@ -26,12 +26,12 @@ import org.junit.jupiter.api.Test;
 import io.kay.Actors;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
-import io.kay.copy.StateCopy;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.hidden.Hidden;
+import io.kay.internal.storage.copy.StateCopy;
 import io.kay.jdbc.tables.Tables;
 import io.kay.value.ConvertedBy;
 

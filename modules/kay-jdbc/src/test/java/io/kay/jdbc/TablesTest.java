@@ -33,14 +33,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.OnAlarm;
-import io.kay.copy.DirectorySource;
-import io.kay.copy.StateCopy;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.hidden.Hidden;
+import io.kay.internal.storage.copy.DirectorySource;
+import io.kay.internal.storage.copy.StateCopy;
 import io.kay.jdbc.tables.Tables;
 
 @FromTier(Tier.CI)

@@ -29,11 +29,11 @@ import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.CommitLogReader;
+import io.kay.internal.storage.file.Disk;
 import io.kay.jdbc.ShardKeysTest.Unplaced;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
-import io.kay.storage.file.Disk;
-import io.kay.storage.log.CommitLogReader;
 
 /** A takeover and a move keep the stored instances and their log, instead of saving them again. */
 @FromTier(Tier.CI)

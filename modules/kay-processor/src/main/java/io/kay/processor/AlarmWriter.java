@@ -14,9 +14,9 @@ import com.palantir.javapoet.TypeSpec;
 
 /** Writes what alarms add to the definition, the flyweight and the dispatcher. A type without alarms gets nothing. */
 final class AlarmWriter {
-    private static final ClassName DEFINITION = ClassName.get("io.kay.dispatch", "AlarmDefinition");
-    private static final ClassName CLOCK = ClassName.get("io.kay.state", "AlarmClock");
-    private static final ClassName ROW_ALARM = ClassName.get("io.kay.state", "RowAlarm");
+    private static final ClassName DEFINITION = ClassName.get("io.kay.internal.dispatch", "AlarmDefinition");
+    private static final ClassName CLOCK = ClassName.get("io.kay.internal.row", "AlarmClock");
+    private static final ClassName ROW_ALARM = ClassName.get("io.kay.internal.row", "RowAlarm");
 
     private final List<AlarmModel> alarms;
     private final RowLayout layout;

@@ -26,7 +26,7 @@ import com.palantir.javapoet.CodeBlock;
  */
 final class Assumptions {
 
-    private static final ClassName COMPILED_AGAINST = ClassName.get("io.kay.message", "CompiledAgainst");
+    private static final ClassName COMPILED_AGAINST = ClassName.get("io.kay.internal.message", "CompiledAgainst");
     /** Their type arguments are not stored. */
     private static final List<ClassName> OPAQUE =
             List.of(Names.ID, JdkValue.ANSWER.type(), ClassName.get("io.kay", "External"));

@@ -21,10 +21,10 @@ import io.kay.processor.BufferPlan.Staged;
  */
 final class BufferCode {
 
-    static final ClassName DISPATCHER = ClassName.get("io.kay.dispatch", "BufferedDispatcher");
+    static final ClassName DISPATCHER = ClassName.get("io.kay.internal.dispatch", "BufferedDispatcher");
     /** The arguments for the row that the flyweight is at. */
     static final String HERE = "self.chunk, self.row";
-    private static final ClassName STAGE = ClassName.get("io.kay.dispatch", "Stage");
+    private static final ClassName STAGE = ClassName.get("io.kay.internal.dispatch", "Stage");
 
     private final RowLayout layout;
     private final BufferPlan plan;

@@ -37,7 +37,7 @@ final class BufferPlan {
     /** The cells that are loaded before a call, and those of them that are stored after it. */
     record Fields(List<Cell> loaded, List<Cell> stored) implements Buffer {}
 
-    /** Masks of words, as in {@code io.kay.dispatch.Stage}. */
+    /** Masks of words, as in {@code io.kay.internal.dispatch.Stage}. */
     record Staged(long reads, long writes) implements Buffer {}
 
     private final RowLayout layout;

@@ -108,7 +108,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
 
     private String nullMark(ExecutableElement call, Element declaration, TypeMirror type) {
         return type.getKind() != TypeKind.VOID && new PlainAccessors(mirrors, actor.type()).isOfNullable(call)
-                ? "@io.kay.form.MayBeNull "
+                ? "@io.kay.internal.row.form.MayBeNull "
                 : Nullness.mark(declaration, type);
     }
 
@@ -128,12 +128,12 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
     private String reference() {
         return """
 
-                static final class Reference$ extends %1$s implements io.kay.plain.Reference, java.lang.Cloneable {
-                    private io.kay.plain.Reference.Route route$;
+                static final class Reference$ extends %1$s implements io.kay.internal.dispatch.plain.Reference, java.lang.Cloneable {
+                    private io.kay.internal.dispatch.plain.Reference.Route route$;
 
                     private Reference$(%2$s) { super(%3$s); }
 
-                    @java.lang.Override public java.lang.Object via$(io.kay.plain.Reference.Route route) {
+                    @java.lang.Override public java.lang.Object via$(io.kay.internal.dispatch.plain.Reference.Route route) {
                         try {
                             Reference$ copy = (Reference$) super.clone();
                             copy.route$ = route;
@@ -188,7 +188,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                                         : join(variable.getBounds(), " & ", bound -> TypeName.get(bound).toString())))
                         + "> ";
         String body = actor.calls().contains(method) ? send(method)
-                : "throw io.kay.plain.Reference.noHandler(\"" + Names.display(actor.type()) + "."
+                : "throw io.kay.internal.dispatch.plain.Reference.noHandler(\"" + Names.display(actor.type()) + "."
                         + method.getSimpleName() + "\");";
         return "@java.lang.Override public %s%s %s(%s) {\n%s}\n".formatted(variables, actor.result(method),
                 method.getSimpleName(), actor.parameters(method), body.indent(4));
@@ -204,7 +204,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
             arguments.add(name);
             new ParameterMarks(mirrors, actor.type()).bearer(parameter, "MaxLength")
                     .flatMap(bearer -> mirrors.annotation(bearer, Names.MAX_LENGTH))
-                    .ifPresent(limit -> code.append("io.kay.form.TextBounds.requireFit(%s, %s, \"%s\");\n"
+                    .ifPresent(limit -> code.append("io.kay.internal.row.form.TextBounds.requireFit(%s, %s, \"%s\");\n"
                             .formatted(name, mirrors.value(limit, "value").getValue(), parameter.getSimpleName())));
         }
         TypeName result = actor.result(call);
@@ -213,9 +213,9 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                 String.join(", ", arguments));
         boolean isVoid = result.equals(TypeName.VOID);
         if (hasBoundsInside(call)) {
-            message = "io.kay.form.TextBounds.checked(" + message + ")";
+            message = "io.kay.internal.row.form.TextBounds.checked(" + message + ")";
         } else if (!isBirth(call) || keyType().isEmpty()) {
-            code.append("if (route$ instanceof io.kay.plain.CallWriter<?> writer && writer.write(%s)) return%s;\n"
+            code.append("if (route$ instanceof io.kay.internal.dispatch.plain.CallWriter<?> writer && writer.write(%s)) return%s;\n"
                     .formatted(message, isVoid ? "" : " " + blank));
         }
         return code + (isVoid ? "" : "return (" + result.box() + ") ")
@@ -240,7 +240,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
     private String definition() {
         return """
 
-                interface Definition$ extends io.kay.plain.PlainDefinition%s {
+                interface Definition$ extends io.kay.internal.dispatch.plain.PlainDefinition%s {
                     java.util.List<java.lang.String> FIELDS$ = java.util.List.of(%s);
 
                     @java.lang.Override default java.lang.Class<Reference$> referenceClass() { return Reference$.class; }
@@ -248,7 +248,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                     @java.lang.Override default java.lang.Object firstUse(java.lang.Object key) { return %s; }
                 %s}
                 """
-                .formatted(migrations().isEmpty() ? "" : ", io.kay.plain.OnlineMigration.Declared",
+                .formatted(migrations().isEmpty() ? "" : ", io.kay.internal.dispatch.plain.OnlineMigration.Declared",
                         join(actor.fields(), ", ", field -> '"' + field.name() + '"'),
                         firstUse().map(name -> "new " + name + "("
                                 + keyType().map(key -> "(" + key.box() + ") key").orElse("") + ")").orElse("null"),
@@ -263,7 +263,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
         }
         return """
                 @java.lang.Override default java.lang.Object withKey(java.lang.Object birth, java.lang.Object key) {
-                %s    return io.kay.plain.PlainDefinition.super.withKey(birth, key);
+                %s    return io.kay.internal.dispatch.plain.PlainDefinition.super.withKey(birth, key);
                 }
                 """.formatted(join(actor.calls().stream().filter(this::isBirth).toList(), "",
                 birth -> "    if (birth instanceof %1$s it) return new %1$s((%2$s) key%3$s);\n".formatted(

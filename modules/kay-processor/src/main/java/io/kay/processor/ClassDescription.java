@@ -38,7 +38,8 @@ record ClassDescription(Mirrors mirrors, List<String> listed) {
 
     /** The engine reads these itself, so no generated code depends on them. */
     private static final Set<String> READ_AT_RUN_TIME =
-            Set.of("io.kay.api.DeathGuard", "io.kay.api.TaggedKeys", "io.kay.api.UsesReserve");
+            Set.of("io.kay.internal.guard.DeathGuard", "io.kay.internal.guard.TaggedKeys",
+                    "io.kay.internal.guard.UsesReserve");
 
     /** The constants of an enum, or the components of a record with their types. */
     List<String> parts(TypeElement type) {

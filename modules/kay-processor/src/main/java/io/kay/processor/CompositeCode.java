@@ -12,9 +12,9 @@ import com.palantir.javapoet.TypeName;
 final class CompositeCode {
 
     static final ClassName KEY_ADDRESS = ClassName.get("io.kay", "KeyAddress");
-    static final ClassName VALUE_CLASS = ClassName.get("io.kay.form", "ValueClass");
-    private static final ClassName CONVERTER_TRIAL = ClassName.get("io.kay.form", "ConverterTrial");
-    private static final ClassName ADDRESS_KEYS = ClassName.get("io.kay.message", "AddressKeys");
+    static final ClassName VALUE_CLASS = ClassName.get("io.kay.internal.row.form", "ValueClass");
+    private static final ClassName CONVERTER_TRIAL = ClassName.get("io.kay.internal.row.form", "ConverterTrial");
+    private static final ClassName ADDRESS_KEYS = ClassName.get("io.kay.internal.message", "AddressKeys");
 
     private CompositeCode() {}
 

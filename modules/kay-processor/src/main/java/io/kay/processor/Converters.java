@@ -61,7 +61,8 @@ record Converters(Mirrors mirrors) {
         return !name.startsWith("java.") ? Optional.empty()
                 : Optional
                         .ofNullable(mirrors.elements()
-                                .getTypeElement("io.kay.form.JdkForms.Of" + (name.startsWith("java.sql.") ? "Sql" : "")
+                                .getTypeElement("io.kay.internal.row.form.JdkForms.Of"
+                                        + (name.startsWith("java.sql.") ? "Sql" : "")
                                         + type.getSimpleName()))
                         .flatMap(this::read)
                         .filter(converter -> mirrors.isClass(converter.value, type));

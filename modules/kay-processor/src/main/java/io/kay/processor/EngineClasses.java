@@ -9,11 +9,11 @@ import javax.lang.model.util.Elements;
 final class EngineClasses {
 
     private static final Set<String> WITH_OWN_CODECS = Set.of("io.kay.domain.DomainListener",
-            "io.kay.message.LateAnswer", "io.kay.parking.run.ParkedBirth", "io.kay.subscription.SubscriptionListener",
-            "io.kay.transaction.Missing",
+            "io.kay.internal.message.LateAnswer", "io.kay.internal.storage.parking.ParkedBirth",
+            "io.kay.subscription.SubscriptionListener", "io.kay.transaction.Missing",
             "io.kay.transaction.Taken");
-    private static final Set<String> BUILT_IN = Set.of("io.kay.turn.transaction.Claim",
-            "io.kay.turn.transaction.KeyEntry", "io.kay.turn.transaction.Receipt");
+    private static final Set<String> BUILT_IN = Set.of("io.kay.internal.transaction.Claim",
+            "io.kay.internal.transaction.KeyEntry", "io.kay.internal.transaction.Receipt");
 
     private EngineClasses() {}
 

@@ -23,7 +23,7 @@ record EntranceCode(Mirrors mirrors, PlainModel actor, ExecutableElement call) {
 
                 @io.kay.annotation.Receive
                 void #handler(#record message, io.kay.Answer<#answer> answer, io.kay.World world) {
-                    var late = new io.kay.plain.LateCall<#answer>(world, answer, #blank);
+                    var late = new io.kay.internal.dispatch.plain.LateCall<#answer>(world, answer, #blank);
                     try {
                         late.returned(#handler(message, world));
                     } finally {
@@ -49,6 +49,7 @@ record EntranceCode(Mirrors mirrors, PlainModel actor, ExecutableElement call) {
                 .replace("#handler", Names.WRAPPER + call.getSimpleName())
                 .replace("#notice", notice)
                 .replace("#record", PlainModel.record(call))
-                .replace("#handle, ", mayDie || answersLater() ? "io.kay.message.AnswerHandles.unasked(), " : "");
+                .replace("#handle, ", mayDie
+                        || answersLater() ? "io.kay.internal.message.AnswerHandles.unasked(), " : "");
     }
 }

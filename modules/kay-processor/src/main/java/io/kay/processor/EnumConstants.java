@@ -15,7 +15,7 @@ import com.palantir.javapoet.FieldSpec;
 /** Writes the fields with the constants of each enum that a generated class reads, as {@code values()} copies them. */
 final class EnumConstants {
 
-    private static final ClassName ORDER = ClassName.get("io.kay.message", "EnumOrder");
+    private static final ClassName ORDER = ClassName.get("io.kay.internal.message", "EnumOrder");
 
     private final Map<Shape.Enumeration, String> fields = new LinkedHashMap<>();
 

@@ -25,7 +25,7 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
 
     private static final String LIST_VIEW = """
 
-            final class View$#name extends io.kay.plain.ListView<#last> {
+            final class View$#name extends io.kay.internal.dispatch.plain.ListView<#last> {
                 View$#name() { super(scope$); }
                 @java.lang.Override protected java.lang.String field() { return "#path"; }
                 @java.lang.Override protected boolean takesNull() { return #takesNull; }
@@ -49,7 +49,7 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
 
     private static final String MAP_VIEW = """
 
-            final class View$#name extends io.kay.plain.MapView<#first, #last> {
+            final class View$#name extends io.kay.internal.dispatch.plain.MapView<#first, #last> {
                 View$#name() { super(scope$); }
                 @java.lang.Override protected java.lang.String field() { return "#path"; }
                 @java.lang.Override protected int count() { return #row.size(); }
@@ -76,23 +76,23 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
                 ? "\nprivate static final java.lang.invoke.VarHandle field$#name = SCAN$.handle(LOOKUP$, \"#name\");\n"
                 : "\n";
         if (field.isMutable()) {
-            code += "io.kay.state.ValueCodec<#last> codec$#name() {"
+            code += "io.kay.internal.row.ValueCodec<#last> codec$#name() {"
                     + " throw new java.lang.AssertionError(\"The flyweight overrides this\"); }\n";
         }
         if (field.kind() == Kind.RANDOM) {
             code += "private static final boolean handedOut$#name = SCAN$.handsOutRandom();\n";
         }
         if (hasLooseBounds) {
-            code += "private static final io.kay.form.TextBounds bounds$#name = io.kay.form.TextBounds.ofState("
+            code += "private static final io.kay.internal.row.form.TextBounds bounds$#name = io.kay.internal.row.form.TextBounds.ofState("
                     + "Instance$.class.getSuperclass(), \"#name\", " + field.isView() + ");\n";
         }
         if (field.hasSetter()) {
             code += "abstract void #name(#type value);\n";
         }
-        code += "\nprivate void in$#name(Instance$ it, io.kay.World world, io.kay.plain.FieldUse use) {\n"
+        code += "\nprivate void in$#name(Instance$ it, io.kay.World world, io.kay.internal.dispatch.plain.FieldUse use) {\n"
                 + (MASKS + loadIfUsed(value())).indent(4) + "}\n";
         if (field.isStored()) {
-            code += "\nprivate void out$#name(Instance$ it, io.kay.plain.FieldUse use) {\n"
+            code += "\nprivate void out$#name(Instance$ it, io.kay.internal.dispatch.plain.FieldUse use) {\n"
                     + (MASKS + storeIfWritten()).indent(4) + "}\n";
         }
         boolean inRow = field.kind() != Kind.WORLD && field.kind() != Kind.OWN_ID;
@@ -120,8 +120,8 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
     }
 
     private String tracking() {
-        return field.kind() == Kind.MAP ? "io.kay.plain.TrackingMap<#first, #last>"
-                : "io.kay.plain.TrackingList<#last>";
+        return field.kind() == Kind.MAP ? "io.kay.internal.dispatch.plain.TrackingMap<#first, #last>"
+                : "io.kay.internal.dispatch.plain.TrackingList<#last>";
     }
 
     private String newView() {
@@ -129,12 +129,12 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
     }
 
     private static String asSet(String list) {
-        return "new io.kay.plain.SetView<>(" + list + ", #keyClass.class)";
+        return "new io.kay.internal.dispatch.plain.SetView<>(" + list + ", #keyClass.class)";
     }
 
     private String loadedKey(TypeName key) {
         if (field.hasKeysAsTexts()) {
-            return "io.kay.form.ValueTexts.parse(#keyClass.class, (java.lang.String) key)";
+            return "io.kay.internal.row.form.ValueTexts.parse(#keyClass.class, (java.lang.String) key)";
         }
         return switch (PlainField.raw(key)) {
             case "java.lang.Integer" -> "java.lang.Math.toIntExact((java.lang.Long) key)";
@@ -167,7 +167,7 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
         return switch (field.kind()) {
             case WORLD -> "world";
             case ALARM -> "scope$.alarm(this.#name(), \"#path\")";
-            case TEXT -> "((reads & #bit) != 0 ? this.#name() : io.kay.plain.CallScope.UNREAD)";
+            case TEXT -> "((reads & #bit) != 0 ? this.#name() : io.kay.internal.dispatch.plain.CallScope.UNREAD)";
             case LIST, MAP -> newView();
             case SET -> asSet(newView());
             case SCALAR, SMALL, LARGE, MUTABLE, RANDOM, BYTES, OWN_ID, GIVEN -> "this.#name()";
@@ -194,7 +194,7 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
         return switch (field.kind()) {
             case BYTES -> "if (!java.util.Arrays.equals(value, this.#name())) this.#name(#value);";
             case MUTABLE ->
-                "if (io.kay.plain.CallScope.differs(codec$#name(), value, this.#name())) this.#name(#value);";
+                "if (io.kay.internal.dispatch.plain.CallScope.differs(codec$#name(), value, this.#name())) this.#name(#value);";
             case TEXT, LARGE -> "if (value != it.was$#name) this.#name(#value);";
             case LIST, SET, MAP -> "if (value != it.was$#name) it.was$#name.assign(value);"
                     + (field.isMutable() ? " else it.was$#name.flush();" : "");
@@ -207,8 +207,10 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
         String differs = switch (field.kind()) {
             case SCALAR -> "!java.util.Objects.equals(#get, this.#name())";
             case BYTES -> "!java.util.Arrays.equals(#get, this.#name())";
-            case MUTABLE, RANDOM -> "io.kay.plain.CallScope.differs(codec$#name(), #get, this.#name())";
-            case SMALL, TEXT, LARGE -> "#get != it.was$#name && !io.kay.plain.CallScope.isSame(#get, this.#name())";
+            case MUTABLE,
+                    RANDOM -> "io.kay.internal.dispatch.plain.CallScope.differs(codec$#name(), #get, this.#name())";
+            case SMALL, TEXT,
+                    LARGE -> "#get != it.was$#name && !io.kay.internal.dispatch.plain.CallScope.isSame(#get, this.#name())";
             default -> "";
         };
         return differs.isEmpty() ? "" : filled("if (use.writes(#bit) && " + differs + ") changed$ |= #bit;\n");
@@ -278,10 +280,11 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
                 .replace("#set(",
                         (isInherited() ? "field$#name.set(" + receiver : "ACCESS$.set$#name(it") + ", (#type) (")
                 .replace("#view",
-                        field.kind() == Kind.SET ? "io.kay.plain.SetView<#last>"
+                        field.kind() == Kind.SET ? "io.kay.internal.dispatch.plain.SetView<#last>"
                                 : field.isMutable() ? tracking() : "View$#name")
                 .replace("#takesNull", String.valueOf(field.takesNull()))
-                .replace("#storedKey", field.hasKeysAsTexts() ? "io.kay.form.ValueTexts.of(key)" : "(#first) key")
+                .replace("#storedKey",
+                        field.hasKeysAsTexts() ? "io.kay.internal.row.form.ValueTexts.of(key)" : "(#first) key")
                 .replace("#loadedKey", loadedKey(first))
                 .replace("#row", actor + ".this.#name()")
                 .replace("#path", Members.path(field.element()))

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 import com.palantir.javapoet.ClassName;
 
-/** The kinds of state that lie outside the row; each constant is called as in {@code io.kay.state.FieldKind}. */
+/** The kinds of state that lie outside the row; each constant is called as in {@code io.kay.internal.row.FieldKind}. */
 enum GrowingKind {
 
     INT_LIST("IntList", 8), LONG_LIST("LongList", 8), DOUBLE_LIST("DoubleList", 8), ID_LIST("IdList", 8),
@@ -36,12 +36,12 @@ enum GrowingKind {
 
     /** The class of the view. */
     ClassName view() {
-        return ClassName.get("io.kay.state", "Row" + simpleName);
+        return ClassName.get("io.kay.internal.row", "Row" + simpleName);
     }
 
     /** The superclass of the view of a list with a bound. */
     ClassName boundedView() {
-        return ClassName.get("io.kay.state", "Bounded" + simpleName);
+        return ClassName.get("io.kay.internal.row", "Bounded" + simpleName);
     }
 
     /** Whether it is seen through a view that changes it in place, and so has no setter. */

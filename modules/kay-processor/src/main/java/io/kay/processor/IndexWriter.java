@@ -14,8 +14,8 @@ import com.palantir.javapoet.TypeSpec;
 /** Writes what indexes add to the definition, the flyweight and the dispatcher. A type without indexes gets nothing. */
 final class IndexWriter {
 
-    private static final ClassName INDEXED_TYPE = ClassName.get("io.kay.index", "IndexedType");
-    private static final ClassName MARKS = ClassName.get("io.kay.index", "IndexMarks");
+    private static final ClassName INDEXED_TYPE = ClassName.get("io.kay.internal.row", "IndexedType");
+    private static final ClassName MARKS = ClassName.get("io.kay.internal.row", "IndexMarks");
 
     /** The paths of the indexed fields; a place here is the number of an index. */
     private final List<String> fields = new ArrayList<>();

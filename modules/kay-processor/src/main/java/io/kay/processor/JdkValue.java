@@ -15,7 +15,7 @@ import com.palantir.javapoet.CodeBlock;
 /**
  * A class of the JDK whose values consist of some numbers. They travel and are state like a primitive.
  *
- * @param kind what {@code io.kay.state.FieldKind} calls it
+ * @param kind what {@code io.kay.internal.row.FieldKind} calls it
  * @param creation makes a value of its parts
  */
 record JdkValue(ClassName type, String kind, String creation, List<Part> parts) {

@@ -31,7 +31,8 @@ final class LayoutCode {
         }
         Optional<String> form = form(field);
         if (form.isPresent()) {
-            now = CodeBlock.of("$L.as($T.named($S))", now, ClassName.get("io.kay.message.schema", "FieldForms"),
+            now = CodeBlock.of("$L.as($T.named($S))", now,
+                    ClassName.get("io.kay.internal.message.schema", "FieldForms"),
                     form.get());
         }
         return field.formerly().isEmpty() ? now

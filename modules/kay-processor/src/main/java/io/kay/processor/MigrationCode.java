@@ -54,7 +54,7 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
     /** Precedes the expression that calls the actor's constructor. */
     String unlessBlank() {
         return atStart().isEmpty() ? ""
-                : "io.kay.plain.Migrating.WITHOUT_CONSTRUCTOR.isBound() ? io.kay.plain.Migrating.blank(Instance$.class) : ";
+                : "io.kay.internal.dispatch.plain.Migrating.WITHOUT_CONSTRUCTOR.isBound() ? io.kay.internal.dispatch.plain.Migrating.blank(Instance$.class) : ";
     }
 
     /** The members of the generated class. */
@@ -63,7 +63,7 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
                 : PlainModel.join(atStart(), "", this::declarations) + """
 
                         final java.lang.Object migrate$(int number, java.lang.Object[] former, io.kay.World world) {
-                            io.kay.plain.FieldUse use = switch (number) {
+                            io.kay.internal.dispatch.plain.FieldUse use = switch (number) {
                         %s        default -> throw new java.lang.IllegalArgumentException("No migration " + number);
                             };
                             Instance$ it = template$.copy$();
@@ -93,7 +93,7 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
         return """
 
                 record Former$%2$s$%1$s(%3$s) {}
-                private static final io.kay.plain.FieldUse MIGRATION$%1$s =
+                private static final io.kay.internal.dispatch.plain.FieldUse MIGRATION$%1$s =
                         SCAN$.use("%2$s", Definition$.FIELDS$).changing(MUTABLE$);
                 """.formatted(number(method), method.getSimpleName(), String.join(", ", components));
     }
@@ -122,7 +122,7 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
     // public Object migrate(int number, Object[] former, World world) { return self.migrate$(number, former, world); }
     static void addTo(TypeSpec.Builder dispatcher, ActorModel actor) {
         if (actor.base().getEnclosedElements().stream().anyMatch(it -> it.getSimpleName().contentEquals("migrate$"))) {
-            dispatcher.addSuperinterface(ClassName.get("io.kay.plain", "Migrating"))
+            dispatcher.addSuperinterface(ClassName.get("io.kay.internal.dispatch.plain", "Migrating"))
                     .addMethod(MethodSpec.methodBuilder("migrate")
                             .addAnnotation(Override.class)
                             .addModifiers(Modifier.PUBLIC)

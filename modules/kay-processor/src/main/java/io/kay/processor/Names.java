@@ -54,36 +54,37 @@ final class Names {
     static final ClassName SPAWNING = ClassName.get("io.kay", "Spawning");
     static final ClassName WORLD = ClassName.get("io.kay", "World");
 
-    static final ClassName COLUMNS = ClassName.get("io.kay.state", "Columns");
-    static final ClassName ELEMENT_CODEC = ClassName.get("io.kay.state", "ElementCodec");
-    static final ClassName FIELD_KIND = ClassName.get("io.kay.state", "FieldKind");
-    static final ClassName ROWS = ClassName.get("io.kay.state", "Rows");
-    static final ClassName ROW_ACCESS = ClassName.get("io.kay.state", "RowAccess");
-    static final ClassName STATE_FIELD = ClassName.get("io.kay.state", "StateField");
-    static final ClassName STATE_LAYOUT = ClassName.get("io.kay.state", "StateLayout");
-    static final ClassName TAILS = ClassName.get("io.kay.state", "Tails");
+    static final ClassName COLUMNS = ClassName.get("io.kay.internal.row", "Columns");
+    static final ClassName ELEMENT_CODEC = ClassName.get("io.kay.internal.row", "ElementCodec");
+    static final ClassName FIELD_KIND = ClassName.get("io.kay.internal.row", "FieldKind");
+    static final ClassName ROWS = ClassName.get("io.kay.internal.row", "Rows");
+    static final ClassName ROW_ACCESS = ClassName.get("io.kay.internal.row", "RowAccess");
+    static final ClassName STATE_FIELD = ClassName.get("io.kay.internal.row", "StateField");
+    static final ClassName STATE_LAYOUT = ClassName.get("io.kay.internal.row", "StateLayout");
+    static final ClassName TAILS = ClassName.get("io.kay.internal.row", "Tails");
 
     static final ClassName BLOCK = ClassName.get("io.kay.message", "Block");
-    static final ClassName BLOCK_CHECK = ClassName.get("io.kay.message", "BlockCheck");
-    static final ClassName BROWSER_CODEC = ClassName.get("io.kay.message", "BrowserCodec");
-    static final ClassName BROWSER_IDS = ClassName.get("io.kay.message", "BrowserIds");
-    static final ClassName DECIMALS = ClassName.get("io.kay.message", "Decimals");
-    static final ClassName MESSAGE_CODEC = ClassName.get("io.kay.message", "MessageCodec");
-    static final ClassName QUESTION_CODEC = ClassName.get("io.kay.message", "QuestionCodec");
+    static final ClassName BLOCK_CHECK = ClassName.get("io.kay.internal.message", "BlockCheck");
+    static final ClassName BROWSER_CODEC = ClassName.get("io.kay.internal.message", "BrowserCodec");
+    static final ClassName BROWSER_IDS = ClassName.get("io.kay.internal.message", "BrowserIds");
+    static final ClassName DECIMALS = ClassName.get("io.kay.internal.message", "Decimals");
+    static final ClassName MESSAGE_CODEC = ClassName.get("io.kay.internal.message", "MessageCodec");
+    static final ClassName QUESTION_CODEC = ClassName.get("io.kay.internal.message", "QuestionCodec");
 
-    static final ClassName ACTOR_TRAIT_DEFINITION = ClassName.get("io.kay.dispatch", "ActorTraitDefinition");
-    static final ClassName ACTOR_TYPE_DEFINITION = ClassName.get("io.kay.dispatch", "ActorTypeDefinition");
+    static final ClassName ACTOR_TRAIT_DEFINITION = ClassName.get("io.kay.internal.dispatch", "ActorTraitDefinition");
+    static final ClassName ACTOR_TYPE_DEFINITION = ClassName.get("io.kay.internal.dispatch", "ActorTypeDefinition");
     static final ClassName DEPENDENCIES = ClassName.get("io.kay.dispatch", "Dependencies");
     /** The same as {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
     private static final int GENERATED_VERSION = 10;
     /** On each definition, so that an engine can refuse code that it cannot run. */
-    static final AnnotationSpec VERSION = AnnotationSpec.builder(ClassName.get("io.kay.dispatch", "GeneratedVersion"))
+    static final AnnotationSpec VERSION =
+            AnnotationSpec.builder(ClassName.get("io.kay.internal.dispatch", "GeneratedVersion"))
             .addMember("value", "$L", GENERATED_VERSION)
             .build();
     static final ClassName ANSWERS_LATER = ClassName.get("io.kay.plain", "AnswersLater");
-    static final ClassName KEYED_BY = ClassName.get("io.kay.form", "KeyedBy");
-    static final ClassName DISPATCHER = ClassName.get("io.kay.dispatch", "Dispatcher");
-    static final ClassName KEY_DEFINITION = ClassName.get("io.kay.dispatch", "KeyDefinition");
+    static final ClassName KEYED_BY = ClassName.get("io.kay.internal.row.form", "KeyedBy");
+    static final ClassName DISPATCHER = ClassName.get("io.kay.internal.dispatch", "Dispatcher");
+    static final ClassName KEY_DEFINITION = ClassName.get("io.kay.internal.dispatch", "KeyDefinition");
 
     /** The class of the processor, which names all the others here: it is not referred to. */
     static final ClassName PROCESSOR = ClassName.get("io.kay.processor", "KayProcessor");

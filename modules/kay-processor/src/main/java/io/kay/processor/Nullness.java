@@ -20,7 +20,7 @@ import com.palantir.javapoet.TypeName;
 /** Reads {@code @Nullable} of any package, on a declaration or on a type, and carries it into generated sources. */
 final class Nullness {
 
-    private static final ClassName MAY_BE_NULL = ClassName.get("io.kay.form", "MayBeNull");
+    private static final ClassName MAY_BE_NULL = ClassName.get("io.kay.internal.row.form", "MayBeNull");
     private static final Set<String> NAMES = Set.of("Nullable", "CheckForNull", MAY_BE_NULL.simpleName());
 
     private Nullness() {}
@@ -72,7 +72,7 @@ final class Nullness {
                         : name;
     }
 
-    // java.lang.@io.kay.form.MayBeNull String
+    // java.lang.@io.kay.internal.row.form.MayBeNull String
     static TypeName withMarks(TypeMirror type) {
         return isMarked(type) ? withInnerMarks(type).annotated(AnnotationSpec.builder(MAY_BE_NULL).build())
                 : withInnerMarks(type);

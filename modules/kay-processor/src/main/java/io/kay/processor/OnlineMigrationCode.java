@@ -46,7 +46,7 @@ record OnlineMigrationCode(ExecutableElement method, int number) {
 
     String declaration(ClassName actor) {
         return "record " + record() + "() implements io.kay.Question<" + actor
-                + ", java.lang.Boolean>, io.kay.plain.OnlineMigration.Call {}\n";
+                + ", java.lang.Boolean>, io.kay.internal.dispatch.plain.OnlineMigration.Call {}\n";
     }
 
     /** The parameters of its handler before the world. Only a handler with a handle can both answer and die. */
@@ -66,14 +66,14 @@ record OnlineMigrationCode(ExecutableElement method, int number) {
     /** The members of the generated definition. */
     static String definition(List<OnlineMigrationCode> all) {
         return all.isEmpty() ? "" : join(all, "", OnlineMigrationCode::field) + """
-                @java.lang.Override default java.util.List<io.kay.plain.OnlineMigration> onlineMigrations() {
+                @java.lang.Override default java.util.List<io.kay.internal.dispatch.plain.OnlineMigration> onlineMigrations() {
                     return java.util.List.of(%s);
                 }
                 """.formatted(join(all, ", ", OnlineMigrationCode::constant));
     }
 
     private String field() {
-        return "io.kay.plain.OnlineMigration %s = new io.kay.plain.OnlineMigration(%s, \"%s\", new %s());\n"
+        return "io.kay.internal.dispatch.plain.OnlineMigration %s = new io.kay.internal.dispatch.plain.OnlineMigration(%s, \"%s\", new %s());\n"
                 .formatted(constant(), number, method.getSimpleName(), record());
     }
 }

@@ -53,7 +53,8 @@ final class PackedCodecs {
         CodeBlock result = records.cursorCode(next).next(content, "values");
         return TypeSpec.classBuilder(name)
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
-                .superclass(ParameterizedTypeName.get(ClassName.get("io.kay.plain", "DeepCodec"), content.type()))
+                .superclass(ParameterizedTypeName.get(ClassName.get("io.kay.internal.dispatch.plain", "DeepCodec"),
+                        content.type()))
                 .addField(FieldSpec.builder(name, "INSTANCE", Modifier.STATIC, Modifier.FINAL)
                         .initializer("new $T()", name)
                         .build())

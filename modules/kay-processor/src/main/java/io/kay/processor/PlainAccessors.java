@@ -65,7 +65,7 @@ record PlainAccessors(Mirrors mirrors, TypeElement actor) {
                 .filter(_ -> !method.getParameters().isEmpty())
                 .filter(field -> mirrors.has(field, Names.KEY) || field.getSimpleName().contentEquals("id")
                         || isHandle(field))
-                .map(_ -> "io.kay.plain.ClassScan.of(%s.class).refuseSetter(\"%s\");\n"
+                .map(_ -> "io.kay.internal.dispatch.plain.ClassScan.of(%s.class).refuseSetter(\"%s\");\n"
                         .formatted(actor.getQualifiedName(), method.getSimpleName()))
                 .orElse("");
     }

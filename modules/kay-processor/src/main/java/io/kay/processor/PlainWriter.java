@@ -28,7 +28,8 @@ import com.palantir.javapoet.TypeName;
 /**
  * Writes {@code Wallet__Plain}, a class with accessors and records around the plain class {@code Wallet}. The next round of the processor
  * treats it as it treats any actor type, so both styles have the same rows and messages. The source names each class in full, as the record of a
- * method may have any simple name. The engine's package {@code io.kay.plain} explains why no call sees another instance.
+ * method may have any simple name. The engine's package {@code io.kay.internal.dispatch.plain} explains why no call
+ * sees another instance.
  */
 final class PlainWriter {
 
@@ -93,16 +94,16 @@ final class PlainWriter {
         List<Integer> places = IntStream.range(0, beans.size()).boxed().toList();
         return """
 
-                private static final io.kay.plain.ClassScan SCAN$ = io.kay.plain.ClassScan.of(#actor.class);
+                private static final io.kay.internal.dispatch.plain.ClassScan SCAN$ = io.kay.internal.dispatch.plain.ClassScan.of(#actor.class);
                 private static final java.lang.invoke.MethodHandles.Lookup LOOKUP$ = java.lang.invoke.MethodHandles.lookup();
-                private static final Access$ ACCESS$ = io.kay.plain.FieldAccess.of(LOOKUP$, #actor.class, Access$.class);
+                private static final Access$ ACCESS$ = io.kay.internal.dispatch.plain.FieldAccess.of(LOOKUP$, #actor.class, Access$.class);
                 private static final long OBJECTS$ = #objects;
                 private static final long MUTABLE$ = #mutable;
 
                 interface Access$ {
                 #access}
 
-                private final io.kay.plain.CallScope scope$ = new io.kay.plain.CallScope();
+                private final io.kay.internal.dispatch.plain.CallScope scope$ = new io.kay.internal.dispatch.plain.CallScope();
                 private final Instance$ initial$;
                 private final Instance$ template$;
                 #beans/** Whether nobody reads what the running handler returns. */
@@ -172,21 +173,21 @@ final class PlainWriter {
                 private void born$(Instance$ it) {
                 %s}
 
-                private void loadAll$(Instance$ it, io.kay.World world, io.kay.plain.FieldUse use) {
+                private void loadAll$(Instance$ it, io.kay.World world, io.kay.internal.dispatch.plain.FieldUse use) {
                 %s}
 
-                private void storeAll$(Instance$ it, io.kay.plain.FieldUse use) {
+                private void storeAll$(Instance$ it, io.kay.internal.dispatch.plain.FieldUse use) {
                 %s}
 
-                private long holders$(Instance$ it, io.kay.plain.FieldUse use) {
+                private long holders$(Instance$ it, io.kay.internal.dispatch.plain.FieldUse use) {
                     long holders = 0;
                 %s    return holders;
                 }
 
                 /** A panic shows the instance as its handler left it. The handler's exception counts, even if that cannot be stored. */
-                private void threw$(Instance$ it, io.kay.plain.FieldUse use, java.lang.Throwable thrown) {
+                private void threw$(Instance$ it, io.kay.internal.dispatch.plain.FieldUse use, java.lang.Throwable thrown) {
                     try {
-                        if (io.kay.plain.CallScope.carriesViews(thrown)) {
+                        if (io.kay.internal.dispatch.plain.CallScope.carriesViews(thrown)) {
                 %s        }
                         storeAll$(it, use);
                     } catch (java.lang.RuntimeException | java.lang.OutOfMemoryError _) {
@@ -231,14 +232,14 @@ final class PlainWriter {
                 .toList();
         return """
 
-                private static final io.kay.plain.FieldUse USE$#number =
+                private static final io.kay.internal.dispatch.plain.FieldUse USE$#number =
                         SCAN$.use("#method", Definition$.FIELDS$).changing(MUTABLE$);
                 private static final boolean NEW$#number =
                         (USE$#number.open() || USE$#number.uses(OBJECTS$)) && SCAN$.hasTrivialConstructor();
                 private Instance$ own$#number;
 
                 #start on$#method(#parametersio.kay.World world) {#forgetChanges#prologue
-                    io.kay.plain.FieldUse use = USE$#number;
+                    io.kay.internal.dispatch.plain.FieldUse use = USE$#number;
                     #masks    boolean open = use.open(), all = ((reads | writes) & #unnamed) != 0;
                 #reads    Instance$ it = NEW$#number ? new$() : open ? template$.copy$() : own$#number;
                     if (((reads | writes) & OBJECTS$) != 0 && it == null) it = own$#number = template$.copy$();
@@ -299,7 +300,7 @@ final class PlainWriter {
                 + calls.answer(method);
         if (actor.result(method).equals(Names.FATE)) { // only a handler with a handle can both answer and die
             return new Signature(start, record + " message, io.kay.Answer<io.kay.Fate> answer, ", call,
-                    "if (!io.kay.message.AnswerHandles.isUnasked(answer)) world.answer(answer, result);"
+                    "if (!io.kay.internal.message.AnswerHandles.isUnasked(answer)) world.answer(answer, result);"
                             + " return result;");
         }
         return new Signature(start, record + " message, ", copied(call, method, name.nestedClass(record)),
@@ -335,7 +336,8 @@ final class PlainWriter {
         TypeName result = actor.result(method);
         return result.isPrimitive() || result.equals(TypeName.VOID) || result.equals(Names.FATE)
                 || actor.fields().stream().noneMatch(PlainField::isView) ? call
-                        : "unasked$ ? " + call + " : io.kay.plain.CallScope.copy(" + Names.codec(question)
+                        : "unasked$ ? " + call + " : io.kay.internal.dispatch.plain.CallScope.copy("
+                                + Names.codec(question)
                                 + ".INSTANCE, "
                                 + call + ")";
     }
@@ -372,7 +374,7 @@ final class PlainWriter {
                     }
 
                     private %3$s row$() {
-                        if (row$ == null) throw io.kay.plain.CallScope.kept("%7$s");
+                        if (row$ == null) throw io.kay.internal.dispatch.plain.CallScope.kept("%7$s");
                         return row$;
                     }
 

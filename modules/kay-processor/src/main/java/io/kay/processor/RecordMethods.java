@@ -101,7 +101,7 @@ final class RecordMethods {
             CodeBlock.Builder code = CodeBlock.builder();
             if (recursive) {
                 method.addParameter(int.class, "depth");
-                code.addStatement("$T.$L(depth, $S)", Names.BLOCK.peerClass("Nesting"),
+                code.addStatement("$T.$L(depth, $S)", Names.MESSAGE_CODEC.peerClass("Nesting"),
                         composite.isMutable() ? "ofObject" : "ofRecord", composite.simpleName());
             }
             cursorCode(code, recursive ? "depth + 1" : "1").boundComponents(composite, "value");

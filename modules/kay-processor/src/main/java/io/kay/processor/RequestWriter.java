@@ -13,8 +13,8 @@ import com.palantir.javapoet.TypeSpec;
 /** Writes what request ids and answer handles add to codecs and definitions. */
 final class RequestWriter {
 
-    static final ClassName HANDLES = ClassName.get("io.kay.message", "AnswerHandles");
-    static final ClassName LATE_ANSWER = ClassName.get("io.kay.message", "LateAnswer");
+    static final ClassName HANDLES = ClassName.get("io.kay.internal.message", "AnswerHandles");
+    static final ClassName LATE_ANSWER = ClassName.get("io.kay.internal.message", "LateAnswer");
 
     private RequestWriter() {}
 

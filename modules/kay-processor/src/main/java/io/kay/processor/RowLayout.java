@@ -159,7 +159,7 @@ record RowLayout(List<Property> properties, Map<String, Field> fields, int strid
         return new RowLayout(properties, fields, aligned(end, alignment), columnar);
     }
 
-    /** Bytes of a bounded list in its row, as in {@code io.kay.state.ListWords}. */
+    /** Bytes of a bounded list in its row, as in {@code io.kay.internal.row.ListWords}. */
     static long listBytes(Shape.Growing list, int maxLength) {
         long words = list.kind() == GrowingKind.INT_LIST ? maxLength / 2
                 : (long) maxLength * Math.ceilDiv(elementBytes(list), Long.BYTES);

@@ -272,7 +272,7 @@ sealed interface Shape {
         /** Whether it is the engine's {@code Pair}, a form in two parts. */
         boolean isPair() {
             return type instanceof ParameterizedTypeName generic
-                    && generic.rawType().canonicalName().equals("io.kay.form.Pair");
+                    && generic.rawType().canonicalName().equals("io.kay.internal.row.form.Pair");
         }
 
         /** Whether the object itself may change, whatever its components are. */

@@ -366,7 +366,7 @@ final class ShapeReader {
     private Optional<Shape> readConverted(DeclaredType type, TypeName name, Converters.Converter converter,
             Element where, String path) {
         ClassName functions = ClassName.get(converter.element());
-        boolean ofJdk = functions.packageName().equals("io.kay.form");
+        boolean ofJdk = functions.packageName().equals("io.kay.internal.row.form");
         if (!isVisible(converter.element(), where, path) || !isVisible(mirrors.element(type), where, path)) {
             return Optional.empty();
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes what {@link StoredTexts} finds into the definition of an actor type. Only javac shows the handlers' bodies. */
 final class TextLimitWriter {
 
-    private static final ClassName TEXT_LIMIT = ClassName.get("io.kay.dispatch", "TextLimit");
+    private static final ClassName TEXT_LIMIT = ClassName.get("io.kay.internal.dispatch", "TextLimit");
 
     private final Mirrors mirrors;
     private final @Nullable Trees trees;

@@ -115,7 +115,7 @@ final class ValidationCode {
                             return this;
                         }
 
-                        private void noteChanges$(Instance$ it, io.kay.plain.FieldUse use) {
+                        private void noteChanges$(Instance$ it, io.kay.internal.dispatch.plain.FieldUse use) {
                         #notes}
 
                         private void validate$(io.kay.World world, boolean keepsNewborn) {
@@ -124,8 +124,8 @@ final class ValidationCode {
                                 java.util.Set<java.lang.String> unchanged = new java.util.HashSet<>();
                         #unchanged        Instance$ it = template$.copy$();
                                 try {
-                                    loadAll$(it, world, io.kay.plain.FieldUse.ONLY_READS);
-                                    io.kay.plain.CallChecks.requireValidState(world, #actor.class, it, unchanged);
+                                    loadAll$(it, world, io.kay.internal.dispatch.plain.FieldUse.ONLY_READS);
+                                    io.kay.internal.dispatch.plain.CallChecks.requireValidState(world, #actor.class, it, unchanged);
                                 } finally {
                                     scope$.end();
                                     it.row$ = null;
@@ -165,7 +165,8 @@ final class ValidationCode {
     /** It comes before the stores, which change what the views in a result show. */
     String afterReturn(ExecutableElement method) {
         return !checksResult(method) ? ""
-                : "\n            io.kay.plain.CallChecks.requireValidResult(world, " + PlainModel.record(method)
+                : "\n            io.kay.internal.dispatch.plain.CallChecks.requireValidResult(world, "
+                        + PlainModel.record(method)
                         + ".class, it, result);";
     }
 

@@ -153,7 +153,7 @@ class AssumptionsTest {
 
     private static void definition(String method, String type, Compiler.Outcome... classPath) throws Exception {
         try (URLClassLoader loader = (URLClassLoader) Compiler.loader(classPath)) {
-            loader.loadClass("io.kay.dispatch.ActorTypeDefinitions")
+            loader.loadClass("io.kay.internal.dispatch.ActorTypeDefinitions")
                     .getMethod(method, Class.class)
                     .invoke(null, loader.loadClass(type));
         }

@@ -32,11 +32,12 @@ final class Compiler {
 
     private static final Path ENGINE = Path.of("..", "..", "kay-engine");
     private static final List<String> CONTRACT =
-            List.of("io/kay", "io/kay/annotation", "io/kay/api", "io/kay/guard", "io/kay/hidden", "io/kay/state",
-                    "io/kay/message", "io/kay/dispatch", "io/kay/query", "io/kay/index", "io/kay/upgrade",
-                    "io/kay/failure", "io/kay/stale", "io/kay/value", "io/kay/sim", "io/kay/form",
-                    "io/kay/message/schema",
-                    "io/kay/plain", "io/kay/transaction", "io/kay/migration");
+            List.of("io/kay", "io/kay/annotation", "io/kay/api", "io/kay/internal/guard", "io/kay/hidden",
+                    "io/kay/internal/row", "io/kay/internal/message", "io/kay/internal/dispatch", "io/kay/query",
+                    "io/kay/index", "io/kay/upgrade", "io/kay/failure", "io/kay/stale", "io/kay/value", "io/kay/sim",
+                    "io/kay/internal/row/form", "io/kay/internal/message/schema",
+                    "io/kay/internal/dispatch/plain", "io/kay/transaction", "io/kay/migration",
+                    "io/kay/message", "io/kay/dispatch", "io/kay/plain");
 
     /** All warnings but one: that there are annotations which no processor keeps from the others. */
     static final String ALL_WARNINGS = "-Xlint:all,-processing";

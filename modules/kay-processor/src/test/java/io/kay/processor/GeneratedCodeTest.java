@@ -90,8 +90,8 @@ class GeneratedCodeTest {
                         .allMatch(
                                 line -> line
                                         .matches("import (java\\.(lang|math|time|util)\\.\\w+|io\\.kay\\.Id"
-                                                + "|io\\.kay\\.KeyAddress"
-                                                + "|io\\.kay\\.message\\.\\w+|javax\\.annotation\\.processing\\.Generated"
+                                                + "|io\\.kay\\.KeyAddress|io\\.kay\\.message\\.Block"
+                                                + "|io\\.kay\\.internal\\.message\\.\\w+|javax\\.annotation\\.processing\\.Generated"
                                                 + "|org\\.jspecify\\.annotations\\.\\w+|city\\..*);"));
             }
         }

@@ -71,7 +71,7 @@ class KayProcessorTest {
                 KayProcessorTest.class.getClassLoader());
         ClassLoader loader = layer.findLoader("app");
         try {
-            return loader.loadClass("io.kay.dispatch.ActorTypeDefinitions")
+            return loader.loadClass("io.kay.internal.dispatch.ActorTypeDefinitions")
                     .getMethod("of", Class.class)
                     .invoke(null, loader.loadClass("p.Car"));
         } catch (InvocationTargetException e) {

@@ -18,7 +18,7 @@ class PageProgramWriterTest {
             "io/kay/browser/PageStart.java", "package io.kay.browser; public interface PageStart {}",
             "io/kay/browser/PageProgram.java", """
                     package io.kay.browser;
-                    import io.kay.dispatch.*; import io.kay.message.MessageCodec; import java.util.List;
+                    import io.kay.internal.dispatch.*; import io.kay.internal.message.MessageCodec; import java.util.List;
                     public record PageProgram(PageStart start, List<ActorTypeDefinition<?>> types,
                             List<ActorTraitDefinition<?>> traits, List<MessageCodec<?>> messages) {}
                     """,

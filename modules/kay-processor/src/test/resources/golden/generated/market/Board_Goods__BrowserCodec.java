@@ -1,10 +1,10 @@
 package market;
 
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.BrowserIds;
+import io.kay.internal.message.Decimals;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.BrowserCodec;
-import io.kay.message.BrowserIds;
-import io.kay.message.Decimals;
 import java.lang.Override;
 import java.lang.String;
 import java.lang.SuppressWarnings;

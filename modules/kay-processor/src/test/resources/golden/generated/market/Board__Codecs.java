@@ -1,13 +1,13 @@
 package market;
 
 import io.kay.Id;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.Decimals;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.QuestionCodec;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.BrowserCodec;
-import io.kay.message.CompiledAgainst;
-import io.kay.message.Decimals;
-import io.kay.message.MessageCodec;
-import io.kay.message.QuestionCodec;
 import java.lang.IndexOutOfBoundsException;
 import java.lang.Integer;
 import java.lang.Override;

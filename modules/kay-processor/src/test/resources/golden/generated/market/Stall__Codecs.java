@@ -1,10 +1,10 @@
 package market;
 
 import io.kay.Id;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.MessageCodec;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.CompiledAgainst;
-import io.kay.message.MessageCodec;
 import java.lang.IndexOutOfBoundsException;
 import java.lang.Override;
 import java.lang.SuppressWarnings;

@@ -1,9 +1,9 @@
 package market;
 
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.QuestionCodec;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.CompiledAgainst;
-import io.kay.message.QuestionCodec;
 import java.lang.Boolean;
 import java.lang.Long;
 import java.lang.Object;

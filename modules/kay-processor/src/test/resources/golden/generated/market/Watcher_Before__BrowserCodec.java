@@ -1,9 +1,9 @@
 package market;
 
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.BrowserIds;
 import io.kay.message.Block;
-import io.kay.message.BlockCheck;
-import io.kay.message.BrowserCodec;
-import io.kay.message.BrowserIds;
 import java.lang.Override;
 import java.lang.SuppressWarnings;
 import javax.annotation.processing.Generated;

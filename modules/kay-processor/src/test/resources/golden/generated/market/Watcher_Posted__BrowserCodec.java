@@ -1,6 +1,6 @@
 package market;
 
-import io.kay.message.BrowserCodec;
+import io.kay.internal.message.BrowserCodec;
 import java.lang.SuppressWarnings;
 import javax.annotation.processing.Generated;
 import org.jspecify.annotations.NullUnmarked;

@@ -1,8 +1,8 @@
 package market;
 
-import io.kay.dispatch.ActorTraitDefinition;
-import io.kay.dispatch.GeneratedVersion;
-import io.kay.message.CompiledAgainst;
+import io.kay.internal.dispatch.ActorTraitDefinition;
+import io.kay.internal.dispatch.GeneratedVersion;
+import io.kay.internal.message.CompiledAgainst;
 import java.lang.SuppressWarnings;
 import java.util.List;
 import javax.annotation.processing.Generated;

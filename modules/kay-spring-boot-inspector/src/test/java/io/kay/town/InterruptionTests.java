@@ -38,7 +38,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
 import io.kay.fixtures.Tier;
-import io.kay.storage.image.AtCut;
+import io.kay.internal.storage.image.AtCut;
 
 /** The page while things happen around it: a session expires, a pod is lost, the application restarts. */
 @FromTier(Tier.SOAK)

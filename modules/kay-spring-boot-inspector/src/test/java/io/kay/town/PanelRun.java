@@ -24,8 +24,8 @@ import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.TypeView;
+import io.kay.internal.transaction.migration.MigrationProgress;
 import io.kay.transaction.Transactions;
-import io.kay.turn.transaction.migration.MigrationProgress;
 
 /**
  * One seed's calls, while the page has the panel of an instance open. After each, the panel shows the state that the

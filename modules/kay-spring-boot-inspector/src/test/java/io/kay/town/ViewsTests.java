@@ -18,8 +18,8 @@ import io.kay.Panic;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.persistence.Snapshots;
-import io.kay.storage.image.AtCut;
+import io.kay.internal.storage.image.AtCut;
+import io.kay.internal.storage.save.Snapshots;
 
 /** The views of the whole system, and what they do with the application's text. */
 @FromTier(Tier.CI)

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.turn.run.Partitions;
 import io.kay.link.DomainIdentity;
-import io.kay.storage.file.Disk;
-import io.kay.turn.run.Partitions;
 
 /** Simulated domains with commits that crash, stop and resume on any machine. It needs this package for their disks. */
 public final class CrashingDomains implements AutoCloseable {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.api.Internal;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Disk;
 
 /**
  * A simulated system with commits that crashes, and starts again from what its disk has kept. A crash only halts the

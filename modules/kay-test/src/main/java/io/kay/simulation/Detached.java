@@ -6,8 +6,8 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /** Copies an event, as a test reads it after the call: by then views have ended, and mutable values may have changed. */
 final class Detached {

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.engine.Execution;
-import io.kay.storage.file.Disk;
+import io.kay.internal.engine.Execution;
+import io.kay.internal.storage.file.Disk;
 
 /** A wall clock that can be wrong, for the systems of a simulation. They take it for that of a real machine. */
 public final class MachineClock {
@@ -36,7 +36,7 @@ public final class MachineClock {
                         .filter(name -> name.startsWith("io.kay.") && !name.startsWith("io.kay.simulation."))
                         .findFirst())
                 .orElseThrow()
-                .startsWith("io.kay.timer.");
+                .startsWith("io.kay.internal.timer.");
     }
 
     /** As {@link Simulation#drive}. */

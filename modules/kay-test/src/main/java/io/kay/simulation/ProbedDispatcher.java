@@ -13,18 +13,18 @@ import io.kay.Id;
 import io.kay.KeyTakenException;
 import io.kay.NoSuchInstanceException;
 import io.kay.World;
-import io.kay.dispatch.AlarmDefinition;
-import io.kay.dispatch.Dispatcher;
+import io.kay.internal.dispatch.AlarmDefinition;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.reply.Throttled;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.row.AlarmClock;
+import io.kay.internal.row.Rows;
+import io.kay.internal.row.StateReader;
+import io.kay.internal.turn.Suspended;
+import io.kay.internal.turn.TurnState;
+import io.kay.internal.turn.UndoableCall;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.reply.Throttled;
-import io.kay.route.RegisteredType;
-import io.kay.state.AlarmClock;
-import io.kay.state.Rows;
-import io.kay.state.StateReader;
-import io.kay.turn.Suspended;
-import io.kay.turn.TurnState;
-import io.kay.turn.UndoableCall;
 
 /** Notifies a probe of each message before its handler is called. The probe throws instead if a fault is planned. */
 final class ProbedDispatcher extends Dispatcher {

@@ -21,8 +21,8 @@ import io.kay.Reply;
 import io.kay.Spawning;
 import io.kay.Timer;
 import io.kay.World;
-import io.kay.plain.CallingWorld;
-import io.kay.reply.PendingReply;
+import io.kay.internal.dispatch.plain.CallingWorld;
+import io.kay.internal.reply.PendingReply;
 
 /** The world of one handler call. Remembers the instance for which replies send later. */
 final class ProbedWorld extends CallingWorld {

@@ -19,9 +19,9 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 import io.kay.api.Internal;
-import io.kay.storage.file.Disk;
-import io.kay.storage.snapshot.Manifest;
-import io.kay.storage.snapshot.SnapshotReader;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.Manifest;
+import io.kay.internal.storage.file.SnapshotReader;
 
 /**
  * The state of a test as one file: a zip of its snapshot directory. So it has no format of its own, and later releases

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.kay.Id;
-import io.kay.plain.OpenTransaction;
-import io.kay.reply.SystemFuture;
+import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.reply.SystemFuture;
 
 /** Runs the steps of all parts of a simulation, one at a time in an order that a seed decides. One thread. */
 final class Schedule {

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
 
+import io.kay.internal.storage.file.Disk;
 import io.kay.simulation.StoredFile.Directory;
 import io.kay.simulation.StoredFile.Regular;
-import io.kay.storage.file.Disk;
 
 /**
  * A disk that knows what a power cut would leave of one directory. The engine maps and locks files, so they are real,

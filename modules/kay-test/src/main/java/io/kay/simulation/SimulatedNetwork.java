@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
-import io.kay.link.endpoint.LocalEndpoint;
-import io.kay.link.stream.DomainStreams;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Topology;
-import io.kay.message.MessageTypes;
+import io.kay.internal.link.endpoint.LocalEndpoint;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.message.MessageTypes;
 
 /**
  * Connects simulated machines. Each frame between them is sent and received in a step of its own, so others come between.

@@ -14,12 +14,12 @@ import io.kay.Instance;
 import io.kay.KeyAddress;
 import io.kay.api.Internal;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.route.KeySuffix;
-import io.kay.route.KeyedRecipient;
-import io.kay.route.RegisteredType;
-import io.kay.route.Registry;
-import io.kay.state.KeyFormat;
-import io.kay.storage.file.Disk;
+import io.kay.internal.route.KeySuffix;
+import io.kay.internal.route.KeyedRecipient;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Registry;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.storage.file.Disk;
 
 /**
  * Engines driven step by step on the caller's thread, with a clock that only the caller moves. Several workers of each

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import io.kay.LimitExceededException;
 import io.kay.RefusedException;
 import io.kay.api.Internal;
-import io.kay.guard.Text;
-import io.kay.turn.SetAsideException;
+import io.kay.internal.guard.Text;
+import io.kay.internal.turn.SetAsideException;
 
 /** Faults to inject into a simulation, all of them possible in a real system. Initially all off. One thread. */
 public final class SimulationFaults {

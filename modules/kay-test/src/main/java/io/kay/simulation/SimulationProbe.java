@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 import io.kay.Id;
-import io.kay.message.LateAnswer;
-import io.kay.route.EncodedMessage;
-import io.kay.route.KeySuffix;
-import io.kay.route.RegisteredType;
-import io.kay.route.Routing;
-import io.kay.route.SendProbe;
-import io.kay.state.KeyFormat;
-import io.kay.timer.TimerProbe;
+import io.kay.internal.message.LateAnswer;
+import io.kay.internal.route.EncodedMessage;
+import io.kay.internal.route.KeySuffix;
+import io.kay.internal.route.RegisteredType;
+import io.kay.internal.route.Routing;
+import io.kay.internal.route.SendProbe;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.timer.TimerProbe;
 
 /** Sees each message of a simulation when it is sent and before it is handled, with its sender. One thread. */
 final class SimulationProbe {

@@ -7,11 +7,11 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.link.stream.Exchange;
-import io.kay.link.stream.Frame;
-import io.kay.link.stream.Frame.Messages;
-import io.kay.link.stream.Frame.OfStream;
-import io.kay.link.stream.Outbound;
+import io.kay.internal.link.stream.Exchange;
+import io.kay.internal.link.stream.Frame;
+import io.kay.internal.link.stream.Frame.Messages;
+import io.kay.internal.link.stream.Frame.OfStream;
+import io.kay.internal.link.stream.Outbound;
 import io.kay.message.Block;
 
 /** One end of a connection between two simulated machines. Each of its steps moves one frame. One thread. */

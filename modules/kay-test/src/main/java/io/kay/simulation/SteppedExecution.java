@@ -18,24 +18,24 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
 import io.kay.KayException;
-import io.kay.commit.Commits;
-import io.kay.dispatch.Dispatcher;
-import io.kay.engine.Execution;
-import io.kay.lifecycle.Clock;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.persistence.SnapshotJob;
-import io.kay.reply.SystemFuture;
-import io.kay.route.DeadLetters;
-import io.kay.route.Mailbox;
-import io.kay.route.Routing;
-import io.kay.route.SendProbe;
-import io.kay.storage.commit.Committer;
-import io.kay.storage.file.Disk;
-import io.kay.timer.Timers;
-import io.kay.turn.TurnState;
-import io.kay.turn.run.Partitions;
-import io.kay.worker.GlobalSafepoint;
-import io.kay.worker.Worker;
+import io.kay.internal.commit.Commits;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.engine.Execution;
+import io.kay.internal.lifecycle.Clock;
+import io.kay.internal.lifecycle.LifeCycle;
+import io.kay.internal.reply.SystemFuture;
+import io.kay.internal.route.DeadLetters;
+import io.kay.internal.route.Mailbox;
+import io.kay.internal.route.Routing;
+import io.kay.internal.route.SendProbe;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.save.Committer;
+import io.kay.internal.storage.save.SnapshotJob;
+import io.kay.internal.timer.Timers;
+import io.kay.internal.turn.TurnState;
+import io.kay.internal.turn.run.Partitions;
+import io.kay.internal.worker.GlobalSafepoint;
+import io.kay.internal.worker.Worker;
 
 /** Offers the work of one system as single steps, each run on the thread that requests it. One thread. */
 final class SteppedExecution implements Execution, StepSource {

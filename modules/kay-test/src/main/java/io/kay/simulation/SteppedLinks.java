@@ -10,17 +10,17 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.link.DomainCallException;
-import io.kay.link.DomainCalls;
-import io.kay.link.PeerMessages;
-import io.kay.link.stream.DomainStreams;
-import io.kay.link.stream.Domains;
-import io.kay.link.stream.Exchange;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.Topology;
-import io.kay.message.MessageTypes;
-import io.kay.storage.migration.Signature;
-import io.kay.storage.migration.Versions;
+import io.kay.internal.link.DomainCallException;
+import io.kay.internal.link.DomainCalls;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.link.stream.Domains;
+import io.kay.internal.link.stream.Exchange;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.message.MessageTypes;
+import io.kay.internal.storage.migration.Signature;
+import io.kay.internal.storage.migration.Versions;
 
 /**
  * The links of a simulated machine: the streams are those of {@code Links}, but frames travel through memory, and only

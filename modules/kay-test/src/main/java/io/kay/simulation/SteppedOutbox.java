@@ -3,9 +3,9 @@ package io.kay.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.kay.route.Routing;
-import io.kay.route.SendProbe;
-import io.kay.turn.TurnPublisher;
+import io.kay.internal.route.Routing;
+import io.kay.internal.route.SendProbe;
+import io.kay.internal.turn.TurnPublisher;
 
 /** The outbox of a simulated worker. Published lane by lane, and partly before the turn ends if requested. */
 final class SteppedOutbox extends SendProbe {

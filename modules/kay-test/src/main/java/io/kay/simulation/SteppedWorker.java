@@ -4,8 +4,8 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.turn.run.Partition;
-import io.kay.worker.Worker;
+import io.kay.internal.turn.run.Partition;
+import io.kay.internal.worker.Worker;
 
 /**
  * A worker without a thread. Its turn runs one step at a time, interleaved with steps of other workers. It owns the

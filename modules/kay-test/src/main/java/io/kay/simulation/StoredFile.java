@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Disk;
 
 /** A file or directory of a {@link SimulatedDisk}, both as it is cached and as it is on the medium. One thread. */
 sealed interface StoredFile {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.guard.CodeLocation;
+import io.kay.internal.guard.CodeLocation;
 
 /**
  * Finds tests that would wait forever. A future of a stepped system runs steps while a test waits for it. A wait on a

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.DeadLetter;
 import io.kay.Id;
-import io.kay.guard.Text;
+import io.kay.internal.guard.Text;
 
 /** The messages sent and handled in a simulation, in order. One thread. */
 public final class Trace {

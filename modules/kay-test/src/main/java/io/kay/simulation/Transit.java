@@ -2,7 +2,7 @@ package io.kay.simulation;
 
 import java.util.function.Consumer;
 
-import io.kay.link.stream.Frame.OfStream;
+import io.kay.internal.link.stream.Frame.OfStream;
 
 /** How the frames of a simulated connection reach its other end: each once, in order. */
 @FunctionalInterface

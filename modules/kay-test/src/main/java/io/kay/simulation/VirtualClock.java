@@ -7,7 +7,7 @@ import java.util.concurrent.FutureTask;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.lifecycle.Clock;
+import io.kay.internal.lifecycle.Clock;
 
 /** The timers of one system in virtual time. One thread. */
 final class VirtualClock implements Clock {

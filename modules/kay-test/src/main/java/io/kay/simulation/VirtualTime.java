@@ -3,7 +3,7 @@ package io.kay.simulation;
 import java.time.Duration;
 import java.time.Instant;
 
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /** The time of a simulation, common to all its systems. It advances only when it is moved. One thread. */
 final class VirtualTime {

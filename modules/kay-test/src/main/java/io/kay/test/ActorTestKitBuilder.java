@@ -11,12 +11,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.route.GuestType;
 import io.kay.link.DomainIdentity;
-import io.kay.route.GuestType;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.SavedState;
 import io.kay.simulation.Simulation;

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.extension.EventSink;
-import io.kay.extension.Publisher;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.extension.EventSink;
+import io.kay.internal.extension.Publisher;
 
 /** Takes the events of a test without Spring. It delivers none, and refuses those that an application would refuse. */
 final class DeclaredEvents implements EventSink {

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.guard.Text;
+import io.kay.internal.guard.Text;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.Trace.Event;
 import io.kay.simulation.Trace.Kind;
@@ -72,7 +72,7 @@ final class Probes {
     /** All events, a line each. The messages by which kay parks others tell a reader nothing, and are left out. */
     List<String> lines() {
         return events.stream()
-                .filter(event -> !event.message().getClass().getPackageName().equals("io.kay.parking.run"))
+                .filter(event -> !event.message().getClass().getPackageName().equals("io.kay.internal.storage.parking"))
                 .map(this::show)
                 .toList();
     }

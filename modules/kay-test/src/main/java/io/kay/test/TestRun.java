@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 import io.kay.KeyedSpawning;
 import io.kay.Panic;
 import io.kay.engine.Engine;
-import io.kay.guard.BlankedMessages;
-import io.kay.guard.Text;
-import io.kay.parking.run.ParkingLot;
-import io.kay.parking.run.ParkingReport;
+import io.kay.internal.guard.BlankedMessages;
+import io.kay.internal.guard.Text;
+import io.kay.internal.storage.parking.ParkingLot;
+import io.kay.internal.storage.parking.ParkingReport;
+import io.kay.internal.turn.SetAsideException;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.FailedDelivery;
 import io.kay.simulation.Simulation;
 import io.kay.simulation.SimulationFaults;
 import io.kay.simulation.Trace.Event;
 import io.kay.simulation.UndoneCall;
-import io.kay.turn.SetAsideException;
 
 /** Runs the steps of a test, whose systems share one simulation, and finds what it expects. For one thread. */
 final class TestRun {

@@ -19,6 +19,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.KilledJournals;
+import io.kay.internal.dispatch.plain.CallChecks;
 
 class CallChecksTest {
 

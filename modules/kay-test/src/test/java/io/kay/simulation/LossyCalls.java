@@ -13,12 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.engine.Engine;
-import io.kay.guard.UserCode;
-import io.kay.link.DomainCallException;
-import io.kay.link.DomainCalls;
-import io.kay.link.stream.Domains;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Topology;
+import io.kay.internal.guard.UserCode;
+import io.kay.internal.link.DomainCallException;
+import io.kay.internal.link.DomainCalls;
+import io.kay.internal.link.stream.Domains;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Topology;
 
 /** Carries the calls between domains in steps of the simulation, and loses some or lets them arrive after their timeout. */
 public final class LossyCalls implements StepSource {

@@ -25,11 +25,11 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.transaction.KeyEntry;
+import io.kay.internal.transaction.Receipt;
+import io.kay.internal.transaction.lambda.OperationList;
 import io.kay.transaction.Transactions;
-import io.kay.turn.transaction.KeyEntry;
-import io.kay.turn.transaction.Receipt;
-import io.kay.turn.transaction.lambda.OperationList;
 import io.kay.value.GeneratedKey;
 
 /** Opens the instances of {@code KayGeneratedKey} and {@code KayRequest} that were stored before a crash. */

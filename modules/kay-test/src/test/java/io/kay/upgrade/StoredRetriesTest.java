@@ -20,8 +20,8 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.message.Envelope;
-import io.kay.message.MessageTypes;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageTypes;
 import io.kay.parking.ParkedMessage;
 import io.kay.simulation.CrashingDomains.Domain;
 

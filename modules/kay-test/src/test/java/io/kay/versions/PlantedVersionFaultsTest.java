@@ -21,9 +21,9 @@ import io.kay.fixtures.FaultyClasses.Change;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
-import io.kay.message.schema.Schema;
-import io.kay.storage.migration.Signature;
-import io.kay.storage.migration.VersionRules;
+import io.kay.internal.message.schema.Schema;
+import io.kay.internal.storage.migration.Signature;
+import io.kay.internal.storage.migration.VersionRules;
 
 /** Shows that {@link VersionRun} notices a breach of each rule between two versions, and names the right one. */
 @FromTier(Tier.SOAK)
@@ -32,26 +32,28 @@ class PlantedVersionFaultsTest {
 
     private static final int SEEDS = 20;
     private static final Set<Long> RUN_WITHOUT_FAULT = new HashSet<>();
-    private static final String RULES = "storage.migration.VersionRules";
+    private static final String RULES = "internal.storage.migration.VersionRules";
 
     @TempDir private static Path classes;
 
     enum Fault {
-        AN_ANSWER_CANNOT_LOSE_A_COMPONENT("what both know", "storage.migration.Versions$Way", "ofAnswer", "asCall"),
+        AN_ANSWER_CANNOT_LOSE_A_COMPONENT("what both know", "internal.storage.migration.Versions$Way", "ofAnswer",
+                "asCall"),
         A_BACKFILL_BECOMES_ZERO("their backfills|is converted", RULES, "substitute", "zeroForBackfill"),
         A_MISSING_COMPONENT_BECOMES_ZERO("no zero is invented", RULES, "substitute", "zeroForNothing"),
         A_CALL_LOSES_ANY_PARAMETER("something new is refused", RULES, "mayLose", ""),
         A_CALL_LOSES_NO_PARAMETER("what both know|is converted|is a conflict", RULES, "mayLose", "never"),
         A_NEW_CONSTANT_BECOMES_THE_FIRST("something new is refused", RULES, "constant", "firstForUnknown"),
         A_NEW_CONSTANT_FAILS_ALL_CALLS("what both know|is converted|is a conflict", RULES, "constant", "noneIfGrown"),
-        A_FAILED_CALL_TAKES_EFFECT("each effect is there once", "storage.migration.Versions$Way", "requirePossible",
+        A_FAILED_CALL_TAKES_EFFECT("each effect is there once", "internal.storage.migration.Versions$Way",
+                "requirePossible", ""),
+        A_REFUSAL_IS_NOT_CONVERTED("a refusal is converted", "internal.storage.migration.KeptRefusals#convert",
+                "convert", "unchanged"),
+        A_REPETITION_IS_A_CONFLICT("RequestConflictException", "internal.turn.request.Requests", "differs", ""),
+        ANOTHER_CALL_IS_A_REPETITION("another call is a conflict", "internal.turn.request.FormerContent", "mayHave",
                 ""),
-        A_REFUSAL_IS_NOT_CONVERTED("a refusal is converted", "storage.migration.KeptRefusals#convert", "convert",
-                "unchanged"),
-        A_REPETITION_IS_A_CONFLICT("RequestConflictException", "turn.request.Requests", "differs", ""),
-        ANOTHER_CALL_IS_A_REPETITION("another call is a conflict", "turn.request.FormerContent", "mayHave", ""),
-        A_KEPT_ANSWER_IS_NOT_CONVERTED("what both know", "storage.migration.StoredMessages#<init>", "add", ""),
-        A_LAMBDA_KNOWS_ONLY_ITS_VERSION("RequestConflictException", "turn.transaction.lambda.Receipts",
+        A_KEPT_ANSWER_IS_NOT_CONVERTED("what both know", "internal.storage.migration.StoredMessages#<init>", "add", ""),
+        A_LAMBDA_KNOWS_ONLY_ITS_VERSION("RequestConflictException", "internal.transaction.lambda.Receipts",
                 "ofEarlierContent",
                 "none");
 

@@ -22,10 +22,10 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.storage.file.Checksum;
+import io.kay.internal.storage.migration.Rollout;
 import io.kay.link.DomainIdentity;
 import io.kay.migration.Migration;
-import io.kay.storage.file.Checksum;
-import io.kay.storage.migration.Rollout;
 import io.kay.upgrade.Backfill;
 
 /** What the dry run says about the rolling update of a cluster. */

@@ -17,12 +17,13 @@ import jdk.javadoc.doclet.StandardDoclet;
 import jdk.javadoc.internal.tool.DocEnvImpl;
 
 /**
- * The standard doclet, without generated code and what {@code io.kay.api.Internal} marks. Javadoc's own tag cannot hide a
- * package.
+ * The standard doclet, without generated code, the packages below {@code io.kay.internal}, and what
+ * {@code io.kay.api.Internal} marks. Javadoc's own tag cannot hide a package.
  */
 public final class OfferedApiDoclet extends StandardDoclet {
 
     private static final String MARK = "io.kay.api.Internal";
+    private static final String INTERNAL = "io.kay.internal.";
     private static final String GENERATED = "javax.annotation.processing.Generated";
 
     @Override
@@ -66,14 +67,14 @@ public final class OfferedApiDoclet extends StandardDoclet {
 
     private static boolean isOffered(Element element) {
         if (element instanceof PackageElement whole) {
-            return mark(whole).isEmpty() || exceptions(whole).findAny().isPresent();
+            return isOpen(whole) || exceptions(whole).findAny().isPresent();
         }
         // The name of a member ends up in the path too, so a type around an excepted one is shown without members.
         String path = "";
         for (Element around = element; around != null; around = around.getEnclosingElement()) {
             if (around instanceof PackageElement whole) {
                 String name = path;
-                return mark(whole).isEmpty()
+                return isOpen(whole)
                         || exceptions(whole).anyMatch(type -> name.startsWith(type) || type.startsWith(name));
             }
             if (mark(around).isPresent() || annotation(around, GENERATED).isPresent()) {
@@ -82,6 +83,10 @@ public final class OfferedApiDoclet extends StandardDoclet {
             path = around.getSimpleName() + "." + path;
         }
         return true;
+    }
+
+    private static boolean isOpen(PackageElement whole) {
+        return mark(whole).isEmpty() && !whole.getQualifiedName().toString().startsWith(INTERNAL);
     }
 
     /** The excepted types, each with a dot at its end. */

@@ -23,6 +23,7 @@ class OfferedApiDocletTest {
         write("open/Codec", "@javax.annotation.processing.Generated(\"kay\") public class Codec {}");
         mark("closed", "");
         write("closed/Pump", "public class Pump {}");
+        write("io/kay/internal/row/Valve", "public class Valve {}");
         mark("ajar", "(except = {\"Tap\", \"Boiler.Dial\"})");
         write("ajar/Tap", "public class Tap { public void turn() {} }");
         write("ajar/Tape", "public class Tape {}");
@@ -32,7 +33,7 @@ class OfferedApiDocletTest {
         Process javadoc = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "javadoc").toString(),
                 "-J--add-exports=jdk.javadoc/jdk.javadoc.internal.tool=ALL-UNNAMED", "-docletpath", "target/classes",
                 "-doclet", OfferedApiDoclet.class.getName(), "-Xdoclint:none", "-sourcepath", folder.toString(), "-d",
-                out.toString(), "open", "closed", "ajar").redirectErrorStream(true).start();
+                out.toString(), "open", "closed", "ajar", "io.kay.internal.row").redirectErrorStream(true).start();
         String log = new String(javadoc.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(javadoc.waitFor()).as(log).isZero();
@@ -42,7 +43,7 @@ class OfferedApiDocletTest {
         }
         assertThat(out.resolve("index-all.html")).content()
                 .contains("sell()", "turn()", "HOT")
-                .doesNotContain("wire()", "heat()", "closed", "Cellar", "Pipe");
+                .doesNotContain("wire()", "heat()", "closed", "Cellar", "Pipe", "io.kay.internal");
         assertThat(out.resolve("open/Shop.html")).content().contains("sell()").doesNotContain("wire()");
     }
 

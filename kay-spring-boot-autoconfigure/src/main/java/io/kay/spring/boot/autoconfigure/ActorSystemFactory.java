@@ -17,12 +17,12 @@ import org.springframework.core.env.Environment;
 
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.route.GuestType;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.route.GuestType;
 import io.kay.spring.boot.transaction.BeanClasses;
 
 /**

@@ -12,8 +12,8 @@ import io.kay.CommitStatistics;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView;
-import io.kay.persistence.Snapshots;
-import io.kay.route.Fronts;
+import io.kay.internal.route.Fronts;
+import io.kay.internal.storage.save.Snapshots;
 import io.kay.spring.boot.health.ShownTypes;
 import io.kay.spring.boot.release.Release;
 

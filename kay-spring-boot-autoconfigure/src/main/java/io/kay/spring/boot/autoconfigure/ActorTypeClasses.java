@@ -2,7 +2,7 @@ package io.kay.spring.boot.autoconfigure;
 
 import java.util.List;
 
-import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** The actor classes and traits found in the application's packages, sorted by class name. */
 final class ActorTypeClasses {

@@ -27,7 +27,8 @@ final class ActorTypeScanner extends ClassPathScanningCandidateComponentProvider
         addIncludeFilter(new AnnotationTypeFilter(ActorType.class));
         addIncludeFilter(new AnnotationTypeFilter(InBrowser.class));
         // The engine adds its own actor types where they are needed.
-        addExcludeFilter((type, _) -> type.getClassMetadata().getClassName().startsWith("io.kay.turn.transaction."));
+        addExcludeFilter(
+                (type, _) -> type.getClassMetadata().getClassName().startsWith("io.kay.internal.transaction."));
     }
 
     /** Unlike components, actor classes are abstract. */

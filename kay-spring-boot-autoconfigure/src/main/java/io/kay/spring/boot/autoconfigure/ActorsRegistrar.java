@@ -19,13 +19,13 @@ import org.springframework.core.type.AnnotationMetadata;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.LimitExceededException;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.guard.ActorClasses;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.plain.CallChecks;
+import io.kay.internal.dispatch.plain.CallingActors;
+import io.kay.internal.guard.ActorClasses;
+import io.kay.internal.lifecycle.EngineModule;
 import io.kay.jackson.InvalidMessageException;
 import io.kay.jackson.MessageCheck;
-import io.kay.lifecycle.EngineModule;
-import io.kay.plain.CallChecks;
-import io.kay.plain.CallingActors;
 
 /**
  * Registers the result of the scan for actor types: {@link ActorTypeClasses}, and for each class {@code Car} a lazy

@@ -14,11 +14,11 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.guard.ActorClasses;
-import io.kay.plain.CallChecks;
-import io.kay.plain.UncheckedConstraints;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.plain.CallChecks;
+import io.kay.internal.dispatch.plain.UncheckedConstraints;
+import io.kay.internal.guard.ActorClasses;
 import io.kay.query.QuerySource;
 
 /** Keeps the {@link CallChecks} of an application for as long as its context lives. */

@@ -29,16 +29,16 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.BridgeMethodResolver;
 import org.springframework.util.ReflectionUtils;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.extension.HandlerMethods;
-import io.kay.form.ValueClass;
-import io.kay.guard.ActorClasses;
-import io.kay.guard.HiddenComponents;
-import io.kay.guard.ReachedTypes;
 import io.kay.hidden.Hidden;
-import io.kay.plain.CallChecks;
-import io.kay.plain.PlainDefinition;
-import io.kay.plain.UncheckedConstraints;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.plain.CallChecks;
+import io.kay.internal.dispatch.plain.PlainDefinition;
+import io.kay.internal.dispatch.plain.UncheckedConstraints;
+import io.kay.internal.extension.HandlerMethods;
+import io.kay.internal.guard.ActorClasses;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.guard.ReachedTypes;
+import io.kay.internal.row.form.ValueClass;
 
 /** Checks the arguments, the results and the state of one plain actor class by Bean Validation. Any thread. */
 final class CallValidation {

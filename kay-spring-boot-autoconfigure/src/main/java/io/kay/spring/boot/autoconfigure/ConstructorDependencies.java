@@ -15,7 +15,7 @@ import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.MethodParameter;
 
 import io.kay.dispatch.Dependencies;
-import io.kay.guard.ActorClasses;
+import io.kay.internal.guard.ActorClasses;
 
 /**
  * Resolves the constructor parameters of an actor class as Spring resolves those of a bean. This includes generics,

@@ -7,7 +7,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 
 import io.kay.DeadLetter;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.guard.UserCode;
+import io.kay.internal.guard.UserCode;
 
 /**
  * Passes dead letters to all listeners. It looks them up only after all singletons exist, so that a listener can itself

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.api.Internal;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.plain.CallChecks;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.plain.CallChecks;
 
 /** Validates for a system that Spring has not built, such as that of {@code ActorTestKit.of}. The engine loads it. */
 @Internal

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import org.springframework.util.unit.DataSize;
 
-import io.kay.storage.start.StateLocation;
+import io.kay.internal.storage.start.StateLocation;
 
 /**
  * Finds values that Spring binds, but hardly as their author meant. They are refused where they would put the state

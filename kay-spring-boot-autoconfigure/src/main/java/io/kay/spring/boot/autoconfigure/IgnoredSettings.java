@@ -11,11 +11,11 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.env.Environment;
 
 import io.kay.PanicScope;
-import io.kay.copy.StateCopy;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.SetUp;
 import io.kay.failure.FailurePolicy;
+import io.kay.internal.storage.copy.StateCopy;
 import io.kay.remote.DomainStore;
 import io.kay.spring.boot.browser.BrowserGateway;
 

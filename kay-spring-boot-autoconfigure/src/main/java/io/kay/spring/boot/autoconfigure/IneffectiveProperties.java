@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.util.ClassUtils;
 
-import io.kay.route.OtherDomains;
+import io.kay.internal.route.OtherDomains;
 
 /**
  * Finds properties that are set, but have no effect without another one, or because of another one. Such a property is

@@ -11,6 +11,7 @@ import org.springframework.graphql.execution.DataFetcherExceptionResolver;
 import org.springframework.http.ProblemDetail;
 import reactor.core.publisher.Mono;
 
+import io.kay.api.Internal;
 import io.kay.web.GraphQlErrors;
 import io.kay.web.GraphQlKeys;
 import io.kay.web.IdConverter;
@@ -21,6 +22,7 @@ import io.kay.web.OpenApiValues;
 
 /** Auto-configuration for springdoc and Spring for GraphQL. */
 @AutoConfiguration
+@Internal
 public final class KayApiAutoConfiguration {
 
     private static final String PROBLEMS = "kay.problem-details.enabled";

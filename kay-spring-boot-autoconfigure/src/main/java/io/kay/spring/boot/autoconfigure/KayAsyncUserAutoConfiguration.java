@@ -11,6 +11,7 @@ import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
+import io.kay.api.Internal;
 import io.kay.web.WebMvcAsyncUser;
 
 /**
@@ -21,6 +22,7 @@ import io.kay.web.WebMvcAsyncUser;
 @AutoConfiguration
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(value = {WebMvcConfigurer.class, SecurityContextHolder.class}, name = WebMvcAsyncUser.REPOSITORY)
+@Internal
 public final class KayAsyncUserAutoConfiguration {
 
     KayAsyncUserAutoConfiguration() {}

@@ -22,6 +22,7 @@ import org.springframework.core.env.Environment;
 
 import io.kay.ActorSystem;
 import io.kay.PanicListener;
+import io.kay.api.Internal;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
@@ -38,6 +39,7 @@ import io.kay.transaction.Transactions;
 @AutoConfiguration
 @EnableConfigurationProperties(KayProperties.class)
 @Import(ActorsRegistrar.class)
+@Internal
 public final class KayAutoConfiguration {
 
     /** Injected beans are destroyed after it. */

@@ -9,6 +9,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
+import io.kay.api.Internal;
 import io.kay.web.WebMvcBodyLimit;
 
 /** Auto-configuration that limits request bodies in MVC to {@code kay.max-body-size}. */
@@ -16,6 +17,7 @@ import io.kay.web.WebMvcBodyLimit;
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(WebMvcConfigurer.class)
 @EnableConfigurationProperties(KayProperties.class)
+@Internal
 public final class KayBodyLimitAutoConfiguration {
 
     KayBodyLimitAutoConfiguration() {}

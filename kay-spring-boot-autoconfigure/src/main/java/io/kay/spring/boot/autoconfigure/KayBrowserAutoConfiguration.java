@@ -16,6 +16,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.security.core.Authentication;
 import org.springframework.web.socket.server.support.WebSocketHandlerMapping;
 
+import io.kay.api.Internal;
 import io.kay.engine.Engine;
 import io.kay.spring.boot.browser.AuthorityAccess;
 import io.kay.spring.boot.browser.BrowserAccess;
@@ -30,6 +31,7 @@ import io.kay.spring.boot.browser.ReactiveBrowserMapping;
  */
 @AutoConfiguration(after = {KayAutoConfiguration.class, KayClusterAutoConfiguration.class})
 @ConditionalOnSwitch("kay.browser.enabled")
+@Internal
 public final class KayBrowserAutoConfiguration {
 
     KayBrowserAutoConfiguration() {}

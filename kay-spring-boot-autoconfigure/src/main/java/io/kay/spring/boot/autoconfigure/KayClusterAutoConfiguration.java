@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.kay.ActorSystem;
+import io.kay.api.Internal;
 import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
@@ -29,6 +30,7 @@ import io.kay.spring.boot.actuate.endpoint.RecentDeadLetters;
  */
 @AutoConfiguration(before = KayAutoConfiguration.class)
 @ConditionalOnSwitch("kay.cluster.enabled")
+@Internal
 public final class KayClusterAutoConfiguration {
 
     KayClusterAutoConfiguration() {}

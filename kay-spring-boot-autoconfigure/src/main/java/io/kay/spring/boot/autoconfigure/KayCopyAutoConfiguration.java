@@ -21,8 +21,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.util.ClassUtils;
 
 import io.kay.SnapshotException;
-import io.kay.copy.DirectorySource;
-import io.kay.copy.StateCopy;
+import io.kay.api.Internal;
+import io.kay.internal.storage.copy.DirectorySource;
+import io.kay.internal.storage.copy.StateCopy;
 import io.kay.jdbc.DatabaseSource;
 import io.kay.jdbc.JdbcStoreSettings;
 import io.kay.jdbc.tables.Tables;
@@ -31,6 +32,7 @@ import io.kay.jdbc.tables.Tables;
 @AutoConfiguration(before = {KayStoreAutoConfiguration.class, ApplicationAvailabilityAutoConfiguration.class})
 @Conditional(StartOnCopy.class)
 @EnableConfigurationProperties({KayProperties.class, KayTablesProperties.class})
+@Internal
 public final class KayCopyAutoConfiguration {
 
     KayCopyAutoConfiguration() {}

@@ -9,6 +9,7 @@ import org.springframework.boot.thread.Threading;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
+import io.kay.api.Internal;
 import io.kay.web.WebMvcFutureJoiner;
 
 /**
@@ -20,6 +21,7 @@ import io.kay.web.WebMvcFutureJoiner;
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 @ConditionalOnClass(RequestMappingHandlerAdapter.class)
 @ConditionalOnThreading(Threading.VIRTUAL)
+@Internal
 public final class KayFutureJoinAutoConfiguration {
 
     KayFutureJoinAutoConfiguration() {}

@@ -27,6 +27,7 @@ import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.ActorSystem;
+import io.kay.api.Internal;
 import io.kay.data.IdConverters;
 import io.kay.jackson.IdModule;
 import io.kay.web.AddressBindingAdvice;
@@ -45,6 +46,7 @@ import io.kay.web.WebMvcRequestIdBody;
  */
 @AutoConfiguration(after = {KayAutoConfiguration.class, KayObservationAutoConfiguration.class},
         beforeName = "org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration")
+@Internal
 public final class KayIdAutoConfiguration {
 
     KayIdAutoConfiguration() {}

@@ -10,6 +10,7 @@ import org.springframework.boot.micrometer.observation.autoconfigure.Observation
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
+import io.kay.api.Internal;
 import io.kay.engine.Engine;
 import io.kay.observation.KayObservationConvention;
 import io.kay.observation.ObservedActorSystem;
@@ -21,6 +22,7 @@ import io.kay.observation.ObservedActorSystem;
 @AutoConfiguration(after = {KayAutoConfiguration.class, ObservationAutoConfiguration.class})
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean({Engine.class, ObservationRegistry.class})
+@Internal
 public final class KayObservationAutoConfiguration {
 
     KayObservationAutoConfiguration() {}

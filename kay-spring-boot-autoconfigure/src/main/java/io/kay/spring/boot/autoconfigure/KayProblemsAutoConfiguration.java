@@ -22,6 +22,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import org.springframework.web.servlet.mvc.support.DefaultHandlerExceptionResolver;
 import org.springframework.web.util.DisconnectedClientHelper;
 
+import io.kay.api.Internal;
 import io.kay.web.InvalidInputAdvice;
 import io.kay.web.WebFluxProblemHandler;
 import io.kay.web.WebMvcProblemResolver;
@@ -34,6 +35,7 @@ import io.kay.web.WebMvcProblemResolver;
 @ConditionalOnClass(ProblemDetail.class)
 @ConditionalOnWebApplication
 @ConditionalOnSwitch("kay.problem-details.enabled")
+@Internal
 public final class KayProblemsAutoConfiguration {
 
     /** Just before Spring Boot's advice, which also handles these exceptions but omits the reason. */

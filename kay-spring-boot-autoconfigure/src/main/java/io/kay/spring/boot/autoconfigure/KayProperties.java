@@ -16,6 +16,7 @@ import org.springframework.validation.Validator;
 import io.kay.PanicScope;
 import io.kay.SnapshotSettings;
 import io.kay.SnapshotSettings.Verification;
+import io.kay.api.Internal;
 import io.kay.engine.ActorSystemBuilder;
 
 /**
@@ -47,6 +48,7 @@ import io.kay.engine.ActorSystemBuilder;
  * @param store Where commits and snapshots are kept.
  */
 @ConfigurationProperties("kay")
+@Internal
 public record KayProperties(@DefaultValue("kay") String name, @DefaultValue("0") int domain,
         @DefaultValue List<String> packages, @Nullable Integer workers, @Nullable Integer partitions,
         @DefaultValue("2048") int turnMessages, @DefaultValue("16KB") DataSize blockSize,

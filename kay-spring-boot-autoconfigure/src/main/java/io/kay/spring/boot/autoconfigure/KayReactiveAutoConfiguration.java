@@ -17,6 +17,7 @@ import org.springframework.http.codec.ServerSentEvent;
 import reactor.core.publisher.Flux;
 
 import io.kay.ActorSystem;
+import io.kay.api.Internal;
 import io.kay.inspect.Inspector;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.reactive.ReactiveInspector;
@@ -30,6 +31,7 @@ import io.kay.subscription.Subscriptions;
  */
 @AutoConfiguration(after = KayAutoConfiguration.class)
 @ConditionalOnClass(Flux.class)
+@Internal
 public final class KayReactiveAutoConfiguration {
 
     KayReactiveAutoConfiguration() {}

@@ -15,6 +15,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
 import io.kay.SnapshotException;
+import io.kay.api.Internal;
 import io.kay.jdbc.JdbcStore;
 import io.kay.remote.DomainStore;
 
@@ -22,6 +23,7 @@ import io.kay.remote.DomainStore;
 @AutoConfiguration
 @ConditionalOnProperty(name = "kay.store.type", havingValue = "jdbc")
 @EnableConfigurationProperties(KayProperties.class)
+@Internal
 public final class KayStoreAutoConfiguration {
 
     static final String CONNECTIONS = "kayStoreConnections";

@@ -13,6 +13,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import reactor.core.publisher.Flux;
 
+import io.kay.api.Internal;
 import io.kay.sse.EventStreams;
 import io.kay.sse.WebFluxStreams;
 import io.kay.sse.WebMvcStreamFilter;
@@ -25,6 +26,7 @@ import io.kay.sse.WebMvcStreams;
  */
 @AutoConfiguration(before = KayFutureJoinAutoConfiguration.class) // the result of a future may be a stream
 @ConditionalOnClass(Flux.class)
+@Internal
 public final class KayStreamsAutoConfiguration {
 
     KayStreamsAutoConfiguration() {}

@@ -16,9 +16,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
+import io.kay.api.Internal;
+
 /** Auto-configuration that lets traces and the MDC travel with messages, if {@code kay.tracing.enabled} is true. */
 @AutoConfiguration
 @ConditionalOnSwitch(KayTracingAutoConfiguration.ENABLED)
+@Internal
 public final class KayTracingAutoConfiguration {
 
     static final String ENABLED = "kay.tracing.enabled";

@@ -10,7 +10,7 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.guard.UserCode;
+import io.kay.internal.guard.UserCode;
 
 /**
  * Notifies all listener beans of panics. It looks them up only after all singletons exist, so that a listener can

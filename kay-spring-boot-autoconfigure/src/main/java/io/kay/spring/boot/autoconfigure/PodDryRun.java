@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.internal.storage.migration.Rollout;
 import io.kay.link.DomainIdentity;
 import io.kay.remote.DomainStore;
-import io.kay.storage.migration.Rollout;
 
 /** The dry run of a pod. It joins no cluster and claims nothing, so it may run beside the pods that serve. */
 final class PodDryRun {

@@ -17,7 +17,7 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
-import io.kay.guard.UserCode;
+import io.kay.internal.guard.UserCode;
 
 /**
  * Refuses traffic while the system cannot serve, and breaks the liveness once it never will again. It polls, because

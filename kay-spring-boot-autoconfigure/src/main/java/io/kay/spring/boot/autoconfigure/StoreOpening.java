@@ -9,9 +9,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 import io.kay.SnapshotException;
+import io.kay.internal.storage.start.StateLocation;
 import io.kay.jdbc.JdbcStore;
 import io.kay.jdbc.JdbcStoreSettings;
-import io.kay.storage.start.StateLocation;
 
 /** Opens the store as the properties say, and imports or exports. */
 final class StoreOpening {

@@ -5,7 +5,10 @@ import java.security.Principal;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 
+import io.kay.api.Internal;
+
 /** Finds the authorities of users as Spring Security has them. */
+@Internal
 public final class AuthorityAccess implements BrowserAccess {
 
     /** Has no state. */

@@ -11,7 +11,7 @@ import io.kay.engine.Engine;
 import io.kay.gateway.Gateway;
 import io.kay.gateway.GatewaySettings;
 import io.kay.gateway.PageTraffic;
-import io.kay.guest.GuestHost;
+import io.kay.internal.link.guest.GuestHost;
 
 /** The gateway for pages of browsers, as an application and its operators see it. Any thread. */
 public final class BrowserGateway implements BrowserSessions, AutoCloseable {

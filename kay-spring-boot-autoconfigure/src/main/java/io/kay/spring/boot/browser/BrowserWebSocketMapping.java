@@ -16,6 +16,7 @@ import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 import org.springframework.web.socket.server.support.WebSocketHandlerMapping;
 import org.springframework.web.socket.server.support.WebSocketHttpRequestHandler;
 
+import io.kay.api.Internal;
 import io.kay.gateway.HandshakeCheck;
 
 /**
@@ -26,6 +27,7 @@ import io.kay.gateway.HandshakeCheck;
  * <p>{@code POST /kay/browser/ticket}: Gives a signed-in user a ticket for that socket, if {@code kay.browser.tickets}
  * is set.
  */
+@Internal
 public final class BrowserWebSocketMapping extends WebSocketHandlerMapping {
 
     /** Before the mappings of controllers and static resources. */

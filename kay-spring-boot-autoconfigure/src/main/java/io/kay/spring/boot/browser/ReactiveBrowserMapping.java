@@ -12,9 +12,11 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebHandler;
 import reactor.core.publisher.Mono;
 
+import io.kay.api.Internal;
 import io.kay.gateway.HandshakeCheck;
 
 /** Lets Spring WebFlux accept the sockets of pages at one path. */
+@Internal
 public final class ReactiveBrowserMapping extends SimpleUrlHandlerMapping {
 
     /** Before the mappings of controllers and static resources. */

@@ -9,7 +9,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.i18n.TimeZoneAwareLocaleContext;
 import org.springframework.util.ClassUtils;
 
-import io.kay.worker.TurnSurroundings;
+import io.kay.internal.worker.TurnSurroundings;
 
 /**
  * Fills Spring's holders during a turn with values whose use fails. The compiler refuses the reads that it can see, and

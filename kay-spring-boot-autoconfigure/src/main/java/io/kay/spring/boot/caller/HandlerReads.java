@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.kay.dispatch.Dispatcher;
-import io.kay.guard.ActorClasses;
+import io.kay.internal.dispatch.Dispatcher;
+import io.kay.internal.guard.ActorClasses;
 
 /** Decides by the stack whether the read of a caller's value is a mistake. Any thread. */
 final class HandlerReads {

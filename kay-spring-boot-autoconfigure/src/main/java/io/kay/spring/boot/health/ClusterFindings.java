@@ -15,8 +15,8 @@ import org.springframework.boot.health.contributor.Status;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.ClusterTable;
+import io.kay.internal.link.StreamId;
 import io.kay.link.LinkView;
-import io.kay.link.StreamId;
 
 /** Judges what one health check has found, and puts it in words. */
 final class ClusterFindings {

@@ -11,13 +11,14 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 
 import io.kay.PanicScope;
+import io.kay.api.Internal;
 import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterMachine;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /**
  * The health of a machine as a part of its cluster. The detail {@code reason} names all that is wrong, the worst first.
@@ -31,6 +32,7 @@ import io.kay.guard.Durations;
  * With PostgreSQL, the database takes the place of the voters, and all domains that the pod runs are judged here.
  * A pod is also down while it refuses calls after an outage of the database.
  */
+@Internal
 public final class KayClusterHealthIndicator extends AbstractHealthIndicator {
 
     /** This machine serves, but a part of the cluster does not work. */

@@ -16,13 +16,14 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.SlowCall;
 import io.kay.Snapshot;
-import io.kay.guard.Durations;
-import io.kay.guard.Thrown;
+import io.kay.api.Internal;
 import io.kay.inspect.Inspector;
-import io.kay.inspect.MemoryView;
 import io.kay.inspect.PersistenceView;
 import io.kay.inspect.SystemView;
-import io.kay.parking.run.Parked;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.guard.Thrown;
+import io.kay.internal.inspect.MemoryView;
+import io.kay.internal.storage.parking.Parked;
 
 /**
  * The health of an actor system. It is up while the system runs, and down while the system is panicked or cannot save
@@ -30,6 +31,7 @@ import io.kay.parking.run.Parked;
  * It is out of service before the start and as soon as stopping begins. Details name types, ids, classes and
  * code locations, but contain no values of messages or state.
  */
+@Internal
 public final class KayHealthIndicator extends AbstractHealthIndicator {
 
     private static final Status DEGRADED = new Status("DEGRADED");

@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.kay.api.Internal;
 import io.kay.inspect.TypeView;
-import io.kay.parking.run.Parked;
+import io.kay.internal.storage.parking.Parked;
 
 /**
  * Keeps the built-in type of parked messages out of what an application reads about its own types. Nearly each system

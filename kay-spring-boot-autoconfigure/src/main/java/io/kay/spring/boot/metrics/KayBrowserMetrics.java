@@ -9,10 +9,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import io.kay.api.Internal;
 import io.kay.spring.boot.browser.BrowserGateway;
 import io.kay.spring.boot.browser.BrowserSessions.BrowserTraffic;
 
 /** Meters of the pages of browsers that take part in an actor system: sums over all pages, also over those that are gone. */
+@Internal
 public final class KayBrowserMetrics implements MeterBinder {
 
     private final BrowserGateway gateway;

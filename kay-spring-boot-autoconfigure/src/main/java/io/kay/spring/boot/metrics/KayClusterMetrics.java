@@ -19,6 +19,7 @@ import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
+import io.kay.api.Internal;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.link.LinkView;
@@ -27,6 +28,7 @@ import io.kay.link.LinkView;
  * Meters of a cluster, and of the links to its other machines, tagged with the {@code peer}. A machine that no longer
  * belongs to the cluster has no meters.
  */
+@Internal
 public final class KayClusterMetrics implements MeterBinder {
 
     private final ClusteredSystem clustered;

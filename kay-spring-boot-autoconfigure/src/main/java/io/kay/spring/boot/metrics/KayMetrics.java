@@ -13,17 +13,19 @@ import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
+import io.kay.api.Internal;
 import io.kay.index.IndexView;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.TypeView;
 import io.kay.inspect.TypeView.Counters;
-import io.kay.parking.run.Parked;
+import io.kay.internal.storage.parking.Parked;
 import io.kay.spring.boot.metrics.MeteredSystems.Total;
 
 /**
  * Meters of an actor system: of its actor types, tagged with the type, and of its snapshots if it takes any. They read
  * the engine's counters on demand, so they add no cost per message.
  */
+@Internal
 public final class KayMetrics implements MeterBinder {
 
     /** Used instead of the name of an actor type. */

@@ -11,8 +11,8 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.kay.Actors;
 import io.kay.api.Internal;
 import io.kay.engine.Engine;
-import io.kay.parking.run.Parked;
-import io.kay.parking.run.ParkingLot;
+import io.kay.internal.storage.parking.Parked;
+import io.kay.internal.storage.parking.ParkingLot;
 
 /** The meter of parked messages. A machine on which nothing can be parked does not have it. Any thread. */
 @Internal

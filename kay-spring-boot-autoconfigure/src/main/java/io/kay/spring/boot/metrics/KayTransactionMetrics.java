@@ -16,8 +16,8 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 
 import io.kay.api.Internal;
 import io.kay.engine.Engine;
-import io.kay.turn.transaction.DomainTransactions;
-import io.kay.turn.transaction.TransactionCounts;
+import io.kay.internal.transaction.DomainTransactions;
+import io.kay.internal.transaction.TransactionCounts;
 
 /** The meters of the transactions of this process. */
 @Internal

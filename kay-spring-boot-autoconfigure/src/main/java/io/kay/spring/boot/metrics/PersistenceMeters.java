@@ -19,8 +19,8 @@ import io.micrometer.core.instrument.binder.BaseUnits;
 import io.kay.Snapshot;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.PersistenceView;
-import io.kay.persistence.SnapshotProgress;
-import io.kay.persistence.SnapshotProgress.Phase;
+import io.kay.internal.storage.save.SnapshotProgress;
+import io.kay.internal.storage.save.SnapshotProgress.Phase;
 import io.kay.spring.boot.metrics.MeteredSystems.Total;
 
 /** Meters of the snapshots of systems. Without a snapshot, the figures of the last one are NaN. */

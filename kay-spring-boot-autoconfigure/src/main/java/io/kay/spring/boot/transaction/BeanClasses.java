@@ -24,7 +24,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.kay.annotation.ActorType;
 import io.kay.annotation.RequestId;
-import io.kay.guard.ActorClasses;
+import io.kay.internal.guard.ActorClasses;
 
 /** Tells how the application's beans use transactions, without creating them. It does not need spring-tx. */
 public final class BeanClasses {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-import io.kay.plain.OutsideCalls;
+import io.kay.internal.dispatch.plain.OutsideCalls;
 
 /** Lets a transaction of another manager only read actors, as its rollback could not undo a change. Any thread. */
 final class ForeignTransactions implements SmartInitializingSingleton, OutsideCalls.Rule {

@@ -39,7 +39,7 @@ import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 import io.kay.ActorSystem;
-import io.kay.engine.SystemTransactions;
+import io.kay.internal.engine.SystemTransactions;
 
 /**
  * Auto-configuration for kay's {@code @Transactional} methods. It comes last, so that no other one takes kay's manager for the

@@ -19,8 +19,8 @@ import org.springframework.transaction.support.TransactionCallback;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
-import io.kay.engine.SystemTransactions;
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.engine.SystemTransactions;
 import io.kay.transaction.Transactions;
 
 /**

@@ -26,7 +26,7 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.function.SingletonSupplier;
 
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 
 /**
  * Takes the place of Spring's interceptor for the methods that are {@linkplain KaysAttributes kay's}, and leaves all others to

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.SimpleValueWrapper;
 
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 
 /**
  * A cache as one run of a transaction sees it. What the run puts reaches the cache only with its commit. What it evicts

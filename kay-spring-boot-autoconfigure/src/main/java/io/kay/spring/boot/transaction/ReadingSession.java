@@ -15,7 +15,7 @@ import org.hibernate.resource.jdbc.spi.StatementInspector;
 import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerHolder;
 
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 
 /**
  * What Spring's JPA gets from a factory of Hibernate within kay's transaction: a session without a transaction, which

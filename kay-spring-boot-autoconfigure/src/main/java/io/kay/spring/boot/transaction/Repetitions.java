@@ -19,9 +19,9 @@ import org.springframework.transaction.support.TransactionCallback;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 
-import io.kay.plain.EffectScan;
-import io.kay.plain.EffectScan.Call;
-import io.kay.plain.EffectScan.Verdict;
+import io.kay.internal.dispatch.plain.EffectScan;
+import io.kay.internal.dispatch.plain.EffectScan.Call;
+import io.kay.internal.dispatch.plain.EffectScan.Verdict;
 
 /**
  * Spring never runs transactional code twice. So kay does that after a conflict only if nobody can tell, or if the

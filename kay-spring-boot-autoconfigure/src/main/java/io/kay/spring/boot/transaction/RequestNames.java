@@ -23,9 +23,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 import org.springframework.util.ClassUtils;
 
-import io.kay.engine.SystemTransactions;
-import io.kay.plain.OpenTransaction;
-import io.kay.turn.transaction.lambda.OperationList;
+import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.engine.SystemTransactions;
+import io.kay.internal.transaction.lambda.OperationList;
 
 /**
  * Keeps the {@link OperationList}, and refuses the start if it has a name that no method has. A repeated request would

@@ -3,7 +3,7 @@ package io.kay.spring.boot.transaction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.AbstractTransactionStatus;
 
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 
 /** The status of one run of a transactional method or callback. Its thread only. */
 final class Scope extends AbstractTransactionStatus {

@@ -35,9 +35,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-import io.kay.guard.ActorClasses;
-import io.kay.plain.EffectScan;
-import io.kay.plain.EffectScan.Call;
+import io.kay.internal.dispatch.plain.EffectScan;
+import io.kay.internal.dispatch.plain.EffectScan.Call;
+import io.kay.internal.guard.ActorClasses;
 
 /** Tells an {@link EffectScan} which of Spring's beans are harmless, and what lies behind proxies and events. */
 record SpringBeans(ApplicationContext context) implements EffectScan.Beans {

@@ -15,7 +15,7 @@ import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.util.function.SingletonSupplier;
 
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 
 /**
  * Stands before Spring's interceptor for caches. Within a transaction of kay, a copy of that interceptor works on

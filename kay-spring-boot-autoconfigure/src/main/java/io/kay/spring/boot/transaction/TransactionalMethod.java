@@ -23,11 +23,11 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.util.ClassUtils;
 
 import io.kay.annotation.RequestId;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.plain.KeptValues;
-import io.kay.plain.LambdaRequest;
-import io.kay.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.KeptValues;
+import io.kay.internal.dispatch.plain.LambdaRequest;
+import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 import io.kay.upgrade.Backfill;
 
 /**

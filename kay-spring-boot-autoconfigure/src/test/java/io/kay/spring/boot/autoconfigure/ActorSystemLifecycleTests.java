@@ -60,7 +60,7 @@ import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView.State;
-import io.kay.lifecycle.LifeCycle;
+import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.parking.ParkedMessages;
 
 @ExtendWith(OutputCaptureExtension.class)

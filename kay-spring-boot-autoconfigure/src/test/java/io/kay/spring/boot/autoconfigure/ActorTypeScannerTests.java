@@ -42,7 +42,7 @@ class ActorTypeScannerTests {
 
     @Test
     void leavesOutTheActorTypesOfTheEngine() {
-        assertThat(scan("io.kay.turn")).isEmpty();
+        assertThat(scan("io.kay.internal.transaction")).isEmpty();
     }
 
     @Test

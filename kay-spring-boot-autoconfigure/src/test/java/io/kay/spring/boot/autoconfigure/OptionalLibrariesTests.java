@@ -74,7 +74,8 @@ class OptionalLibrariesTests {
             assertThat(loader.loaded).contains("io.kay.engine.Engine")
                     .noneMatch(name -> name.startsWith("org.jgroups.") || name.startsWith("io.kay.cluster."))
                     .noneMatch(name -> name.startsWith("io.kay.spring.boot.browser."))
-                    .noneMatch(name -> name.startsWith("io.kay.guest.") || name.startsWith("io.kay.gateway."));
+                    .noneMatch(name -> name.startsWith("io.kay.internal.link.guest.")
+                            || name.startsWith("io.kay.gateway."));
         } finally {
             Thread.currentThread().setContextClassLoader(previous);
         }

@@ -138,7 +138,7 @@ class SettingsCheckTests {
             "kay: {packages: [a], panic.types.Car: type, failures.types.Car: {policy: undo, keepOrder: true}}",
             "kay: {base-dir: /a, storage: 'file:${kay.base-dir}/state'}", "kay: {cluster: , test.seed: 4}",
             "{kays.own: 1, kayak: 2, key.storage: 3, management.endpoint.kayak.paddles: 4}",
-            "{logging.level.io.kay.storage: debug, management.metrics.enable.kay.storage: false, app.kay.name: a}",
+            "{logging.level.io.kay.internal.storage: debug, management.metrics.enable.kay.storage: false, app.kay.name: a}",
             "{kay.storage: memory, app.kay.storage: own}", "kay: true", "kay:", "kay.journal:",
             "kay.cluster: {enabled: 'no', port: 1, directory: '${RAFT_DIR}'}", "kay.store.application: shop",
             "kay: {snapshot.directory: a, cluster: {enabled: 'yes', failover: true}}",

@@ -33,8 +33,8 @@ import io.kay.annotation.MaxLength;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
-import io.kay.message.BlockCheck;
-import io.kay.state.KeyFormat;
+import io.kay.internal.message.BlockCheck;
+import io.kay.internal.row.KeyFormat;
 
 /** A page in Chromium accepts the values, ids and keys that its server accepts. One connection survives all of them. */
 @ExtendWith(OutputCaptureExtension.class)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.message.MessageTypes;
+import io.kay.internal.message.MessageTypes;
 
 /** Pages come and go while the server sends to them. */
 @FromTier(Tier.CI)

@@ -18,17 +18,17 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Caller;
 import io.kay.annotation.FromBrowser;
 import io.kay.annotation.Receive;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
-import io.kay.gateway.Refusal;
-import io.kay.gateway.RefusedException;
+import io.kay.gateway.PageRefusal;
+import io.kay.gateway.PageRefusedException;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.message.BrowserCodec;
+import io.kay.internal.message.BrowserIds;
+import io.kay.internal.message.MalformedMessageException;
+import io.kay.internal.message.MessageCodec;
 import io.kay.message.Block;
-import io.kay.message.BrowserCodec;
-import io.kay.message.BrowserIds;
-import io.kay.message.MalformedMessageException;
-import io.kay.message.MessageCodec;
 
 /**
  * Messages with wrong bytes go through the code that checks them. {@link BrowserFuzzTests} sends some to a whole
@@ -84,7 +84,7 @@ class BrowserCodecFuzzTests {
         @Override
         public void ofServer(long id, Class<?> type, String component) {
             if (id != 1) {
-                throw new RefusedException(Refusal.FOREIGN_ID);
+                throw new PageRefusedException(PageRefusal.FOREIGN_ID);
             }
         }
 
@@ -117,7 +117,7 @@ class BrowserCodecFuzzTests {
     private boolean isRead(int length) {
         try {
             browser.accept(sent, 0, length, IDS, "Ada", copy, 0);
-        } catch (MalformedMessageException | RefusedException e) {
+        } catch (MalformedMessageException | PageRefusedException e) {
             return false;
         }
         assertThat(codec.read(copy, 0)).isInstanceOf(Canvas.Draw.class);

@@ -18,7 +18,7 @@ import io.kay.fixtures.Flood;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
-import io.kay.guard.Heap;
+import io.kay.internal.guard.Heap;
 
 /** Sends pages that do not read ten times the budget of subscribers, which is more than the heap of their server. */
 @FromTier(Tier.SOAK)

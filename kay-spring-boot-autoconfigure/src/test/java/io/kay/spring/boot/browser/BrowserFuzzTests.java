@@ -20,7 +20,7 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.gateway.CloseCode;
-import io.kay.message.MessageTypes;
+import io.kay.internal.message.MessageTypes;
 
 /** Whatever bytes a page sends, they are handled or refused, or the page is closed. */
 @ExtendWith(OutputCaptureExtension.class)

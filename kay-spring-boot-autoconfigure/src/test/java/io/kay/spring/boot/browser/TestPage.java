@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.gateway.Refusal;
+import io.kay.gateway.PageRefusal;
 
 /** A page over a real socket. It shows what it receives as texts. */
 final class TestPage implements WebSocket.Listener, AutoCloseable {
@@ -203,7 +203,7 @@ final class TestPage implements WebSocket.Listener, AutoCloseable {
             });
             case 16 -> welcome(content);
             case 21 -> heartbeat.complete(recipient);
-            case 17 -> received.add(name + " refused: " + Refusal.values()[content.raw()]);
+            case 17 -> received.add(name + " refused: " + PageRefusal.values()[content.raw()]);
             default -> received.add("kind " + kind);
         }
     }

@@ -30,9 +30,9 @@ import io.kay.cluster.HostEntry;
 import io.kay.cluster.PodEntry;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.link.Channel;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.StreamId;
 import io.kay.link.LinkView;
-import io.kay.link.StreamId;
 
 class ClusterFindingsTests {
 

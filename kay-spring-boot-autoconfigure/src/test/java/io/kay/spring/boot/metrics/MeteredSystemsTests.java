@@ -22,8 +22,8 @@ import io.kay.city.Where;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
-import io.kay.persistence.SnapshotProgress;
-import io.kay.persistence.SnapshotProgress.Phase;
+import io.kay.internal.storage.save.SnapshotProgress;
+import io.kay.internal.storage.save.SnapshotProgress.Phase;
 
 class MeteredSystemsTests {
 

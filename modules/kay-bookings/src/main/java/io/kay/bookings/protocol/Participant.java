@@ -12,10 +12,10 @@ import io.kay.Question;
 import io.kay.RecordList;
 import io.kay.TextList;
 import io.kay.annotation.ActorTrait;
-import io.kay.api.DeathGuard;
-import io.kay.api.UsesReserve;
 import io.kay.failure.Refusal;
 import io.kay.hidden.Hidden;
+import io.kay.internal.guard.DeathGuard;
+import io.kay.internal.guard.UsesReserve;
 
 /**
  * An instance, as a booking sees it. A <em>part</em> of a booking is all that it wants of one address.

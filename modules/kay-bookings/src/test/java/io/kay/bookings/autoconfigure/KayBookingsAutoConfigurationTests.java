@@ -13,8 +13,8 @@ import org.springframework.context.ApplicationContext;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.internal.dispatch.ActorTypeDefinition;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 

@@ -99,8 +99,8 @@ final class Decoder {
         return new Proposal(int64(), int64(), int64(), bytes());
     }
 
-    Message.Snapshot snapshot() {
-        return new Message.Snapshot(int64(), list(this::session), bytes());
+    ConsensusMessage.Snapshot snapshot() {
+        return new ConsensusMessage.Snapshot(int64(), list(this::session), bytes());
     }
 
     private Session session() {

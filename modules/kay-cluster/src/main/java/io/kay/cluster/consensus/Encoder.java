@@ -79,7 +79,7 @@ final class Encoder {
         return int64(proposal.session()).int64(proposal.number()).int64(proposal.floor()).bytes(proposal.entry());
     }
 
-    Encoder snapshot(Message.Snapshot snapshot) {
+    Encoder snapshot(ConsensusMessage.Snapshot snapshot) {
         return int64(snapshot.index()).list(snapshot.sessions(), this::session).bytes(snapshot.state());
     }
 
@@ -102,6 +102,6 @@ final class Encoder {
     Encoder chunk(SnapshotChunk chunk) {
         return int64(chunk.getIndex()).int32(chunk.getTerm())
                 .configuration(Configuration.of(chunk.getGroupMembersView()))
-                .snapshot((Message.Snapshot) chunk.getOperation());
+                .snapshot((ConsensusMessage.Snapshot) chunk.getOperation());
     }
 }

@@ -3,11 +3,11 @@ package io.kay.cluster.consensus;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-import io.kay.cluster.consensus.Message.Committed;
-import io.kay.cluster.consensus.Message.Forward;
-import io.kay.cluster.consensus.Message.Invitation;
-import io.kay.cluster.consensus.Message.Phase;
-import io.kay.cluster.consensus.Message.Status;
+import io.kay.cluster.consensus.ConsensusMessage.Committed;
+import io.kay.cluster.consensus.ConsensusMessage.Forward;
+import io.kay.cluster.consensus.ConsensusMessage.Invitation;
+import io.kay.cluster.consensus.ConsensusMessage.Phase;
+import io.kay.cluster.consensus.ConsensusMessage.Status;
 
 /**
  * A message as it travels.
@@ -19,7 +19,7 @@ import io.kay.cluster.consensus.Message.Status;
  * @param group the id of the sender's group, 0 without one
  * @param incarnation of the recipient, which thus knows that the message is younger than its own start
  */
-record Envelope(long group, long incarnation, Message message) {
+record Envelope(long group, long incarnation, ConsensusMessage message) {
 
     static final int VERSION = 1;
 
@@ -35,11 +35,12 @@ record Envelope(long group, long incarnation, Message message) {
         switch (message) {
             case Status status -> write(status, out.int8(STATUS));
             case Invitation offer -> out.int8(INVITATION).group(offer.group()).configuration(offer.configuration());
-            case Message.Raft raft -> RaftMessageCodec.write(raft.content(), out.int8(RAFT).member(raft.recipient()));
+            case ConsensusMessage.Raft raft -> RaftMessageCodec.write(raft.content(),
+                    out.int8(RAFT).member(raft.recipient()));
             case Forward forward -> out.int8(FORWARD).proposal(forward.proposal());
-            case Message.Entries(List<Committed> entries) -> out.int8(ENTRIES)
+            case ConsensusMessage.Entries(List<Committed> entries) -> out.int8(ENTRIES)
                     .list(entries, each -> out.int64(each.previous()).int64(each.index()).proposal(each.proposal()));
-            case Message.Snapshot snapshot -> out.int8(SNAPSHOT).snapshot(snapshot);
+            case ConsensusMessage.Snapshot snapshot -> out.int8(SNAPSHOT).snapshot(snapshot);
         }
         return out.toBytes();
     }
@@ -54,12 +55,13 @@ record Envelope(long group, long incarnation, Message message) {
         long group = in.int64();
         long incarnation = in.int64();
         int kind = in.int8();
-        Message message = switch (kind) {
+        ConsensusMessage message = switch (kind) {
             case STATUS -> status(in);
             case INVITATION -> new Invitation(in.group(), in.configuration());
-            case RAFT -> new Message.Raft(in.member(), RaftMessageCodec.read(group, in));
+            case RAFT -> new ConsensusMessage.Raft(in.member(), RaftMessageCodec.read(group, in));
             case FORWARD -> new Forward(in.proposal());
-            case ENTRIES -> new Message.Entries(in.list(() -> new Committed(in.int64(), in.int64(), in.proposal())));
+            case ENTRIES -> new ConsensusMessage.Entries(
+                    in.list(() -> new Committed(in.int64(), in.int64(), in.proposal())));
             case SNAPSHOT -> in.snapshot();
             default -> throw new IllegalArgumentException("the kind of message " + kind + " is unknown");
         };

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.Consensus;
-import io.kay.storage.file.Checksum;
-import io.kay.storage.file.FileFormat;
+import io.kay.internal.storage.file.Checksum;
+import io.kay.internal.storage.file.FileFormat;
 
 /**
  * All that a machine must remember of consensus, in one file that each flush replaces. The log is short, as snapshots
@@ -130,7 +130,7 @@ final class FileStore implements RaftStore {
 
     private Stream<byte[]> replicaBytes() {
         Stream.Builder<byte[]> all = Stream.<byte[]>builder().add(group.origin());
-        snapshot.ifPresent(chunk -> all.add(((Message.Snapshot) chunk.getOperation()).state()));
+        snapshot.ifPresent(chunk -> all.add(((ConsensusMessage.Snapshot) chunk.getOperation()).state()));
         for (LogEntry entry : log.values()) {
             if (entry.getOperation() instanceof Proposal proposal) {
                 all.add(proposal.entry());

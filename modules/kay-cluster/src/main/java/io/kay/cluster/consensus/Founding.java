@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-import io.kay.cluster.consensus.Message.Invitation;
-import io.kay.cluster.consensus.Message.Phase;
-import io.kay.cluster.consensus.Message.Status;
+import io.kay.cluster.consensus.ConsensusMessage.Invitation;
+import io.kay.cluster.consensus.ConsensusMessage.Phase;
+import io.kay.cluster.consensus.ConsensusMessage.Status;
 
 /**
  * Whether a machine without a group may found one, or enter one. Of the configured voters, the first by name founds. It

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.cluster.ClusterException;
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Disk;
 
 /** The file {@code <machine>.raft} on a real disk. Machines may share the directory. */
 public final class LockedRaftFile implements RaftFile, AutoCloseable {

@@ -22,7 +22,7 @@ import io.kay.cluster.Consensus;
 import io.kay.cluster.former.OldRaftLog;
 import io.kay.cluster.jgroups.JGroupsNetwork;
 import io.kay.cluster.transport.Network;
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Disk;
 
 /** Consensus of a real machine: gives Raft its network, its file and its threads, and ends them. */
 public final class NetworkConsensus implements Consensus {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.kay.cluster.ClusterSettings;
-import io.kay.cluster.consensus.Message.Status;
+import io.kay.cluster.consensus.ConsensusMessage.Status;
 
 /** Tells an operator why a machine knows no leader, and what to do. */
 final class Obstacles {

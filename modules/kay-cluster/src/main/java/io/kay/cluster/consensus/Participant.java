@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
-import io.kay.cluster.consensus.Message.Committed;
-import io.kay.cluster.consensus.Message.Forward;
-import io.kay.cluster.consensus.Message.Invitation;
-import io.kay.cluster.consensus.Message.Phase;
-import io.kay.cluster.consensus.Message.Status;
+import io.kay.cluster.consensus.ConsensusMessage.Committed;
+import io.kay.cluster.consensus.ConsensusMessage.Forward;
+import io.kay.cluster.consensus.ConsensusMessage.Invitation;
+import io.kay.cluster.consensus.ConsensusMessage.Phase;
+import io.kay.cluster.consensus.ConsensusMessage.Status;
 import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.Network.Node;
 
@@ -61,7 +61,7 @@ final class Participant {
     private Runnable migrated = () -> {};
     private Optional<RaftServer> server = Optional.empty();
     /** The leader's first request precedes the news that this machine is a member, and is repeated only after 1 s. */
-    private Optional<Message.Raft> early = Optional.empty();
+    private Optional<ConsensusMessage.Raft> early = Optional.empty();
     private Optional<Status> announced = Optional.empty();
     private long announcedAt;
     private long sequence;
@@ -131,14 +131,15 @@ final class Participant {
         }
         switch (envelope.message()) {
             case Status status when peers.isNamesake(from) -> catchUp(status);
-            case Message.Raft _ when peers.isNamesake(from) -> LOG.trace("{} has the name of another", from);
+            case ConsensusMessage.Raft _ when peers.isNamesake(from) -> LOG.trace("{} has the name of another", from);
             case Status status -> hear(from, status);
             case Invitation invitation -> consider(invitation);
-            case Message _ when envelope.group() != store.group().id() -> LOG.trace("{} has another group", from);
-            case Message.Raft raft -> deliver(raft);
+            case ConsensusMessage _ when envelope.group() != store.group().id() -> LOG.trace("{} has another group",
+                    from);
+            case ConsensusMessage.Raft raft -> deliver(raft);
             case Forward forward -> append(forward.proposal());
-            case Message.Entries entries -> follow(from, entries.entries());
-            case Message.Snapshot snapshot -> state.install(snapshot);
+            case ConsensusMessage.Entries entries -> follow(from, entries.entries());
+            case ConsensusMessage.Snapshot snapshot -> state.install(snapshot);
         }
     }
 
@@ -225,7 +226,7 @@ final class Participant {
         }
     }
 
-    private void deliver(Message.Raft raft) {
+    private void deliver(ConsensusMessage.Raft raft) {
         server.filter(current -> current.self().equals(raft.recipient()))
                 .ifPresent(current -> current.handle(raft.content()));
         if (server.isEmpty() && raft.recipient().token() == store.token()) {
@@ -302,7 +303,7 @@ final class Participant {
         show(leader);
     }
 
-    private void publish(Message entries) {
+    private void publish(ConsensusMessage entries) {
         peers.of(store.group()).filter(other -> !votes(other)).forEach(other -> send(other.name(), entries));
     }
 
@@ -383,7 +384,7 @@ final class Participant {
         peers.names().forEach(name -> send(name, status));
     }
 
-    private void send(String name, Message message) {
+    private void send(String name, ConsensusMessage message) {
         peers.send(name, store.group(), message);
     }
 

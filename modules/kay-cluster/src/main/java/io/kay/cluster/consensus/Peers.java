@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import io.kay.cluster.consensus.Message.Phase;
-import io.kay.cluster.consensus.Message.Status;
+import io.kay.cluster.consensus.ConsensusMessage.Phase;
+import io.kay.cluster.consensus.ConsensusMessage.Status;
 import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.Network.Node;
 
@@ -96,7 +96,7 @@ final class Peers {
         return heard.values().stream().filter(last -> last.status().phase() == Phase.FAILED).map(Heard::node).toList();
     }
 
-    void send(String name, Group group, Message message) {
+    void send(String name, Group group, ConsensusMessage message) {
         for (long incarnation : connected.getOrDefault(name, Set.of())) {
             network.send(name, new Envelope(group.id(), incarnation, message).toBytes());
         }

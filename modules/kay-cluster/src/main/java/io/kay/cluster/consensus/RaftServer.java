@@ -265,7 +265,7 @@ final class RaftServer {
 
         @Override
         public void installSnapshot(long index, List<Object> chunks) {
-            guarded(() -> state.install((Message.Snapshot) chunks.getFirst()));
+            guarded(() -> state.install((ConsensusMessage.Snapshot) chunks.getFirst()));
         }
 
         @Override
@@ -296,7 +296,7 @@ final class RaftServer {
         @Override
         public void send(RaftEndpoint target, RaftMessage message) {
             if (!yielding && target instanceof Member member) {
-                peers.send(member.name(), store.group(), new Message.Raft(member, message));
+                peers.send(member.name(), store.group(), new ConsensusMessage.Raft(member, message));
             }
         }
 

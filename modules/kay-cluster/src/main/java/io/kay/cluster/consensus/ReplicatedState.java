@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 import io.kay.cluster.Consensus;
-import io.kay.cluster.consensus.Message.Committed;
+import io.kay.cluster.consensus.ConsensusMessage.Committed;
 
 /**
  * Hands each committed proposal to the replica once. Only the thread of the loop.
@@ -73,11 +73,11 @@ final class ReplicatedState {
         applied = index;
     }
 
-    Message.Snapshot snapshot() {
-        return new Message.Snapshot(applied, List.copyOf(sessions.values()), replica.snapshot());
+    ConsensusMessage.Snapshot snapshot() {
+        return new ConsensusMessage.Snapshot(applied, List.copyOf(sessions.values()), replica.snapshot());
     }
 
-    void install(Message.Snapshot snapshot) {
+    void install(ConsensusMessage.Snapshot snapshot) {
         if (snapshot.index() <= applied) {
             return;
         }
@@ -90,11 +90,11 @@ final class ReplicatedState {
     }
 
     /** What a machine lacks that has applied the entries up to an index. */
-    Optional<Message> after(long index) {
+    Optional<ConsensusMessage> after(long index) {
         if (index >= applied) {
             return Optional.empty();
         }
         List<Committed> lacking = recent.stream().dropWhile(entry -> entry.previous() != index).toList();
-        return Optional.of(lacking.isEmpty() ? snapshot() : new Message.Entries(lacking));
+        return Optional.of(lacking.isEmpty() ? snapshot() : new ConsensusMessage.Entries(lacking));
     }
 }

@@ -18,8 +18,8 @@ import io.kay.cluster.ClusterCodec;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.Consensus;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FileProblems;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FileProblems;
 
 /**
  * What a machine stored with jgroups-raft 1.1.4, in the folder {@code <machine>.log}. Those files are only read. They

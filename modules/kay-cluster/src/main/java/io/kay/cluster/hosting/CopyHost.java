@@ -27,18 +27,18 @@ import io.kay.cluster.FixedDomains;
 import io.kay.cluster.LocalConsensus;
 import io.kay.cluster.PodEntry;
 import io.kay.cluster.Recovery;
-import io.kay.copy.StateCopy;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Copies;
 import io.kay.engine.Engine;
 import io.kay.engine.Front;
-import io.kay.link.DomainCallException;
-import io.kay.link.DomainCalls;
+import io.kay.internal.link.DomainCallException;
+import io.kay.internal.link.DomainCalls;
+import io.kay.internal.memory.MemoryBudget;
+import io.kay.internal.route.Fronts;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.storage.copy.StateCopy;
 import io.kay.link.DomainIdentity;
 import io.kay.link.LinkView;
-import io.kay.route.Fronts;
-import io.kay.route.GuestType;
-import io.kay.store.MemoryBudget;
 
 /**
  * Opens all domains of a {@link StateCopy} in one process, read-only. To the application it looks like the only pod of a cluster, but

@@ -15,7 +15,7 @@ import io.kay.cluster.ClusterTable;
 import io.kay.cluster.table.FrontLease;
 import io.kay.cluster.transport.Links;
 import io.kay.engine.Front;
-import io.kay.link.stream.Machine;
+import io.kay.internal.link.stream.Machine;
 import io.kay.remote.DomainStore;
 
 /**

@@ -17,9 +17,9 @@ import io.kay.cluster.DomainListener;
 import io.kay.cluster.FixedDomains;
 import io.kay.engine.Engine;
 import io.kay.engine.Launcher;
+import io.kay.internal.route.Fronts;
 import io.kay.link.DomainIdentity;
 import io.kay.link.LinkView;
-import io.kay.route.Fronts;
 
 /**
  * A pod that joins when it starts, or at the first call that needs the cluster. So one whose start fails before then has

@@ -26,12 +26,12 @@ import io.kay.cluster.table.DomainFacts;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.ReadAhead;
+import io.kay.internal.storage.file.Rollback;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.start.StoredFormats;
 import io.kay.link.FileChecksum;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.ReadAhead;
-import io.kay.storage.file.Rollback;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.StoredFormats;
 
 /**
  * Where domains keep their state: {@code domain-N} in one directory. If all machines reach that directory, any of them
@@ -120,7 +120,10 @@ public final class DomainDirectories {
         return mark.equals(facts.mark()) ? Optional.empty() : Optional.of(new Stored(number, mark));
     }
 
-    /** Has the label of a domain written through a {@link io.kay.storage.file.Fence}, or directly if the path is null. */
+    /**
+     * Has the label of a domain written through a {@link io.kay.internal.storage.file.Fence}, or directly if the path
+     * is null.
+     */
     void fenced(int domain, @Nullable Path fence) {
         fences.compute(domain, (_, _) -> fence);
     }

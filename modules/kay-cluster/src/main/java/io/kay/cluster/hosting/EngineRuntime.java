@@ -23,11 +23,11 @@ import io.kay.cluster.Recovery;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.transport.Links;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.Fence;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.save.Snapshots;
 import io.kay.link.DomainIdentity;
-import io.kay.persistence.Snapshots;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.Fence;
-import io.kay.storage.file.SnapshotDirectory;
 
 /** Real directories, systems and links. */
 final class EngineRuntime implements DomainRuntime {

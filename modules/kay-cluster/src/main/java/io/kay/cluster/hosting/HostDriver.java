@@ -19,7 +19,7 @@ import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.transport.Network;
 import io.kay.engine.Engine;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /**
  * Gives a {@link DomainHost} threads and the time. Until the home domain runs, the application's thread takes the

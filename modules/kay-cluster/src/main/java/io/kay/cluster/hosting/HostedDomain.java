@@ -16,9 +16,9 @@ import io.kay.cluster.ClusterSnapshots;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.transport.Links;
 import io.kay.engine.Engine;
-import io.kay.lifecycle.LifeCycle.Phase;
-import io.kay.link.endpoint.LocalEndpoint;
-import io.kay.persistence.Snapshots;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
+import io.kay.internal.link.endpoint.LocalEndpoint;
+import io.kay.internal.storage.save.Snapshots;
 
 /** The real system of a domain, and its connection to the others. */
 final class HostedDomain implements DomainEngine {

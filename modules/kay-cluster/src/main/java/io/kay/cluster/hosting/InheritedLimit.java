@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.cluster.Cluster;
 import io.kay.cluster.FixedDomains;
-import io.kay.store.MemoryBudget;
+import io.kay.internal.memory.MemoryBudget;
 
 /**
  * A {@code kay.memory-limit} that was chosen for each domain, as releases up to Cedar count it. Their state may be

@@ -28,8 +28,8 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FileFormat;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FileFormat;
 
 /** Reads and writes the label of a domain's directory. */
 public final class LabelFile {

@@ -29,8 +29,8 @@ import io.kay.cluster.HostEntry.Released;
 import io.kay.cluster.HostEntry.Stored;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
-import io.kay.guard.Durations;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.lifecycle.Pauses;
 
 /**
  * What one machine does about one domain. One thread at a time; the caller gives the time.

@@ -31,19 +31,19 @@ import io.kay.cluster.consensus.NetworkConsensus;
 import io.kay.cluster.rehearsal.MoveRehearsal;
 import io.kay.cluster.transport.LinkSettings;
 import io.kay.cluster.transport.Links;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
-import io.kay.guard.Interrupts;
-import io.kay.inbox.BlockPool;
-import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.guard.Interrupts;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.memory.MemoryBudget;
+import io.kay.internal.message.MessageTypes;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.route.HandlerLists;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.worker.SharedThreads;
 import io.kay.link.LinkView;
-import io.kay.message.MessageTypes;
-import io.kay.route.GuestType;
-import io.kay.route.HandlerLists;
-import io.kay.storage.file.Disk;
-import io.kay.store.ChunkStorage;
-import io.kay.store.MemoryBudget;
-import io.kay.worker.SharedThreads;
 
 /** Puts together the links, the membership and the domains of one machine, and ends them. Any thread. */
 public final class MachineHost implements Host {

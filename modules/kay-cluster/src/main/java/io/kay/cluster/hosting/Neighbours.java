@@ -11,9 +11,9 @@ import io.kay.cluster.ClusterTable;
 import io.kay.cluster.table.FrontLease;
 import io.kay.engine.Engine;
 import io.kay.engine.Front;
-import io.kay.guest.GuestHost;
-import io.kay.link.endpoint.LocalEndpoint;
-import io.kay.route.Fronts;
+import io.kay.internal.link.endpoint.LocalEndpoint;
+import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.route.Fronts;
 
 /** Tells one system of a pod which domains and fronts there are, and which have failed. One thread at a time. */
 final class Neighbours {

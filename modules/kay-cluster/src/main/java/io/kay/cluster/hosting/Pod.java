@@ -21,8 +21,8 @@ import io.kay.cluster.PodEntry.DeadLinks;
 import io.kay.cluster.PodEntry.Enter;
 import io.kay.cluster.hosting.LocalDomain.Goal;
 import io.kay.cluster.hosting.LocalDomain.Step;
-import io.kay.guard.Durations;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.lifecycle.Pauses;
 
 /**
  * The decisions of one start of a pod. It has no thread and no clock, and never waits. One thread at a time, unless a

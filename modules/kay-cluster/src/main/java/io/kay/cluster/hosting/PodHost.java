@@ -35,15 +35,15 @@ import io.kay.cluster.FixedDomains;
 import io.kay.cluster.PodEntry.Enter;
 import io.kay.cluster.transport.Links;
 import io.kay.cluster.transport.OwnCertificate;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
-import io.kay.guard.Durations;
-import io.kay.guard.Interrupts;
-import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.guard.Interrupts;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.route.GuestType;
+import io.kay.internal.worker.SharedThreads;
 import io.kay.link.LinkView;
-import io.kay.route.GuestType;
-import io.kay.store.ChunkStorage;
-import io.kay.worker.SharedThreads;
 
 /** Gives a {@link Pod} its links, membership, thread and time, and ends them. Any thread. */
 public final class PodHost implements Host {

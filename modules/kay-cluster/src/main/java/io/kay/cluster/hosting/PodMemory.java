@@ -15,7 +15,7 @@ import io.kay.cluster.ClusterTable;
 import io.kay.cluster.hosting.LocalDomain.Step;
 import io.kay.cluster.hosting.PodRuntime.Claimed;
 import io.kay.cluster.table.Shortage;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.lifecycle.Pauses;
 import io.kay.remote.DomainStore;
 
 /**

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import io.kay.cluster.Cluster;
 import io.kay.cluster.DomainListener;
 import io.kay.engine.Engine;
-import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
 
 /** The systems that run on this machine, and who wants to hear of them. Any thread. */
 final class RunningSystems {

@@ -13,7 +13,7 @@ import io.kay.cluster.ClusterMember;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.table.DomainFolder;
-import io.kay.storage.start.StateLocation;
+import io.kay.internal.storage.start.StateLocation;
 
 /**
  * Holds back the join of a machine that sees the state of a single system, until that state is a domain. It may have an

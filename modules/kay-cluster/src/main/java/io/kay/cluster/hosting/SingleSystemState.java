@@ -21,14 +21,14 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterException.Reason;
 import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StoredDomain;
-import io.kay.remote.StateCopies;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.FileProblems;
-import io.kay.storage.file.IdFile;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.storage.start.StateLocation;
-import io.kay.storage.start.StoredFormats;
-import io.kay.storage.start.StoredNumbers;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.FileProblems;
+import io.kay.internal.storage.file.IdFile;
+import io.kay.internal.storage.file.SnapshotDirectory;
+import io.kay.internal.storage.remote.StateCopies;
+import io.kay.internal.storage.start.StateLocation;
+import io.kay.internal.storage.start.StoredFormats;
+import io.kay.internal.storage.start.StoredNumbers;
 
 /**
  * What a single system has stored in a snapshot directory, and how it becomes the folder of a domain. Files are only

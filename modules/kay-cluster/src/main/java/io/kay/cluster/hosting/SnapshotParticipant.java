@@ -17,7 +17,7 @@ import io.kay.cluster.ClusterSnapshot.Step;
 import io.kay.cluster.ClusterSnapshots;
 import io.kay.cluster.transport.Links;
 import io.kay.engine.Engine;
-import io.kay.storage.image.AtCut;
+import io.kay.internal.storage.image.AtCut;
 
 /**
  * What one domain does for one {@link ClusterSnapshot}. It holds its streams from before its cut until all domains have made

@@ -26,22 +26,22 @@ import io.kay.cluster.ClusterTable;
 import io.kay.cluster.FixedDomains;
 import io.kay.cluster.table.FrontLease;
 import io.kay.cluster.transport.Links;
-import io.kay.door.Lease;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.Front;
-import io.kay.guard.Durations;
-import io.kay.lifecycle.LifeCycle.Phase;
+import io.kay.internal.door.Lease;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.lifecycle.LifeCycle.Phase;
+import io.kay.internal.link.endpoint.LocalEndpoint;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.memory.MemoryBudget;
+import io.kay.internal.route.KeyFilter;
+import io.kay.internal.storage.save.PodCommits;
+import io.kay.internal.storage.save.Snapshots;
+import io.kay.internal.worker.SharedThreads;
 import io.kay.link.DomainIdentity;
-import io.kay.link.endpoint.LocalEndpoint;
-import io.kay.persistence.Snapshots;
 import io.kay.remote.ClaimedDomain;
 import io.kay.remote.DomainStore;
-import io.kay.route.KeyFilter;
-import io.kay.storage.commit.PodCommits;
-import io.kay.store.ChunkStorage;
-import io.kay.store.MemoryBudget;
-import io.kay.worker.SharedThreads;
 
 /** The real front and domains of a pod. One thread at a time; what takes long has a thread of its own. */
 final class StoreRuntime implements PodRuntime {

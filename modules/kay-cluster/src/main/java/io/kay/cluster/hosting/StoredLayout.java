@@ -21,11 +21,11 @@ import io.kay.cluster.table.DomainFolder;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.cluster.table.StoredDomain.Other;
+import io.kay.internal.route.Fronts;
+import io.kay.internal.route.GuestIncarnations;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.start.StoredNumbers;
 import io.kay.remote.DomainStore;
-import io.kay.route.Fronts;
-import io.kay.route.GuestIncarnations;
-import io.kay.storage.file.Disk;
-import io.kay.storage.start.StoredNumbers;
 
 /** The domains with which a cluster begins on a store: those that were imported or ran alone there, and new ones. */
 final class StoredLayout {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.lifecycle.LogLimit;
+import io.kay.internal.lifecycle.LogLimit;
 
 /**
  * A connection with mutual TLS 1.3 whose handshake has a time limit. Whoever connects and says nothing would else hold up the

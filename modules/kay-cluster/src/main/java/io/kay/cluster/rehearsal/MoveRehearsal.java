@@ -16,9 +16,9 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.memory.TemporaryDirectories;
+import io.kay.internal.storage.file.Disk;
 import io.kay.link.DomainIdentity;
-import io.kay.storage.file.Disk;
-import io.kay.store.TemporaryDirectories;
 
 /**
  * Saves and resumes a small domain, once in a process. Otherwise the JVM would load and link that code during the first move,

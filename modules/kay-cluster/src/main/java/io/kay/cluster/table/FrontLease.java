@@ -1,6 +1,6 @@
 package io.kay.cluster.table;
 
-import io.kay.link.stream.Location;
+import io.kay.internal.link.stream.Location;
 
 /**
  * The last use of a front's number.

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.guard.Interrupts;
+import io.kay.internal.guard.Interrupts;
 
 /** Accepts connections of other machines. Each handshake has its own thread, so one that hangs holds up no other. */
 final class Acceptor implements AutoCloseable {

@@ -2,7 +2,7 @@ package io.kay.cluster.transport;
 
 import java.nio.ByteBuffer;
 
-import io.kay.link.stream.Frame;
+import io.kay.internal.link.stream.Frame;
 
 /**
  * A part of a request or of a response. The parts of one follow each other, with other kinds of frame in between.

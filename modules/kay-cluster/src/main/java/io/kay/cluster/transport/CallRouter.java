@@ -11,11 +11,11 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.guard.Durations;
-import io.kay.link.DomainCallException;
-import io.kay.link.DomainCallException.Reason;
-import io.kay.link.DomainCalls;
-import io.kay.link.stream.Domains;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.link.DomainCallException;
+import io.kay.internal.link.DomainCallException.Reason;
+import io.kay.internal.link.DomainCalls;
+import io.kay.internal.link.stream.Domains;
 
 /**
  * Brings calls to the machine that runs their domain. A call that reached no service is tried again until its timeout.

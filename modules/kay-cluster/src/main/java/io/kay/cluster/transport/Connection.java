@@ -1,6 +1,6 @@
 package io.kay.cluster.transport;
 
-import io.kay.inbox.BlockPool;
+import io.kay.internal.inbox.BlockPool;
 
 /** A TCP connection that carries frames. One thread reads, one writes; any thread closes. */
 final class Connection implements AutoCloseable {

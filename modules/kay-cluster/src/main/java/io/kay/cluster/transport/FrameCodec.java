@@ -3,15 +3,15 @@ package io.kay.cluster.transport;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
-import io.kay.link.Channel;
-import io.kay.link.MalformedFrameException;
-import io.kay.link.StreamId;
-import io.kay.link.stream.Frame;
-import io.kay.link.stream.Frame.Confirm;
-import io.kay.link.stream.Frame.Heartbeat;
-import io.kay.link.stream.Frame.Messages;
-import io.kay.link.stream.Frame.Open;
-import io.kay.link.stream.Frame.Reopen;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.link.stream.Frame;
+import io.kay.internal.link.stream.Frame.Confirm;
+import io.kay.internal.link.stream.Frame.Heartbeat;
+import io.kay.internal.link.stream.Frame.Messages;
+import io.kay.internal.link.stream.Frame.Open;
+import io.kay.internal.link.stream.Frame.Reopen;
 import io.kay.message.Block;
 
 /** Translates frames to their headers and back. */

@@ -3,9 +3,9 @@ package io.kay.cluster.transport;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-import io.kay.link.Channel;
-import io.kay.link.MalformedFrameException;
-import io.kay.link.StreamId;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.StreamId;
 
 /**
  * The 52 bytes before the payload of a frame, in native byte order.

@@ -6,9 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-import io.kay.inbox.BlockPool;
-import io.kay.link.MalformedFrameException;
-import io.kay.link.stream.Frame;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.stream.Frame;
 import io.kay.message.Block;
 import io.kay.message.TraceContext;
 

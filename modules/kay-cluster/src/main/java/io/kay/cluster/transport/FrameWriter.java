@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.link.stream.Frame;
+import io.kay.internal.link.stream.Frame;
 import io.kay.message.TraceContext;
 
 /** Writes frames to a connection, several at once, straight from their blocks. One thread. */

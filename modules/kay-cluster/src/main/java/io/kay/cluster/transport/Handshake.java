@@ -9,8 +9,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import io.kay.link.MalformedFrameException;
-import io.kay.link.stream.Machine;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.stream.Machine;
 
 /** Makes connections to machines that prove who they are. A peer that does not answer is given up. Any thread. */
 final class Handshake {

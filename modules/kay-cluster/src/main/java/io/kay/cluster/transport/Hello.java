@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.kay.link.MalformedFrameException;
-import io.kay.link.stream.Frame;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.stream.Frame;
 
 /**
  * The first frame of each side of a connection: who it is, and which messages it understands.

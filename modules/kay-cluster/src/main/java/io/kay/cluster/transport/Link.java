@@ -15,18 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.cluster.transport.Handshake.Greeted;
-import io.kay.guard.Interrupts;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.guard.Interrupts;
+import io.kay.internal.lifecycle.Pauses;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.link.Translation;
+import io.kay.internal.link.stream.Bell;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.link.stream.Domains;
+import io.kay.internal.link.stream.Exchange;
+import io.kay.internal.link.stream.Incoming;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.Outgoing;
 import io.kay.link.LinkView;
-import io.kay.link.PeerMessages;
-import io.kay.link.Translation;
-import io.kay.link.stream.Bell;
-import io.kay.link.stream.DomainStreams;
-import io.kay.link.stream.Domains;
-import io.kay.link.stream.Exchange;
-import io.kay.link.stream.Incoming;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.Outgoing;
 
 /** Keeps this machine connected with another one. Its thread connects, writes, and connects again. */
 final class Link implements AutoCloseable {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-import io.kay.inbox.BlockPool;
-import io.kay.message.MessageTypes;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.message.MessageTypes;
 
 /**
  * What {@link Links} need to know of their machine.

@@ -21,14 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.cluster.transport.Handshake.Greeted;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.link.stream.Domains;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.worker.SharedThreads;
 import io.kay.link.LinkView;
-import io.kay.link.MalformedFrameException;
-import io.kay.link.PeerMessages;
-import io.kay.link.stream.DomainStreams;
-import io.kay.link.stream.Domains;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.Topology;
-import io.kay.worker.SharedThreads;
 
 /**
  * Carries messages between the domains of this machine and all others of the cluster. Each pair of machines shares one

@@ -7,16 +7,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.inbox.BlockPool;
-import io.kay.link.PeerMessages;
-import io.kay.link.stream.Domains;
-import io.kay.link.stream.Exchange;
-import io.kay.link.stream.Frame;
-import io.kay.link.stream.Frame.Messages;
-import io.kay.link.stream.Frame.OfStream;
-import io.kay.link.stream.Outbound;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.link.stream.Domains;
+import io.kay.internal.link.stream.Exchange;
+import io.kay.internal.link.stream.Frame;
+import io.kay.internal.link.stream.Frame.Messages;
+import io.kay.internal.link.stream.Frame.OfStream;
+import io.kay.internal.link.stream.Outbound;
+import io.kay.internal.worker.SharedThreads;
 import io.kay.message.Block;
-import io.kay.worker.SharedThreads;
 
 /** Connects the domains that run on this machine, through the same streams as all others but without a socket. */
 final class LocalLink implements AutoCloseable {

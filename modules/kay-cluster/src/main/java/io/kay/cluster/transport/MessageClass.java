@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.kay.link.PeerMessages;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageType;
-import io.kay.message.MessageTypes;
-import io.kay.message.QuestionCodec;
-import io.kay.storage.migration.Versions;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.message.MessageTypes;
+import io.kay.internal.message.QuestionCodec;
+import io.kay.internal.storage.migration.Versions;
 
 /**
  * A message class of one build, as other machines see it.

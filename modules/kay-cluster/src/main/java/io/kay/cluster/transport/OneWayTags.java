@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.kay.guard.StoredName;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.QuestionCodec;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
-import io.kay.message.MessageCodec;
-import io.kay.message.QuestionCodec;
 
 /**
  * Lets a method of a plain class replace a one-way message record in a rolling update. A call of the method is a question, which the build with the record does not know.

@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.link.DomainCallException;
-import io.kay.link.DomainCallException.Reason;
-import io.kay.link.DomainCalls;
-import io.kay.link.MalformedFrameException;
-import io.kay.link.stream.Domains;
+import io.kay.internal.link.DomainCallException;
+import io.kay.internal.link.DomainCallException.Reason;
+import io.kay.internal.link.DomainCalls;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.stream.Domains;
 
 /**
  * The calls of one connection, in both directions. They end with it. Any thread.

@@ -3,7 +3,7 @@ package io.kay.cluster.transport;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-import io.kay.link.MalformedFrameException;
+import io.kay.internal.link.MalformedFrameException;
 
 /** The first eight bytes of a connection: the letters KAY, version, byte order, three zeros. */
 final class Preamble {

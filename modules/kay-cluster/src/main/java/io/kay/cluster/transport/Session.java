@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.guard.Interrupts;
-import io.kay.link.MalformedFrameException;
-import io.kay.link.stream.Bell;
-import io.kay.link.stream.Exchange;
-import io.kay.link.stream.Frame;
-import io.kay.link.stream.Frame.Heartbeat;
-import io.kay.link.stream.Frame.OfStream;
-import io.kay.link.stream.Outbound;
+import io.kay.internal.guard.Interrupts;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.stream.Bell;
+import io.kay.internal.link.stream.Exchange;
+import io.kay.internal.link.stream.Frame;
+import io.kay.internal.link.stream.Frame.Heartbeat;
+import io.kay.internal.link.stream.Frame.OfStream;
+import io.kay.internal.link.stream.Outbound;
 
 /** Carries frames over one connection until it ends: the link's thread writes, another one reads. */
 final class Session implements AutoCloseable {

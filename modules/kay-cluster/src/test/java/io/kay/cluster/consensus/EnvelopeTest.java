@@ -22,7 +22,8 @@ class EnvelopeTest {
         assertThat(Files.readAllLines(STORED)).hasSize(15).allSatisfy(line -> {
             byte[] bytes = HexFormat.of().parseHex(line, 0, line.indexOf(' '));
             Envelope envelope = Envelope.of(bytes);
-            Object content = envelope.message() instanceof Message.Raft raft ? raft.content() : envelope.message();
+            Object content =
+                    envelope.message() instanceof ConsensusMessage.Raft raft ? raft.content() : envelope.message();
 
             assertThat(content.getClass().getSimpleName()).contains(line.substring(line.indexOf(' ') + 1));
             assertThat(envelope.toBytes()).isEqualTo(bytes);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.cluster.ClusterException;
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Disk;
 
 class FileStoreTest {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.cluster.Consensus;
-import io.kay.cluster.consensus.Message.Forward;
+import io.kay.cluster.consensus.ConsensusMessage.Forward;
 import io.kay.cluster.transport.Network.Node;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -171,7 +171,7 @@ class RaftConsensusTest {
         assertThat(((AppendEntriesRequest) late.raft()).getLogEntries()).hasSize(1);
 
         held.clear();
-        group.lost = packet -> packet.has(Message.Raft.class) && held.add(packet);
+        group.lost = packet -> packet.has(ConsensusMessage.Raft.class) && held.add(packet);
         group.apart = "";
         group.start(voter);
         group.deliver(new VirtualGroup.Packet(late.from(), voter, new Envelope(late.envelope().group(),

@@ -23,7 +23,7 @@ import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.Network.Node;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.storage.file.Disk;
+import io.kay.internal.storage.file.Disk;
 
 /** Real threads, real time, and real files whose flushes take 200 ms. */
 @FromTier(Tier.SOAK)

@@ -53,11 +53,11 @@ final class VirtualGroup {
 
         boolean has(Class<?> kind) {
             return kind.isInstance(envelope.message())
-                    || (envelope.message() instanceof Message.Raft raft && kind.isInstance(raft.content()));
+                    || (envelope.message() instanceof ConsensusMessage.Raft raft && kind.isInstance(raft.content()));
         }
 
         RaftMessage raft() {
-            return ((Message.Raft) envelope.message()).content();
+            return ((ConsensusMessage.Raft) envelope.message()).content();
         }
     }
 

@@ -52,7 +52,7 @@ class VoterChangesTest {
     void anEmptiedVoterThatCannotVoteYetIsEitherKeptOutOrNotListed() {
         VirtualGroup group = VirtualGroup.running("abc", "");
         group.wipe("c");
-        group.lost = packet -> packet.to().equals("c") && packet.has(Message.Raft.class);
+        group.lost = packet -> packet.to().equals("c") && packet.has(ConsensusMessage.Raft.class);
         group.start("c");
         CompletableFuture<String> join = group.propose("c", "join");
         group.run(20_000);
@@ -116,7 +116,7 @@ class VoterChangesTest {
     @Test
     void aMachineThatDoesNotCatchUpDoesNotVote() {
         VirtualGroup group = VirtualGroup.running("a", "b");
-        group.lost = packet -> packet.has(Message.Raft.class);
+        group.lost = packet -> packet.has(ConsensusMessage.Raft.class);
         group.wanted = "bcd";
         group.run(20_000);
 
@@ -139,7 +139,7 @@ class VoterChangesTest {
     void halfOfFourVotersCommitNothing() {
         VirtualGroup group = VirtualGroup.running("abc", "d");
         group.changeVoters("abcd");
-        group.lost = packet -> "cd".contains(packet.to()) && packet.has(Message.Raft.class);
+        group.lost = packet -> "cd".contains(packet.to()) && packet.has(ConsensusMessage.Raft.class);
         CompletableFuture<String> answer = group.propose("a", "second");
         group.run(1_000);
         assertThat(answer).isNotDone();

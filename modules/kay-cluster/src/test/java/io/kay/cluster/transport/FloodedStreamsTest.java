@@ -20,7 +20,6 @@ import io.kay.Actors;
 import io.kay.Id;
 import io.kay.InboxFullException;
 import io.kay.annotation.ActorType;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
@@ -28,13 +27,14 @@ import io.kay.fixtures.Flood;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Tier;
-import io.kay.inbox.BlockPool;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.message.MessageTypes;
 import io.kay.link.DomainIdentity;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.Topology;
-import io.kay.message.MessageTypes;
-import io.kay.store.ChunkStorage;
 
 /**
  * A stream is offered ten times what its receiver takes, in a process with little memory. Callers of another type are

@@ -18,18 +18,18 @@ import org.junit.jupiter.api.Test;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
-import io.kay.inbox.BlockPool;
-import io.kay.link.Channel;
-import io.kay.link.MalformedFrameException;
-import io.kay.link.StreamId;
-import io.kay.link.stream.Frame;
-import io.kay.link.stream.Frame.Confirm;
-import io.kay.link.stream.Frame.Heartbeat;
-import io.kay.link.stream.Frame.Messages;
-import io.kay.link.stream.Frame.Open;
-import io.kay.link.stream.Frame.Reopen;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.link.stream.Frame;
+import io.kay.internal.link.stream.Frame.Confirm;
+import io.kay.internal.link.stream.Frame.Heartbeat;
+import io.kay.internal.link.stream.Frame.Messages;
+import io.kay.internal.link.stream.Frame.Open;
+import io.kay.internal.link.stream.Frame.Reopen;
+import io.kay.internal.memory.ChunkStorage;
 import io.kay.message.Block;
-import io.kay.store.ChunkStorage;
 
 @FromTier(Tier.CI)
 class FrameTest {

@@ -27,12 +27,12 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.inbox.BlockPool;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.memory.ChunkStorage;
 import io.kay.link.DomainIdentity;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.Topology;
-import io.kay.store.ChunkStorage;
 
 /** Two machines run versions of one actor type that differ in their keys. */
 class KeysOfOtherBuildsTest {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.kay.link.DomainCallException;
+import io.kay.internal.link.DomainCallException;
 
 /** Calls between domains, with real sockets. */
 @Timeout(300)

@@ -11,12 +11,12 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.link.Channel;
-import io.kay.link.Runs;
-import io.kay.link.StreamId;
-import io.kay.link.stream.Frame;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.Runs;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.link.stream.Frame;
+import io.kay.internal.message.Envelope;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
 
 /** The bytes of version 4 of links, little-endian. Whoever changes them must raise the version in {@link Preamble}. */
 class LinkFormatTest {

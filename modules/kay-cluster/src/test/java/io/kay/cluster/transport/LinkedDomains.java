@@ -15,18 +15,18 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 import io.kay.SnapshotSettings;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.inbox.BlockPool;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.message.MessageTypes;
+import io.kay.internal.storage.file.Disk;
+import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.link.DomainIdentity;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.Topology;
-import io.kay.message.MessageTypes;
-import io.kay.storage.file.Disk;
-import io.kay.storage.file.SnapshotDirectory;
-import io.kay.store.ChunkStorage;
 
 /** Domains with chatters that restart while links connect them. */
 final class LinkedDomains implements AutoCloseable {

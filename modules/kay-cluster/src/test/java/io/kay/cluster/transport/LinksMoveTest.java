@@ -18,14 +18,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.kay.link.Channel;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.StreamsImage;
+import io.kay.internal.link.stream.Topology;
 import io.kay.link.LinkView;
-import io.kay.link.StreamId;
-import io.kay.link.stream.DomainStreams;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.StreamsImage;
-import io.kay.link.stream.Topology;
 
 /** Domains and machines that come, move and go, with real sockets. */
 @Timeout(300)

@@ -19,12 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.link.Channel;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Topology;
 import io.kay.link.LinkView;
-import io.kay.link.StreamId;
-import io.kay.link.stream.DomainStreams;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Topology;
 
 /** Links with real sockets. */
 @Timeout(300)

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.link.Channel;
+import io.kay.internal.link.Channel;
 
 /** Links with TLS: who has the right certificate gets in, others do not. */
 @Timeout(300)

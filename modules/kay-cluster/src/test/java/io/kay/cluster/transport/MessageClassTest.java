@@ -8,12 +8,12 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.link.MalformedFrameException;
-import io.kay.link.PeerMessages;
+import io.kay.internal.link.MalformedFrameException;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.message.MessageTypes;
+import io.kay.internal.message.QuestionCodec;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.message.MessageTypes;
-import io.kay.message.QuestionCodec;
 
 class MessageClassTest {
 

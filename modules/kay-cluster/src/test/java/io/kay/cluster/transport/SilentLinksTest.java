@@ -15,7 +15,7 @@ import io.kay.fixtures.Guards;
 import io.kay.fixtures.Relay;
 import io.kay.fixtures.Relay.Fault;
 import io.kay.fixtures.Tier;
-import io.kay.link.Channel;
+import io.kay.internal.link.Channel;
 
 /** Links behind a gateway that forgets connections. */
 @FromTier(Tier.SOAK)

@@ -11,14 +11,14 @@ import java.util.function.IntConsumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.link.Arrival;
-import io.kay.link.Channel;
-import io.kay.link.DomainCalls;
-import io.kay.link.DomainEndpoint;
-import io.kay.link.PeerMessages;
-import io.kay.link.StreamId;
+import io.kay.internal.link.Arrival;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.DomainCalls;
+import io.kay.internal.link.DomainEndpoint;
+import io.kay.internal.link.PeerMessages;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.message.Envelope;
 import io.kay.message.Block;
-import io.kay.message.Envelope;
 
 /**
  * A domain without an engine. Its messages are numbers; it knows which ones it sent and received. Released blocks are

@@ -12,15 +12,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-import io.kay.inbox.BlockPool;
-import io.kay.link.Channel;
-import io.kay.link.StreamId;
-import io.kay.link.stream.DomainStreams;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.Topology;
-import io.kay.message.MessageTypes;
-import io.kay.store.ChunkStorage;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.Channel;
+import io.kay.internal.link.StreamId;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.message.MessageTypes;
 
 /** A machine with real sockets and one domain without an engine. */
 final class TestMachine implements AutoCloseable {

@@ -11,7 +11,7 @@ import org.springframework.scheduling.annotation.Async;
 
 import io.kay.events.runtime.BeanMethod;
 import io.kay.events.runtime.SetupException;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.lifecycle.Pauses;
 
 /** Reads the attributes of an annotated method. Each mistake refuses the start. */
 public record Attributes(BeanMethod<?> method, Environment environment) {

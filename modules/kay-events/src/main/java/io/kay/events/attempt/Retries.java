@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.kay.RefusedException;
 import io.kay.events.runtime.Reasons;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.lifecycle.Pauses;
 
 /** How often and when a method is called again. */
 public record Retries(int attempts, Pauses pauses, Duration timeout,

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.guard.HiddenComponents;
-import io.kay.message.MessageCodec;
-import io.kay.redact.HiddenFields;
-import io.kay.redact.ShownRecord;
-import io.kay.redact.SqlValues;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
+import io.kay.internal.row.redact.HiddenFields;
+import io.kay.internal.row.redact.ShownRecord;
+import io.kay.internal.row.redact.SqlValues;
 
 /** Writes the arguments of one class of message as a JSON object, without the request id and hidden ones. Immutable. */
 final class Arguments {

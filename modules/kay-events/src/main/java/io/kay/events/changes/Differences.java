@@ -22,8 +22,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.events.history.Change;
-import io.kay.message.schema.DeepValues;
-import io.kay.redact.SqlValues;
+import io.kay.internal.message.schema.DeepValues;
+import io.kay.internal.row.redact.SqlValues;
 
 /** Collects the changed fields of one call, as a JSON object with a {@link Change.Difference} for each. */
 final class Differences {

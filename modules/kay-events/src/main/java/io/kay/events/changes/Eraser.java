@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.events.changes.ErasureTable.Subject;
 import io.kay.events.changes.ErasureTable.Tombstone;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.internal.dispatch.ActorTypeDefinition;
 
 /** Erases the history of an instance, with the changes that have not reached the table yet. */
 record Eraser(HistoryTable table, EventsRuntime runtime) {

@@ -14,9 +14,9 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.events.history.KeepHistory;
 import io.kay.events.runtime.SetupException;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Creates the tables at the start, and deletes the changes whose time is over. Each pod does that, as it can be repeated. */
 final class HistoryExpiry implements SmartLifecycle {

@@ -23,11 +23,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.KeyDefinition;
 import io.kay.events.history.Change;
 import io.kay.events.history.History;
-import io.kay.redact.SqlValues;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.row.redact.SqlValues;
 import io.kay.spring.boot.actuate.repair.CorrectionBegins;
 
 /** The rows of one system in {@code kay_history} and {@code kay_correction}. Any thread. */

@@ -16,23 +16,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.World;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.KeyDefinition;
 import io.kay.events.history.Change;
 import io.kay.events.history.ErasesHistory;
 import io.kay.events.history.KeepArguments;
 import io.kay.events.history.KeepHistory;
 import io.kay.events.runtime.SetupException;
-import io.kay.extension.CallRecorder;
-import io.kay.extension.HandlerMethods;
-import io.kay.extension.KeyText;
-import io.kay.guard.HiddenComponents;
-import io.kay.message.MessageCodec;
-import io.kay.redact.HiddenFields;
-import io.kay.redact.SqlValues;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
-import io.kay.state.StoredElements;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.extension.CallRecorder;
+import io.kay.internal.extension.HandlerMethods;
+import io.kay.internal.extension.KeyText;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.StoredElements;
+import io.kay.internal.row.redact.HiddenFields;
+import io.kay.internal.row.redact.SqlValues;
 
 /** Publishes the changes of one actor type with {@link KeepHistory}. Any thread. */
 public final class RecordedType implements CallRecorder {

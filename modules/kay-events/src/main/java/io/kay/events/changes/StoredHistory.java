@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.KeyDefinition;
 import io.kay.events.history.Change;
 import io.kay.events.history.History;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.KeyDefinition;
 import io.kay.spring.boot.actuate.repair.Timelines;
 
 /** Finds the rows of an instance for Java and for the endpoint. */

@@ -11,15 +11,15 @@ import tools.jackson.databind.json.JsonMapper;
 import io.kay.KeyAddress;
 import io.kay.LimitExceededException;
 import io.kay.MessageTooLargeException;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.dispatch.TextLimit;
 import io.kay.events.stored.EventJson;
-import io.kay.extension.KeyText;
-import io.kay.form.TextBounds;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.dispatch.TextLimit;
+import io.kay.internal.extension.KeyText;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.row.form.TextBounds;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.state.KeyFormat;
 
 /** An actor type, as one who sends to it needs to know it: its messages, their limits, and its key. Any thread. */
 final class Recipient {

@@ -13,11 +13,11 @@ import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.Engine;
 import io.kay.events.stored.EventJson;
-import io.kay.guard.StoredName;
-import io.kay.message.MessageCodec;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.message.MessageCodec;
 
 /**
  * Writes and reads {@link StoredMessage}s. A stored name is only ever looked up among the messages that the application's

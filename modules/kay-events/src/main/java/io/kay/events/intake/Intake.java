@@ -20,13 +20,13 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.api.UsesReserve;
 import io.kay.events.inbound.Addressed;
 import io.kay.events.inbound.StoredMessages;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.guard.Invariants;
+import io.kay.internal.guard.Invariants;
+import io.kay.internal.guard.UsesReserve;
 
 /**
  * Sends what transactions have left in the table. One call sends the messages of some rows and notes these rows, so a

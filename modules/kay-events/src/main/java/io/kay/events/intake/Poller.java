@@ -12,11 +12,11 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
-import io.kay.durability.ReadOnly;
 import io.kay.events.TransactionalSender;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Host;
 import io.kay.events.runtime.Reasons;
+import io.kay.internal.storage.mode.ReadOnly;
 
 /**
  * Wakes the intake: after a commit of this pod, and when a look at the table finds rows, such as those that a crash has

@@ -26,7 +26,7 @@ import org.springframework.core.NestedExceptionUtils;
 
 import io.kay.events.KafkaFeed;
 import io.kay.events.runtime.Reasons;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.lifecycle.Pauses;
 
 /** Keeps one consumer from getting ahead of kay's offsets. Only the consumer's thread. */
 final class FedConsumer {

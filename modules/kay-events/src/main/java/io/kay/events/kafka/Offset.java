@@ -14,13 +14,13 @@ import io.kay.annotation.Essential;
 import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.api.UsesReserve;
 import io.kay.events.inbound.Addressed;
 import io.kay.events.inbound.StoredMessage;
 import io.kay.events.inbound.StoredMessages;
 import io.kay.events.runtime.Reasons;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.internal.guard.UsesReserve;
 
 /**
  * How far one consumer group has read one partition. One call sends the messages of some records and raises the offset, so

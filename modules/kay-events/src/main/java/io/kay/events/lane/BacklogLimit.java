@@ -21,9 +21,9 @@ import io.kay.ActorSystem;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.stored.StoredEvent;
-import io.kay.extension.Publisher;
-import io.kay.extension.StoredQueue;
-import io.kay.inspect.MemoryView;
+import io.kay.internal.extension.Publisher;
+import io.kay.internal.extension.StoredQueue;
+import io.kay.internal.inspect.MemoryView;
 
 /**
  * Refuses the calls that publish for a listener with too many waiting events, before these fill the memory. The lanes may

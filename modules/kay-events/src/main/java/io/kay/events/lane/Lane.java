@@ -24,16 +24,16 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.api.UsesReserve;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.events.stored.EventJson;
 import io.kay.events.stored.StoredEvent;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.guard.Invariants;
 import io.kay.hidden.Hidden;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.guard.Invariants;
+import io.kay.internal.guard.UsesReserve;
+import io.kay.internal.lifecycle.Pauses;
 
 /**
  * One ordered queue of a listener. Its events are in the head, which is being delivered, then in pages, then in the tail.

@@ -18,7 +18,7 @@ import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Operated;
 import io.kay.events.stored.StoredEvent;
-import io.kay.extension.Publisher;
+import io.kay.internal.extension.Publisher;
 
 /** The lanes of all listeners, from outside: the way in for events, and the operator's view. */
 public final class Lanes implements Operated {

@@ -9,11 +9,11 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.api.UsesReserve;
 import io.kay.events.stored.StoredEvent;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.hidden.Hidden;
+import io.kay.internal.guard.UsesReserve;
 
 /** One batch of a lane's backlog. It is written once and read once, so no commit grows with the backlog. */
 @ActorType(name = "KayEventPage", partitions = 1)

@@ -11,7 +11,7 @@ import io.kay.events.runtime.SetupException;
 import io.kay.events.runtime.Unreadable;
 import io.kay.events.stored.EventJson;
 import io.kay.events.stored.StoredEvent;
-import io.kay.extension.DryRunCheck;
+import io.kay.internal.extension.DryRunCheck;
 
 /** Refuses a dry run if events wait for a listener that this version lacks, or if it cannot read them. */
 public record WaitingEvents(List<String> listeners, EventJson json) implements DryRunCheck {

@@ -13,7 +13,7 @@ import io.kay.events.lane.Verdict;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.JobLog;
 import io.kay.events.runtime.Reasons;
-import io.kay.guard.Fingerprint;
+import io.kay.internal.guard.Fingerprint;
 
 /**
  * One delivery of a batch. Its steps are as large as the receiver allows. After one has failed they are single events, so

@@ -19,10 +19,10 @@ import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.stored.StoredEvent;
-import io.kay.extension.Publisher;
-import io.kay.guard.HiddenComponents;
-import io.kay.guard.UserCode;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.extension.Publisher;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.guard.UserCode;
+import io.kay.internal.row.redact.HiddenValues;
 
 /** One method with {@code @KayListener}. */
 final class Listener implements Destination {

@@ -31,7 +31,7 @@ import io.kay.events.lane.Lanes;
 import io.kay.events.lane.Position;
 import io.kay.events.runtime.Reasons;
 import io.kay.events.stored.StoredEvent;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.row.redact.HiddenValues;
 
 /**
  * A {@code @Transactional} listener. Each step is one transaction, which locks the lane's row, calls the listener with the

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Observer;
 import io.kay.events.stored.StoredEvent;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.row.redact.HiddenValues;
 
 /**
  * Makes each call an observation. It continues the trace of its events if they all have the same, and begins one of its own

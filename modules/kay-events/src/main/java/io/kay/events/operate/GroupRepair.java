@@ -15,8 +15,8 @@ import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.events.runtime.Operated.Failing;
 import io.kay.events.runtime.Operated.Repair;
-import io.kay.guard.Fingerprint;
-import io.kay.lifecycle.Pauses;
+import io.kay.internal.guard.Fingerprint;
+import io.kay.internal.lifecycle.Pauses;
 import io.kay.spring.boot.actuate.repair.Problem;
 import io.kay.spring.boot.actuate.repair.Seen;
 

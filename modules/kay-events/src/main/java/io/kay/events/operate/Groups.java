@@ -18,7 +18,7 @@ import io.kay.events.runtime.Operated;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Failing;
 import io.kay.events.runtime.Operated.Failure;
-import io.kay.guard.Fingerprint;
+import io.kay.internal.guard.Fingerprint;
 import io.kay.spring.boot.actuate.repair.Grouping;
 
 /**

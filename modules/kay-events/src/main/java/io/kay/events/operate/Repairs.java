@@ -23,7 +23,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
-import io.kay.guard.Fingerprint;
+import io.kay.internal.guard.Fingerprint;
 import io.kay.spring.boot.actuate.repair.Audit;
 import io.kay.spring.boot.actuate.repair.Problem;
 

@@ -15,15 +15,15 @@ import org.springframework.util.ReflectionUtils;
 
 import io.kay.Fate;
 import io.kay.World;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.events.history.ErasesHistory;
 import io.kay.events.relay.Supervising.Content;
 import io.kay.events.stored.EventJson;
-import io.kay.extension.HandlerMethods;
-import io.kay.guard.StoredName;
-import io.kay.message.MessageCodec;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.extension.HandlerMethods;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.row.redact.HiddenValues;
 import io.kay.plain.AnswersLater;
-import io.kay.redact.HiddenValues;
 
 /** Calls the methods of one plain actor class with the messages of its tasks, from within a running handler. Any thread. */
 public final class Handlers {

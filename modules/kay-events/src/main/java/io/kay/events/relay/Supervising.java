@@ -8,8 +8,8 @@ import io.kay.Question;
 import io.kay.RecordList;
 import io.kay.annotation.ActorTrait;
 import io.kay.events.stored.EventJson;
-import io.kay.guard.StoredName;
 import io.kay.hidden.Hidden;
+import io.kay.internal.guard.StoredName;
 
 /** A supervisor, as its tasks see it. */
 @ActorTrait

@@ -1,7 +1,7 @@
 package io.kay.events.route;
 
 import io.kay.events.stored.StoredEvent;
-import io.kay.extension.Publisher;
+import io.kay.internal.extension.Publisher;
 
 /** One who takes published records: a listener, or the bean of a task. */
 public interface Destination {

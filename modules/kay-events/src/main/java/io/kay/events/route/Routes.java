@@ -14,16 +14,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.events.Publishes;
 import io.kay.events.changes.Changed;
 import io.kay.events.changes.RecordedType;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.stored.StoredEvent;
-import io.kay.extension.CallRecorder;
-import io.kay.extension.EventSink;
-import io.kay.extension.Publisher;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.extension.CallRecorder;
+import io.kay.internal.extension.EventSink;
+import io.kay.internal.extension.Publisher;
 
 /** Which actor type publishes what, and to whom. It does not change once it is made. */
 public final class Routes implements EventSink {

@@ -21,7 +21,7 @@ import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-import io.kay.redact.HiddenValues;
+import io.kay.internal.row.redact.HiddenValues;
 
 /**
  * An annotated method of a bean.

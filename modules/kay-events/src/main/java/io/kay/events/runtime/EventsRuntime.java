@@ -19,14 +19,14 @@ import org.springframework.core.task.TaskDecorator;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.ActorSystem;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.events.stored.EventJson;
 import io.kay.inspect.Inspector;
-import io.kay.inspect.MemoryView;
-import io.kay.lifecycle.LogLimit;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.inspect.MemoryView;
+import io.kay.internal.lifecycle.LogLimit;
 import io.kay.spring.boot.autoconfigure.KayProperties;
 
 /**

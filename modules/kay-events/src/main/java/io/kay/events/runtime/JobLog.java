@@ -7,8 +7,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import io.kay.lifecycle.LogLimit;
-import io.kay.redact.HiddenValues;
+import io.kay.internal.lifecycle.LogLimit;
+import io.kay.internal.row.redact.HiddenValues;
 
 /** The log of listeners, tasks or schedules. It has one warning and one error for each topic in a period. Any thread. */
 public final class JobLog {

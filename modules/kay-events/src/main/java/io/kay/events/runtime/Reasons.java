@@ -2,7 +2,7 @@ package io.kay.events.runtime;
 
 import java.util.stream.Stream;
 
-import io.kay.guard.BlankedMessages;
+import io.kay.internal.guard.BlankedMessages;
 
 /** Why a call has failed, as a text that can be stored. */
 public final class Reasons {

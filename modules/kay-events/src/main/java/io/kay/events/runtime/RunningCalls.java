@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.events.stored.StoredEvent;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /** The calls of tasks and schedules that are under way, so that a stop can wait for them. Any thread. */
 final class RunningCalls implements Observer {

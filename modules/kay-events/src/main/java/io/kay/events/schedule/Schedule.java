@@ -22,7 +22,6 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.api.UsesReserve;
 import io.kay.events.attempt.Call;
 import io.kay.events.attempt.Outcome;
 import io.kay.events.runtime.EventsRuntime;
@@ -30,8 +29,9 @@ import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.guard.Invariants;
-import io.kay.state.ExpiryClock;
+import io.kay.internal.guard.Invariants;
+import io.kay.internal.guard.UsesReserve;
+import io.kay.internal.row.ExpiryClock;
 import io.kay.upgrade.Backfill;
 
 /**

@@ -6,7 +6,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 import io.kay.events.runtime.Observer;
-import io.kay.extension.DeliveryFailures;
+import io.kay.internal.extension.DeliveryFailures;
 
 /** Lets a {@code @KayTest} fail if a listener, task or schedule throws. */
 @AutoConfiguration(afterName = "io.kay.spring.boot.test.KayTestAutoConfiguration")

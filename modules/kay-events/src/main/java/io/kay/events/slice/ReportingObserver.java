@@ -10,8 +10,8 @@ import org.springframework.util.ClassUtils;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Observer;
 import io.kay.events.stored.StoredEvent;
-import io.kay.extension.DeliveryFailures;
-import io.kay.guard.HiddenComponents;
+import io.kay.internal.extension.DeliveryFailures;
+import io.kay.internal.guard.HiddenComponents;
 
 /** Reports each call of the application's methods that throws. */
 record ReportingObserver(DeliveryFailures failures) implements Observer {

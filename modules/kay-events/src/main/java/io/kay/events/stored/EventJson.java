@@ -20,10 +20,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.LimitExceededException;
 import io.kay.annotation.Formerly;
-import io.kay.extension.Publisher;
-import io.kay.form.ValueType;
-import io.kay.guard.HiddenComponents;
-import io.kay.state.KeyFormat;
+import io.kay.internal.extension.Publisher;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.row.form.ValueType;
 
 /**
  * Writes and reads the records that this module stores. It has a mapper of its own, so that no setting for the

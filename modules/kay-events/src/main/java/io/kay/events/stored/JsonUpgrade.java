@@ -25,10 +25,10 @@ import tools.jackson.databind.node.ObjectNode;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.annotation.Formerly;
-import io.kay.form.ValueTexts;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.guard.UserCode;
+import io.kay.internal.guard.UserCode;
+import io.kay.internal.row.form.ValueTexts;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 import io.kay.upgrade.Backfill;
 
 /** Gives the JSON of another version of a record the components of this one, by the rules for stored messages. */

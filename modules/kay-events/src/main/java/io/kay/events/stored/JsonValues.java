@@ -22,9 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.form.FormerConstants;
-import io.kay.form.ValueTexts;
-import io.kay.form.ValueType;
+import io.kay.internal.row.form.FormerConstants;
+import io.kay.internal.row.form.ValueTexts;
+import io.kay.internal.row.form.ValueType;
 
 /**
  * Writes and reads values by their {@link ValueType}. Jackson sees only values without parts, so no annotation, getter

@@ -7,10 +7,10 @@ import java.util.Set;
 
 import io.kay.Answer;
 import io.kay.KeyAddress;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /** Which records are read from JSON exactly as they were written: those that could be messages, but for answer handles. */
 final class Storable {

@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
-import io.kay.state.TextBytes;
+import io.kay.internal.row.TextBytes;
 
 /**
  * An event or a task that waits. It is stored as one line of six parts, with single spaces between them:

@@ -16,10 +16,10 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.form.Form;
-import io.kay.form.ValueType;
-import io.kay.state.FieldKind;
-import io.kay.storage.migration.Conversions;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.storage.migration.Conversions;
 
 /**
  * The type that a value had when it was written, which its JSON does not tell. As text, a plain value is one letter:

@@ -22,7 +22,6 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.api.UsesReserve;
 import io.kay.events.EventId;
 import io.kay.events.TaskFailed;
 import io.kay.events.TaskPublisher;
@@ -36,9 +35,10 @@ import io.kay.events.runtime.Reasons;
 import io.kay.events.stored.StoredEvent;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.guard.Fingerprint;
-import io.kay.guard.Invariants;
 import io.kay.hidden.Hidden;
+import io.kay.internal.guard.Fingerprint;
+import io.kay.internal.guard.Invariants;
+import io.kay.internal.guard.UsesReserve;
 
 /**
  * One task, in the domain of its publisher. It tells the publisher and dies in one call, so that happens exactly once.

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.kay.Id;
 import io.kay.events.stored.StoredEvent;
-import io.kay.extension.StoredQueue;
+import io.kay.internal.extension.StoredQueue;
 
 /**
  * The bytes of the open tasks of one name, so that a provider which is down stops only its own tasks. Any thread.

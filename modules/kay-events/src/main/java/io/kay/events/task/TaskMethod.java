@@ -12,7 +12,6 @@ import org.springframework.core.env.Environment;
 
 import io.kay.Id;
 import io.kay.Message;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.events.EventId;
 import io.kay.events.KayTask;
 import io.kay.events.Task;
@@ -35,8 +34,9 @@ import io.kay.events.stored.StoredEvent;
 import io.kay.events.supervision.Progress;
 import io.kay.events.supervision.TaskSupervisor;
 import io.kay.events.task.Reporter.Origin;
-import io.kay.extension.Publisher;
-import io.kay.plain.PlainDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.plain.PlainDefinition;
+import io.kay.internal.extension.Publisher;
 
 /** A method with {@link KayTask}. Any thread. */
 final class TaskMethod implements Destination {

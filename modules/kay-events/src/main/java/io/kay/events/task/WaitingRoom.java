@@ -18,10 +18,10 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.api.UsesReserve;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.internal.guard.UsesReserve;
 
 /**
  * Tasks of one name and domain that wait for a permit. One thread waits for all of them, and nothing is written meanwhile.

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import io.kay.events.runtime.SetupException;
 import io.kay.events.runtime.Unreadable;
 import io.kay.events.stored.EventJson;
-import io.kay.extension.DryRunCheck;
+import io.kay.internal.extension.DryRunCheck;
 
 /** Refuses a dry run if open tasks would be stuck in this version. */
 record WaitingTasks(List<String> names, EventJson json) implements DryRunCheck {

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.state.StoredElements;
+import io.kay.internal.row.StoredElements;
 
 class DifferencesTests {
 

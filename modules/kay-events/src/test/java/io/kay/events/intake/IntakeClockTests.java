@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.events.clock.ClockAhead;
 import io.kay.events.inbound.StoredMessages;
 import io.kay.events.stored.EventJson;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 class IntakeClockTests {
 

@@ -21,11 +21,11 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.util.unit.DataSize;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.Engine;
 import io.kay.events.inbound.Inboxes;
 import io.kay.events.inbound.StoredMessages;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.test.ActorTestKit;
 
 /**

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.KeyAddress;
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.engine.Engine;
 import io.kay.events.inbound.StoredMessage;
 import io.kay.events.inbound.StoredMessages;
 import io.kay.events.stored.EventJson;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 

@@ -10,11 +10,11 @@ import java.util.UUID;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.events.clock.ClockAhead;
 import io.kay.events.stored.StoredEvent;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 class LaneClockTests {
 

@@ -7,8 +7,8 @@ import io.kay.Id;
 import io.kay.Message;
 import io.kay.Reply;
 import io.kay.World;
-import io.kay.door.Durability;
 import io.kay.events.stored.StoredEvent;
+import io.kay.internal.door.Durability;
 
 /** What {@link PlantedFaultsTests} has the product call in the place of the right methods. */
 public final class Faults {

@@ -28,13 +28,13 @@ class PlantedFaultsTests {
     enum Fault {
 
         THE_DELIVERY_RACES_ITS_COMMIT(LaneRun.class, LaneRun.UNDONE,
-                instead("world.BlockingTasks", "commitForWork", "ungated")),
+                instead("internal.turn.world.BlockingTasks", "commitForWork", "ungated")),
         THE_HANDLER_DELIVERS(LaneRun.class, LaneRun.UNDONE, instead("events.lane.Lane", "offload", "callInHandler")),
-        A_SEND_IS_NOT_UNDONE(LaneRun.class, LaneRun.UNDONE, new Change("turn.UndoableCall", "truncate", "")),
+        A_SEND_IS_NOT_UNDONE(LaneRun.class, LaneRun.UNDONE, new Change("internal.turn.UndoableCall", "truncate", "")),
         A_LOST_VERDICT_GOES_UNNOTICED(LaneRun.class, LaneRun.MISSING,
                 instead("events.lane.Lane", "orElseSend", "sendNothing")),
         THE_TASK_RACES_ITS_COMMIT(TaskRun.class, TaskRun.UNDONE,
-                instead("world.BlockingTasks", "commitForWork", "ungated")),
+                instead("internal.turn.world.BlockingTasks", "commitForWork", "ungated")),
         EACH_ATTEMPT_HAS_A_NEW_ID(TaskRun.class, TaskRun.KEYS,
                 instead("events.task.TaskMethod#readAndCall", "id", "newId")),
         A_PART_OF_A_CANCELLED_TASK_ARRIVES(SupervisionRun.class, SupervisionRun.AFTER_THE_END,

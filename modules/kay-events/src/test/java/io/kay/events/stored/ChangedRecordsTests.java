@@ -25,13 +25,13 @@ import tools.jackson.core.JacksonException;
 
 import io.kay.SnapshotException;
 import io.kay.annotation.Formerly;
-import io.kay.dispatch.RefusalCodecs;
 import io.kay.failure.Refusal;
+import io.kay.internal.dispatch.RefusalCodecs;
+import io.kay.internal.message.MessageCodec;
+import io.kay.internal.route.EncodedMessage;
+import io.kay.internal.storage.migration.Backfills;
+import io.kay.internal.storage.migration.SchemaMigration;
 import io.kay.message.Block;
-import io.kay.message.MessageCodec;
-import io.kay.route.EncodedMessage;
-import io.kay.storage.migration.Backfills;
-import io.kay.storage.migration.SchemaMigration;
 import io.kay.upgrade.Backfill;
 import io.kay.value.ConvertedBy;
 

@@ -13,9 +13,9 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.message.MessageCodec;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.message.MessageCodec;
 
 /** Makes the calls of one handler from the values of a form, and from the rows of a file. One thread. */
 public final class CallReader {

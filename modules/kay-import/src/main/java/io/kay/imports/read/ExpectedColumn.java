@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import io.kay.form.Form;
+import io.kay.internal.row.form.Form;
 
 /**
  * A column that a file has for a birth, for somebody who prepares one.

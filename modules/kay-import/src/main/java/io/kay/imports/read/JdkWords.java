@@ -2,8 +2,8 @@ package io.kay.imports.read;
 
 import java.util.function.Function;
 
-import io.kay.form.Form;
-import io.kay.form.ValueTexts;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueTexts;
 
 /**
  * Reads the classes of the JDK that have a {@link Form}. A class needs an entry here only for an example, or for other

@@ -3,7 +3,7 @@ package io.kay.imports.read;
 import java.text.Normalizer;
 import java.util.Locale;
 
-import io.kay.guard.Spelling;
+import io.kay.internal.guard.Spelling;
 
 /** Compares names as people write them. */
 final class Names {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.LimitExceededException;
-import io.kay.message.Decimals;
+import io.kay.internal.message.Decimals;
 
 /**
  * Reads the numbers of one file, and never rounds. Most show their decimal sign: {@code 19,99}, {@code 1.234,5} and

@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.form.ValueType;
+import io.kay.internal.row.form.ValueType;
 
 /** The birth, or a record or an ordinary class inside it. */
 final class RecordShape extends Shape {

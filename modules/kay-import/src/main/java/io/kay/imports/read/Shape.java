@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.form.Form;
-import io.kay.form.ValueType;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueType;
 
 /** Makes the values of one component, of a cell or of JSON. {@link Shapes} finds it for a type. */
 abstract class Shape {
@@ -67,7 +67,7 @@ abstract class Shape {
         if (thrown instanceof OutOfMemoryError error) { // no fault of the row
             throw error;
         }
-        String message = secret ? null : io.kay.guard.Text.message(thrown);
+        String message = secret ? null : io.kay.internal.guard.Text.message(thrown);
         return new BadValue(thrower + " threw " + thrown.getClass().getSimpleName()
                 + (secret ? ", whose message may hold a hidden value"
                         : message == null ? "" : ": " + Shown.text(message, MESSAGE_CHARS)),

@@ -21,14 +21,14 @@ import io.kay.KeyedSpawning;
 import io.kay.LimitExceededException;
 import io.kay.Spawning;
 import io.kay.annotation.MaxLength;
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.ActorTypeDefinitions;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.form.Form;
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.guard.HiddenComponents;
-import io.kay.state.KeyFormat;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.row.KeyFormat;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 import io.kay.value.GeneratedKey;
 
 /** Finds the shapes of a birth and of all that is in it, once for each file. */

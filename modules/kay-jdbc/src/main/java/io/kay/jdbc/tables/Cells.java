@@ -23,13 +23,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
-import io.kay.form.Form;
-import io.kay.form.Pair;
-import io.kay.message.schema.FieldForms;
-import io.kay.redact.SqlValues;
-import io.kay.state.FieldForm;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
+import io.kay.internal.message.schema.FieldForms;
+import io.kay.internal.row.FieldForm;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.Pair;
+import io.kay.internal.row.redact.SqlValues;
 
 /** The type of each kind of field in PostgreSQL, and its values as PostgreSQL reads them. One thread. */
 record Cells(SqlValues values) {

@@ -10,9 +10,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import io.kay.dispatch.ActorTypeDefinition;
-import io.kay.dispatch.KeyDefinition;
-import io.kay.state.StateField;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.KeyDefinition;
+import io.kay.internal.row.StateField;
 
 /**
  * A table that is to be written. Names are as they stand in the catalog, without quotes.

@@ -19,16 +19,16 @@ import org.postgresql.PGConnection;
 
 import io.kay.Id;
 import io.kay.SnapshotException;
-import io.kay.copy.CopiedDomain;
-import io.kay.copy.StateCopy;
-import io.kay.copy.StateWriter;
-import io.kay.dispatch.ActorTypeDefinition;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Copies;
-import io.kay.redact.HiddenFields;
-import io.kay.redact.SqlValues;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
+import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.redact.HiddenFields;
+import io.kay.internal.row.redact.SqlValues;
+import io.kay.internal.storage.copy.CopiedDomain;
+import io.kay.internal.storage.copy.StateCopy;
+import io.kay.internal.storage.copy.StateWriter;
 
 /** One run, which writes a table for each actor type and one for the messages under way. */
 public final class Tables implements StateWriter {

@@ -21,6 +21,7 @@ import io.kay.Actors;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.internal.transaction.StoredEntries;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.CrashingDomains.Domain;
 import io.kay.simulation.Simulation;

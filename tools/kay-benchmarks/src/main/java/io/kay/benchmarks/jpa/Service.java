@@ -15,7 +15,7 @@ import io.kay.benchmarks.harness.Libraries;
 import io.kay.benchmarks.harness.ResidentJvm;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
-import io.kay.persistence.Snapshots;
+import io.kay.internal.storage.save.Snapshots;
 
 /** The main class of a side's JVM. Its commands prepare and examine the service; all load comes by HTTP. */
 final class Service implements ResidentJvm.Commands {

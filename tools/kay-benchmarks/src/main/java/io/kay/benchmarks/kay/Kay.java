@@ -3,9 +3,9 @@ package io.kay.benchmarks.kay;
 import java.time.Duration;
 import java.util.Map;
 
-import io.kay.dispatch.ActorTypeDefinitions;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Systems with a few actor types, without Spring. */
 public final class Kay {

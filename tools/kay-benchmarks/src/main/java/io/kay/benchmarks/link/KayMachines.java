@@ -15,12 +15,12 @@ import io.kay.cluster.transport.LinkSettings;
 import io.kay.cluster.transport.Links;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.inbox.BlockPool;
+import io.kay.internal.inbox.BlockPool;
+import io.kay.internal.link.stream.Location;
+import io.kay.internal.link.stream.Machine;
+import io.kay.internal.link.stream.Topology;
+import io.kay.internal.memory.ChunkStorage;
 import io.kay.link.DomainIdentity;
-import io.kay.link.stream.Location;
-import io.kay.link.stream.Machine;
-import io.kay.link.stream.Topology;
-import io.kay.store.ChunkStorage;
 
 /** Machines with a system each, linked as in a cluster that has nothing else to agree on. */
 public final class KayMachines implements AutoCloseable {

@@ -18,13 +18,14 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.ResumeAction;
 import io.kay.api.Internal;
-import io.kay.guard.StoredName;
-import io.kay.guard.Thrown;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.guard.Thrown;
 
 /**
  * Publishes an audit event for each panic and for each resume. Events name the instance and what happened to it. They
  * contain no values of messages or state, as these may be confidential.
  */
+@Internal
 public final class PanicAuditListener implements PanicListener {
 
     /** Event type: a handler threw. */
@@ -83,7 +84,6 @@ public final class PanicAuditListener implements PanicListener {
     }
 
     /** {@return the user for whom this thread acts; empty if unknown} */
-    @Internal
     public static String principal() {
         return PRINCIPAL.isBound() ? PRINCIPAL.get() : SECURITY ? Authenticated.name() : "";
     }

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Panic;
 import io.kay.SlowCall;
-import io.kay.extension.Listing;
-import io.kay.inspect.diagnosis.InstanceView;
-import io.kay.inspect.diagnosis.Pause;
+import io.kay.internal.extension.Listing;
+import io.kay.internal.inspect.diagnosis.InstanceView;
+import io.kay.internal.inspect.diagnosis.Pause;
+import io.kay.internal.turn.LockView;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Cause;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Kind;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.ParkedEntry;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Verdict;
-import io.kay.turn.LockView;
 
 /** Puts the findings of one {@link Diagnosis} into words, and draws the conclusion. */
 final class Causes {

@@ -10,7 +10,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 import io.kay.Id;
-import io.kay.extension.Listing;
+import io.kay.internal.extension.Listing;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Verdict;
 
 /**

@@ -24,8 +24,8 @@ import io.kay.cluster.ClusterSnapshots;
 import io.kay.cluster.ClusterTable;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
-import io.kay.guard.Durations;
 import io.kay.inspect.SystemView;
+import io.kay.internal.guard.Durations;
 
 /** Shows and changes a cluster for {@link KayEndpoint}. Only applications in a cluster have one. */
 public final class ClusterOperations {
@@ -83,7 +83,7 @@ public final class ClusterOperations {
                 table.domains().values().stream().filter(one -> one.state() != ClusterDomain.State.LOST).toList();
         DomainsDescriptor others =
                 views.many(domains.stream().filter(one -> !counts.containsKey(one.number())).toList(),
-                        domain -> new ViewRequest(domain, List.of("counts"), Query.NONE, Viewer.ANONYMOUS),
+                        domain -> new ViewRequest(domain, List.of("counts"), QueryParameters.NONE, Viewer.ANONYMOUS),
                         DomainViews.BRIEFLY);
         others.domains().forEach(view -> counts.put(view.get("domain"), CountsDescriptor.of(view)));
         List<String> voters = cluster.voters();

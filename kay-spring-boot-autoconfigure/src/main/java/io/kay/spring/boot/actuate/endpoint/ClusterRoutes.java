@@ -17,7 +17,7 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
     /** The oldest panics of a domain, which may have more than fit in an answer. */
     record OldestPanics(int total, List<PanicDescriptor> panics) implements OperationResponseBody {}
 
-    OperationResponseBody read(List<String> path, Query query, Viewer viewer) {
+    OperationResponseBody read(List<String> path, QueryParameters query, Viewer viewer) {
         Target target = parse(path);
         return switch (target) {
             case Target.Domain(int number) -> ofDomain(new ViewRequest(number, List.of(), query, viewer));
@@ -85,7 +85,8 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
         return view;
     }
 
-    private OperationResponseBody ofInstance(String type, String id, List<String> path, Query query, Viewer viewer) {
+    private OperationResponseBody ofInstance(String type, String id, List<String> path, QueryParameters query,
+            Viewer viewer) {
         own.requireType(type);
         int domain = Id.domain(Id.parse(id).bits());
         return cluster.isOtherDomain(domain) ? ofDomain(new ViewRequest(domain, path, query, viewer))
@@ -97,7 +98,7 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
                 : cluster.views().one(request, timeout(request.path(), request.query()));
     }
 
-    private OperationResponseBody ofAll(List<String> path, Query query, Viewer viewer) {
+    private OperationResponseBody ofAll(List<String> path, QueryParameters query, Viewer viewer) {
         if (parse(path) instanceof Target.OfType part) {
             own.requireType(part.type());
         }
@@ -129,13 +130,13 @@ record ClusterRoutes(KayEndpoint own, ClusterOperations cluster) {
     }
 
     /** Longer than the other machine waits for its workers, as its answer then names the handler that is stuck. */
-    private Duration timeout(List<String> path, Query query) {
+    private Duration timeout(List<String> path, QueryParameters query) {
         int seconds = NumberParameter.SECONDS.orDefault(query.secondsNumber(),
                 parse(path) instanceof Target.Watch ? InstanceOperations.DEFAULT_SECONDS : 0);
         return own.timeout().plusSeconds(seconds).plus(DomainViews.BRIEFLY);
     }
 
-    private static int limit(Query query) {
+    private static int limit(QueryParameters query) {
         return NumberParameter.LIMIT.orDefault(query.limitNumber(), KayEndpoint.DEFAULT_LIMIT);
     }
 

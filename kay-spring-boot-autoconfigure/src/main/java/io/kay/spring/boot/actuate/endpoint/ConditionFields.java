@@ -6,9 +6,9 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.inspect.FieldTypes;
+import io.kay.internal.inspect.FieldTypes;
+import io.kay.internal.row.FieldKind;
 import io.kay.query.FieldPath;
-import io.kay.state.FieldKind;
 
 /** The names that a viewer may use in a condition on a type: none that any of the domains masks. */
 record ConditionFields(String type, List<Name> fields) {

@@ -27,25 +27,25 @@ import io.kay.Instance;
 import io.kay.KayException;
 import io.kay.SlowCall;
 import io.kay.engine.Engine;
-import io.kay.extension.DiagnosisPart;
-import io.kay.extension.Listing;
-import io.kay.guard.StoredName;
 import io.kay.inspect.DeadLettersView;
 import io.kay.inspect.RowReader;
-import io.kay.inspect.diagnosis.InstanceProbe;
-import io.kay.inspect.diagnosis.InstanceView;
-import io.kay.inspect.diagnosis.Pause;
+import io.kay.internal.extension.DiagnosisPart;
+import io.kay.internal.extension.Listing;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.inspect.diagnosis.InstanceProbe;
+import io.kay.internal.inspect.diagnosis.InstanceView;
+import io.kay.internal.inspect.diagnosis.Pause;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.storage.parking.ParkingLot;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
-import io.kay.parking.run.ParkingLot;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Alarm;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.DeadLetter;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.ParkedEntry;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Subscriber;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Timer;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.WaitingMessage;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
 
 /** Gathers what one domain knows about one instance, for one request. A part that fails does not fail the others. */
 final class Diagnosis {

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
-import io.kay.extension.Listing;
+import io.kay.internal.extension.Listing;
 
 /**
  * Whether and why an instance is stuck. The sentences contain no values of the application.

@@ -20,9 +20,9 @@ import io.kay.Id;
 import io.kay.inspect.PartitionView;
 import io.kay.inspect.RowReader;
 import io.kay.inspect.TypeView;
-import io.kay.sample.Ranking;
+import io.kay.internal.row.StateField;
+import io.kay.internal.sample.Ranking;
 import io.kay.spring.boot.health.ShownTypes;
-import io.kay.state.StateField;
 
 /** Ranks the instances of one domain for one request. No masked key, and no size of a masked field, leaves it. */
 final class DomainRanking {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Instance;
 import io.kay.inspect.RowReader;
-import io.kay.message.schema.FieldForms;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
+import io.kay.internal.message.schema.FieldForms;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
 
 /**
  * Finds the fields of a type that are masked or hidden, by which nobody may filter, order, group or colour. A

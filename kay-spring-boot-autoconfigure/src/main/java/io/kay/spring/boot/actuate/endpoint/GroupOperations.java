@@ -51,7 +51,7 @@ record GroupOperations(KayEndpoint endpoint) {
         }
     }
 
-    static int members(Target.Repair path, Query query) {
+    static int members(Target.Repair path, QueryParameters query) {
         if (!path.below().isEmpty()) {
             throw KayEndpointException.notFound("A group takes only a POST; a GET of repair lists the groups");
         }
@@ -59,7 +59,7 @@ record GroupOperations(KayEndpoint endpoint) {
     }
 
     /** Panics need no worker, so they are listed even if the parked messages cannot be read. */
-    GroupsDescriptor list(Target.Repair path, Query query, boolean show) {
+    GroupsDescriptor list(Target.Repair path, QueryParameters query, boolean show) {
         int members = members(path, query);
         Duration timeout = query.secondsNumber() == null ? endpoint.timeout()
                 : Duration.ofSeconds(NumberParameter.SECONDS.orDefault(query.secondsNumber(), 0));

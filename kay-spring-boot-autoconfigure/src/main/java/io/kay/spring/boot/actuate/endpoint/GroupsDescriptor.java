@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 import io.kay.PanicScope;
-import io.kay.guard.Fingerprint;
+import io.kay.internal.guard.Fingerprint;
 import io.kay.spring.boot.actuate.repair.Grouping;
 
 /**

@@ -22,7 +22,7 @@ final class GroupsInCluster {
 
     private GroupsInCluster() {}
 
-    static GroupsDescriptor list(ClusterOperations cluster, Target.Repair path, Query query, Viewer viewer,
+    static GroupsDescriptor list(ClusterOperations cluster, Target.Repair path, QueryParameters query, Viewer viewer,
             Duration timeout) {
         int members = GroupOperations.members(path, query);
         return merge(cluster.views()

@@ -8,8 +8,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.Actors;
-import io.kay.guard.HiddenComponents;
-import io.kay.redact.HiddenFields;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.row.redact.HiddenFields;
 
 /** Tells what is hidden under the keys of {@link StateSanitizer}. Any thread. */
 final class HiddenKeys {

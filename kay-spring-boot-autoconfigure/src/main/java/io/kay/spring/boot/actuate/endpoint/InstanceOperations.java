@@ -19,7 +19,7 @@ import io.kay.inspect.InstancePage;
 import io.kay.inspect.InstanceWatch;
 import io.kay.inspect.RowReader;
 import io.kay.inspect.WatchedMessage;
-import io.kay.parking.run.Parked;
+import io.kay.internal.storage.parking.Parked;
 import io.kay.web.KeyAddressConverter;
 
 /** Reads and watches instances for {@link KayEndpoint}. */

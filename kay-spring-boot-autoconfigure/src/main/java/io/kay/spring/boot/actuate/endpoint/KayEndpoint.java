@@ -17,12 +17,12 @@ import io.kay.Actors;
 import io.kay.Id;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
-import io.kay.guard.Durations;
-import io.kay.guard.Spelling;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
 import io.kay.inspect.SystemView;
 import io.kay.inspect.TypeView;
+import io.kay.internal.guard.Durations;
+import io.kay.internal.guard.Spelling;
 import io.kay.spring.boot.health.ShownTypes;
 import io.kay.web.KeyAddressConverter;
 

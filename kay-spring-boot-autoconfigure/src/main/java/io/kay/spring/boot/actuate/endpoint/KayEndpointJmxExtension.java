@@ -16,11 +16,13 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
 
 import io.kay.ResumeAction;
+import io.kay.api.Internal;
 import io.kay.inspect.Order;
 import io.kay.spring.boot.actuate.audit.PanicAuditListener;
 
 /** {@link KayEndpoint} over JMX: one operation of the MBean for each operation of the endpoint. */
 @EndpointJmxExtension(endpoint = KayEndpoint.class)
+@Internal
 public class KayEndpointJmxExtension implements ApplicationEventPublisherAware {
 
     private final KayEndpoint delegate;

@@ -20,6 +20,7 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationEventPublisherAware;
 
+import io.kay.api.Internal;
 import io.kay.spring.boot.actuate.audit.PanicAuditListener;
 
 /**
@@ -30,6 +31,7 @@ import io.kay.spring.boot.actuate.audit.PanicAuditListener;
  * shown only to authorized users. Each change is logged with its user, and published as an audit event.
  */
 @EndpointWebExtension(endpoint = KayEndpoint.class)
+@Internal
 public class KayEndpointWebExtension implements SmartInitializingSingleton, ApplicationEventPublisherAware {
 
     private static final int STATUS_ACCEPTED = 202;
@@ -104,7 +106,7 @@ public class KayEndpointWebExtension implements SmartInitializingSingleton, Appl
             @Selector(match = Match.ALL_REMAINING) String[] path, @Nullable String cursor, @Nullable String limit,
             @Nullable String buckets, @Nullable String k, @Nullable String order, @Nullable String messages,
             @Nullable String seconds, @Nullable String events) {
-        Query query = new Query(cursor, limit, buckets, k, order, messages, seconds, events);
+        QueryParameters query = new QueryParameters(cursor, limit, buckets, k, order, messages, seconds, events);
         Viewer viewer = Viewer.of(securityContext, showValues, roles);
         return respond(() -> delegate.isClustered()
                 ? new ClusterRoutes(delegate, delegate.requireCluster()).read(List.of(path), query, viewer)

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.guard.Spelling;
+import io.kay.internal.guard.Spelling;
 import io.kay.spring.boot.actuate.repair.ParameterCheck;
 
 /** The parameters of each route. One that was ignored would make an answer look filtered, or a change apply to all. */

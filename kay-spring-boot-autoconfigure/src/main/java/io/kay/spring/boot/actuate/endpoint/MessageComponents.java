@@ -10,14 +10,14 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.form.ValueType;
-import io.kay.form.ValueTypes;
-import io.kay.guard.HiddenComponents;
-import io.kay.guard.ReachedTypes;
-import io.kay.guard.Text;
-import io.kay.message.LateAnswer;
-import io.kay.redact.ShownRecord;
-import io.kay.redact.ShownRecord.Entries;
+import io.kay.internal.guard.HiddenComponents;
+import io.kay.internal.guard.ReachedTypes;
+import io.kay.internal.guard.Text;
+import io.kay.internal.message.LateAnswer;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
+import io.kay.internal.row.redact.ShownRecord;
+import io.kay.internal.row.redact.ShownRecord.Entries;
 
 /** Splits a message into components, so that each value can be sanitized. */
 final class MessageComponents {

@@ -7,7 +7,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.turn.transaction.migration.MigrationProgress;
+import io.kay.internal.transaction.migration.MigrationProgress;
 
 /** The online migrations of this version, in all domains together. Once they are finished, their methods may go. */
 record MigrationsDescriptor(boolean finished, List<Migration> migrations) implements OperationResponseBody {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.ActorSystem;
 import io.kay.Panic;
 import io.kay.ResumeAction;
-import io.kay.guard.Thrown;
+import io.kay.internal.guard.Thrown;
 
 /** Shows and resolves panics for {@link KayEndpoint}. */
 record PanicOperations(ActorSystem system, StateSanitizer sanitizer, Waiting waiting) {

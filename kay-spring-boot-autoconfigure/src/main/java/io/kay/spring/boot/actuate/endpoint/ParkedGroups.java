@@ -16,7 +16,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 import io.kay.Id;
-import io.kay.guard.Fingerprint;
+import io.kay.internal.guard.Fingerprint;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
 import io.kay.spring.boot.actuate.endpoint.GroupsDescriptor.Member;

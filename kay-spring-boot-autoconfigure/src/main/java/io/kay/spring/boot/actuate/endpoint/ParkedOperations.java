@@ -15,9 +15,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.engine.Engine;
+import io.kay.internal.storage.parking.ParkingLot;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
-import io.kay.parking.run.ParkingLot;
 
 /**
  * Shows, retries and drops the parked messages of one domain. In a cluster each machine does so for its own domains, so

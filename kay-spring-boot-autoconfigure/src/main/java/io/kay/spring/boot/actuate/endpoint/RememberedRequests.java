@@ -13,7 +13,7 @@ import org.springframework.core.NestedExceptionUtils;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.link.DomainCallException;
+import io.kay.internal.link.DomainCallException;
 import io.kay.spring.boot.actuate.upload.Importer;
 
 /** Asks the domains of some instances whether these remember a request id. Any thread. */

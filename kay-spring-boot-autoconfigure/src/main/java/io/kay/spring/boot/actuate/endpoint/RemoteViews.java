@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
-import io.kay.link.DomainCallException;
-import io.kay.link.DomainCalls;
+import io.kay.internal.link.DomainCallException;
+import io.kay.internal.link.DomainCalls;
 
 /** Passes views of domains between machines as JSON, after their values are sanitized. Needs Jackson 3. Any thread. */
 final class RemoteViews {

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 
-import io.kay.guard.Text;
+import io.kay.internal.guard.Text;
 import io.kay.spring.boot.actuate.repair.Audit;
 
 /**

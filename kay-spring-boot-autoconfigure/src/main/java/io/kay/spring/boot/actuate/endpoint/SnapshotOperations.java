@@ -11,9 +11,9 @@ import io.kay.ActorSystem;
 import io.kay.Snapshot;
 import io.kay.SnapshotException;
 import io.kay.engine.Engine;
-import io.kay.guard.Durations;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.PersistenceView;
+import io.kay.internal.guard.Durations;
 
 /** Lists and takes snapshots for {@link KayEndpoint}. */
 record SnapshotOperations(ActorSystem system, Inspector inspector, Waiting waiting) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
-import io.kay.persistence.SnapshotProgress;
+import io.kay.internal.storage.save.SnapshotProgress;
 
 /**
  * The snapshots of a system, and how far the current one is.

@@ -26,22 +26,22 @@ import io.kay.InspectionException;
 import io.kay.Instance;
 import io.kay.Panic;
 import io.kay.RefusedException;
-import io.kay.form.Form;
-import io.kay.form.ValueTexts;
-import io.kay.guard.StoredName;
-import io.kay.guard.Text;
-import io.kay.guard.Thrown;
-import io.kay.guard.UserCode;
 import io.kay.inspect.FieldChange;
 import io.kay.inspect.FieldStatistics;
 import io.kay.inspect.PartitionQueues;
 import io.kay.inspect.QueueView;
 import io.kay.inspect.SentMessage;
 import io.kay.inspect.WatchedMessage;
-import io.kay.message.schema.DeepValues;
+import io.kay.internal.guard.StoredName;
+import io.kay.internal.guard.Text;
+import io.kay.internal.guard.Thrown;
+import io.kay.internal.guard.UserCode;
+import io.kay.internal.message.schema.DeepValues;
+import io.kay.internal.row.form.Form;
+import io.kay.internal.row.form.ValueTexts;
+import io.kay.internal.row.redact.HiddenFields;
+import io.kay.internal.row.redact.ShownRecord;
 import io.kay.query.Summary;
-import io.kay.redact.HiddenFields;
-import io.kay.redact.ShownRecord;
 
 /**
  * Creates the descriptors that contain an application's data. Each value is sanitized under a key made of type and

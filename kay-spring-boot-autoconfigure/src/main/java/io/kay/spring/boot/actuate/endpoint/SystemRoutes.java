@@ -7,7 +7,7 @@ final class SystemRoutes {
 
     private SystemRoutes() {}
 
-    static OperationResponseBody read(KayEndpoint delegate, Target target, Query query, boolean show) {
+    static OperationResponseBody read(KayEndpoint delegate, Target target, QueryParameters query, boolean show) {
         if (target instanceof Target.OfType part) {
             delegate.requireType(part.type()); // tells of an unknown type before it tells of a wrong parameter
         }

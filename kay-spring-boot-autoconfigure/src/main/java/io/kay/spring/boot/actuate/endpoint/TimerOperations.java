@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.ActorSystem;
 import io.kay.KayException;
 import io.kay.NamedTimer;
-import io.kay.guard.StoredName;
+import io.kay.internal.guard.StoredName;
 
 /** Lists and cancels the timers of one domain for {@link KayEndpoint}. */
 final class TimerOperations {

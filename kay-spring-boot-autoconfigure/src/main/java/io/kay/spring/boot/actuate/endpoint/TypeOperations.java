@@ -11,9 +11,9 @@ import io.kay.Instance;
 import io.kay.inspect.FieldStatistics;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.Order;
+import io.kay.internal.row.FieldKind;
 import io.kay.query.Query;
 import io.kay.query.Summary;
-import io.kay.state.FieldKind;
 
 /** Reads numeric fields over all instances of an actor type, and what is queued for them. */
 record TypeOperations(InstanceOperations state, Inspector inspector, StateSanitizer sanitizer, Waiting waiting) {

@@ -7,13 +7,13 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
-import io.kay.form.Form;
 import io.kay.inspect.ColumnSweep;
-import io.kay.inspect.FieldTypes;
 import io.kay.inspect.RowReader;
-import io.kay.inspect.SlowBroadcast;
-import io.kay.state.FieldKind;
-import io.kay.state.StateField;
+import io.kay.internal.inspect.FieldTypes;
+import io.kay.internal.inspect.SlowBroadcast;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.StateField;
+import io.kay.internal.row.form.Form;
 
 /** An actor type, with its fields as objects, and the reasons why broadcasts to it would be slow. */
 record TypeWithFields(@JsonUnwrapped TypeDescriptor type, List<Field> fields, List<SlowBroadcast> slowBroadcasts)

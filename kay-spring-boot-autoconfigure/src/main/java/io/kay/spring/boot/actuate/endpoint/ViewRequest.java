@@ -7,4 +7,4 @@ import java.util.List;
  *
  * @param path what follows {@code cluster/domains/1}
  */
-record ViewRequest(int domain, List<String> path, Query query, Viewer viewer) {}
+record ViewRequest(int domain, List<String> path, QueryParameters query, Viewer viewer) {}

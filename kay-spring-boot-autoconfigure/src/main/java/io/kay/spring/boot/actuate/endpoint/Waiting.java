@@ -11,7 +11,7 @@ import io.kay.ActorSystemStoppedException;
 import io.kay.InspectionException;
 import io.kay.JournalException;
 import io.kay.NoSuchInstanceException;
-import io.kay.guard.Durations;
+import io.kay.internal.guard.Durations;
 
 /** Waits on the caller's thread for a limited time, and reports failures as {@link KayEndpointException}s. */
 record Waiting(Duration timeout) {

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.kay.guard.Fingerprint;
+import io.kay.internal.guard.Fingerprint;
 
 /**
  * Counts failures by cause, in any order, and keeps only the oldest of each. One thread at a time.

@@ -8,8 +8,8 @@ import org.springframework.core.env.Environment;
 import io.kay.JournalException;
 import io.kay.KayException;
 import io.kay.SnapshotException;
+import io.kay.internal.storage.migration.AmbiguousUpgrade;
 import io.kay.spring.boot.autoconfigure.Switches;
-import io.kay.storage.migration.AmbiguousUpgrade;
 
 /** Explains why a system cannot restore its state from disk, or cannot save it there. */
 final class PersistenceFailureAnalyzer extends AbstractFailureAnalyzer<KayException> {

@@ -10,7 +10,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.env.Environment;
 
 import io.kay.engine.UnknownActorTypeException;
-import io.kay.guard.Spelling;
+import io.kay.internal.guard.Spelling;
 
 /** Explains a panic scope or failure policy for an actor type that does not exist. */
 final class UnknownActorTypeFailureAnalyzer extends AbstractFailureAnalyzer<UnknownActorTypeException> {

@@ -18,6 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
+import io.kay.api.Internal;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.inspect.Inspector;
 import io.kay.jdbc.JdbcStore;
@@ -35,6 +36,7 @@ import io.kay.spring.boot.health.KayStoreHealthIndicator;
 @ConditionalOnClass(Health.class)
 @ConditionalOnEnabledHealthIndicator("kay")
 @ConditionalOnBean(Inspector.class)
+@Internal
 public final class KayHealthContributorAutoConfiguration {
 
     KayHealthContributorAutoConfiguration() {}

@@ -18,6 +18,7 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConf
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+import io.kay.api.Internal;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.cluster.DomainListener;
 import io.kay.engine.Engine;
@@ -43,6 +44,7 @@ import io.kay.subscription.Subscriptions;
                 CompositeMeterRegistryAutoConfiguration.class, KayStoreAutoConfiguration.class})
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean({MeterRegistry.class, Inspector.class})
+@Internal
 public final class KayMetricsAutoConfiguration {
 
     KayMetricsAutoConfiguration() {}

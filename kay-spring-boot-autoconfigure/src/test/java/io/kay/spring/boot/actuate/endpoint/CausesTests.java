@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.Instance;
-import io.kay.extension.Listing;
-import io.kay.inspect.diagnosis.InstanceView;
+import io.kay.internal.extension.Listing;
+import io.kay.internal.inspect.diagnosis.InstanceView;
+import io.kay.internal.route.MessageSample;
 import io.kay.message.MessageKind;
-import io.kay.route.MessageSample;
 import io.kay.spring.boot.actuate.endpoint.DiagnosisDescriptor.Verdict;
 
 /** The verdicts that depend on load or on a failure to read. */

@@ -32,7 +32,7 @@ import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Guards;
 import io.kay.fixtures.Tier;
-import io.kay.link.DomainCallException;
+import io.kay.internal.link.DomainCallException;
 import io.kay.vault.Coin;
 import io.kay.vault.Safe;
 

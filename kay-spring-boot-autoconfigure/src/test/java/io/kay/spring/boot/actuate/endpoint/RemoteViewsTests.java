@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.link.DomainCallException;
-import io.kay.link.DomainCallException.Reason;
+import io.kay.internal.link.DomainCallException;
+import io.kay.internal.link.DomainCallException.Reason;
 
 class RemoteViewsTests {
 

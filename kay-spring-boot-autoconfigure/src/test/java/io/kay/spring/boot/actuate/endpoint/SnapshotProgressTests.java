@@ -24,11 +24,11 @@ import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
-import io.kay.persistence.SnapshotProgress;
-import io.kay.persistence.SnapshotProgress.Phase;
+import io.kay.internal.storage.image.AtCut;
+import io.kay.internal.storage.save.SnapshotProgress;
+import io.kay.internal.storage.save.SnapshotProgress.Phase;
 import io.kay.spring.boot.actuate.endpoint.SnapshotsWithProgress.Progress;
 import io.kay.spring.boot.health.KayHealthIndicator;
-import io.kay.storage.image.AtCut;
 
 /** What an operator sees of a snapshot that takes long. */
 @FromTier(Tier.CI)

@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.guard.Fingerprint;
+import io.kay.internal.guard.Fingerprint;
 
 class GroupingTests {
 

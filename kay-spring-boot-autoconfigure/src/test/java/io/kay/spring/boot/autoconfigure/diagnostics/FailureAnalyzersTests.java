@@ -33,8 +33,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import io.kay.lifecycle.LifeCycle;
-import io.kay.route.GuestType;
+import io.kay.internal.lifecycle.LifeCycle;
+import io.kay.internal.route.GuestType;
 
 /** What is on the console when an application does not start. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -72,14 +72,14 @@ class FailureAnalyzersTests {
                 """, "shop.Order", """
                 package shop;
 
-                import io.kay.message.CompiledAgainst;
+                import io.kay.internal.message.CompiledAgainst;
 
                 @io.kay.annotation.ActorType
                 public abstract class Order implements io.kay.Actor<Order> {}
 
                 enum Status { OPEN, CANCELLED, PAID }
 
-                @io.kay.dispatch.GeneratedVersion(io.kay.dispatch.GeneratedVersion.CURRENT)
+                @io.kay.internal.dispatch.GeneratedVersion(io.kay.internal.dispatch.GeneratedVersion.CURRENT)
                 @CompiledAgainst(@CompiledAgainst.Type(name = "shop.Status", role = CompiledAgainst.Role.VALUE,
                         parts = {"OPEN", "PAID"}))
                 class Order__ActorType {}

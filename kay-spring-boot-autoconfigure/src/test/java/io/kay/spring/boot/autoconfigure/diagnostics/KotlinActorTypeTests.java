@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-import io.kay.dispatch.ActorTypeDefinitions;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 class KotlinActorTypeTests {
 

@@ -12,6 +12,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
+import io.kay.api.Internal;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 import io.kay.spring.boot.autoconfigure.actuate.endpoint.KayEndpointAutoConfiguration;
 
@@ -21,6 +22,7 @@ import io.kay.spring.boot.autoconfigure.actuate.endpoint.KayEndpointAutoConfigur
 @ConditionalOnAvailableEndpoint(endpoint = KayInspectorEndpoint.class, exposure = EndpointExposure.WEB)
 @ConditionalOnBean(KayEndpointWebExtension.class)
 @EnableConfigurationProperties(KayInspectorProperties.class)
+@Internal
 public final class KayInspectorAutoConfiguration {
 
     KayInspectorAutoConfiguration() {}

@@ -16,6 +16,8 @@ import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.util.StringUtils;
 
+import io.kay.api.Internal;
+
 /**
  * The inspector at {@code /actuator/kayui}. As an endpoint it has actuator's port, path, exposure and security. A
  * request for JSON gets the settings of the page, any other the page itself.
@@ -23,6 +25,7 @@ import org.springframework.util.StringUtils;
  * <p>The package {@code io.kay.spring.boot.actuate.endpoint} describes how the page behaves.
  */
 @WebEndpoint(id = "kayui", defaultAccess = Access.READ_ONLY)
+@Internal
 public class KayInspectorEndpoint {
 
     private static final EndpointId ID = EndpointId.of("kayui");

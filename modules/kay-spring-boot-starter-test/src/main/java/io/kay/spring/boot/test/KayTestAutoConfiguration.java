@@ -6,8 +6,9 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
+import io.kay.api.Internal;
 import io.kay.engine.Engine;
-import io.kay.extension.DeliveryFailures;
+import io.kay.internal.extension.DeliveryFailures;
 import io.kay.simulation.Simulation;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -15,6 +16,7 @@ import io.kay.test.ActorTestKit;
 
 /** Auto-configuration that lets the test drive the actor system. Only for {@code @KayTest}. */
 @AutoConfiguration(before = KayAutoConfiguration.class)
+@Internal
 public final class KayTestAutoConfiguration {
 
     static final String SEED_PROPERTY = "kay.test.seed";

@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 
+import io.kay.api.Internal;
 import io.kay.engine.Engine;
 import io.kay.spring.boot.actuate.audit.PanicAuditListener;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -17,6 +18,7 @@ import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 @AutoConfiguration(after = {KayAutoConfiguration.class, AuditAutoConfiguration.class})
 @ConditionalOnClass({AuditEventRepository.class, AuditAutoConfiguration.class})
 @ConditionalOnBean({Engine.class, AuditEventRepository.class})
+@Internal
 public final class KayAuditAutoConfiguration {
 
     KayAuditAutoConfiguration() {}

@@ -8,6 +8,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
+import io.kay.api.Internal;
 import io.kay.spring.boot.actuate.endpoint.KayBrowsersEndpoint;
 import io.kay.spring.boot.actuate.repair.WriteRoles;
 import io.kay.spring.boot.autoconfigure.ConditionalOnSwitch;
@@ -20,6 +21,7 @@ import io.kay.spring.boot.browser.BrowserGateway;
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnAvailableEndpoint(KayBrowsersEndpoint.class)
 @EnableConfigurationProperties(WriteRoles.class)
+@Internal
 public final class KayBrowsersEndpointAutoConfiguration {
 
     KayBrowsersEndpointAutoConfiguration() {}

@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import io.kay.PanicListener;
+import io.kay.api.Internal;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.inspect.Inspector;
@@ -42,6 +43,7 @@ import io.kay.web.KeyAddressConverter;
 @ConditionalOnAvailableEndpoint(KayEndpoint.class)
 @ConditionalOnBean({Engine.class, Inspector.class})
 @EnableConfigurationProperties({KayEndpointProperties.class, WriteRoles.class})
+@Internal
 public final class KayEndpointAutoConfiguration {
 
     KayEndpointAutoConfiguration() {}

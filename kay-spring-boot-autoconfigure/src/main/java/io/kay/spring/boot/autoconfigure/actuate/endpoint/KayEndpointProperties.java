@@ -9,6 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
+import io.kay.api.Internal;
 import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
 
 /**
@@ -20,6 +21,7 @@ import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
  * @param timeout How long a request waits for the workers, up to 60s.
  */
 @ConfigurationProperties("management.endpoint.kay")
+@Internal
 public record KayEndpointProperties(@DefaultValue("never") Show showValues, @DefaultValue Set<String> roles,
         @DefaultValue("5s") Duration timeout) implements Validator {
 

@@ -12,6 +12,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
+import io.kay.api.Internal;
 import io.kay.spring.boot.actuate.endpoint.KayDataRoutes;
 import io.kay.spring.boot.actuate.endpoint.WebFluxDataMapping;
 import io.kay.spring.boot.actuate.endpoint.WebMvcDataMapping;
@@ -19,6 +20,7 @@ import io.kay.spring.boot.actuate.upload.Importer;
 
 /** Serves {@link KayDataRoutes} where the endpoints are, which may be a port of their own. */
 @ManagementContextConfiguration(proxyBeanMethods = false)
+@Internal
 public final class KayManagementContextConfiguration {
 
     KayManagementContextConfiguration() {}

@@ -1,0 +1,92 @@
+package io.kay.internal.turn.run;
+
+import java.util.List;
+
+import io.kay.internal.extension.StoredQueue;
+import io.kay.internal.memory.ChunkStorage;
+import io.kay.internal.route.Mailbox;
+import io.kay.internal.route.Registry;
+
+/**
+ * Measures the room for one {@link StoredQueue}, as one partition sees it.
+ *
+ * <p>A queue may be as large as the room that it leaves, so other work still finds some. Even a full memory has a small part for
+ * it, as archiving through a task is a way to make room. Work travels to the queue as messages, which no limit can turn down
+ * any more. So these count at once, with what they will take as state.
+ */
+final class QueueRoom {
+
+    /** The part of the limit that a queue gets in a full memory. */
+    private static final int LEAST_PART = 64;
+    /** As state, a message takes up to half as much again for its size class, and a row. */
+    private static final int GROWTH = 2;
+    /** Measuring takes about as long as publishing a small event, so a partition may publish this much in between. */
+    private static final long MAX_CREDIT = 16 << 10;
+    /** Near the limit the credit shrinks, or all partitions together could go far beyond it. */
+    private static final int CREDIT_PART = 256;
+
+    private final StoredQueue queue;
+    private final ChunkStorage storage;
+    private final int domain;
+    private final List<Mailbox> keepers;
+    /** Owner only. */
+    private long credit;
+
+    /**
+     * The bytes at one moment.
+     *
+     * @param arriving what the messages in the keepers' inboxes will take as state
+     * @param waiting all of the queue, with those
+     * @param room what new work can take once they have
+     * @param least what the queue gets without any room
+     */
+    record Level(long arriving, long waiting, long room, long least) {
+
+        long slack() {
+            return Math.max(room, least) - waiting;
+        }
+    }
+
+    QueueRoom(StoredQueue queue, Registry registry, ChunkStorage storage) {
+        this.queue = queue;
+        this.storage = storage;
+        this.domain = registry.domain();
+        this.keepers = registry.types()
+                .stream()
+                .filter(type -> queue.keepers().contains(type.type()))
+                .flatMap(type -> type.mailboxes().stream())
+                .toList();
+    }
+
+    static long asState(long messageBytes) {
+        return GROWTH * messageBytes;
+    }
+
+    /** Takes bytes from the credit, and returns whether it covers them. */
+    boolean spend(long bytes) {
+        credit -= bytes;
+        return credit >= 0;
+    }
+
+    void renewCredit(long slack) {
+        credit = Math.min(MAX_CREDIT, slack / CREDIT_PART);
+    }
+
+    /** Any thread. */
+    Level measure() {
+        long inInboxes = 0;
+        long stored = 0;
+        for (Mailbox keeper : keepers) {
+            inInboxes += keeper.user().bytes();
+            stored += keeper.counters().storeBytes();
+        }
+        long arriving = asState(inInboxes);
+        return new Level(arriving, queue.bytes(domain, stored) + arriving, storage.room() - arriving,
+                storage.machineLimit() / LEAST_PART);
+    }
+
+    /** Any thread. */
+    boolean isFull() {
+        return measure().slack() < 0;
+    }
+}

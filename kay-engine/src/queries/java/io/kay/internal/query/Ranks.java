@@ -1,0 +1,119 @@
+package io.kay.internal.query;
+
+import java.lang.foreign.MemorySegment;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.kay.Id;
+import io.kay.internal.memory.ValueOrder;
+import io.kay.internal.row.FieldAccess;
+import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.RowAccess;
+import io.kay.internal.row.RowAlarm;
+import io.kay.query.FieldPath;
+
+/**
+ * Reads a field of up to eight bytes as a rank: a long in the order of the values. As in PostgreSQL, NaN is above all
+ * numbers and both zeros are equal. An alarm that is not set is above all times.
+ *
+ * @param distance bytes from the start of a row, or of an element, to the field
+ */
+record Ranks(FieldPath field, long distance) {
+
+    private static final int MICROS_DIGITS = 6;
+
+    static boolean existFor(FieldPath field) {
+        return switch (field.kind()) {
+            case BOOLEAN, BYTE, SHORT, CHAR, INT, LONG, FLOAT, DOUBLE, ENUM, ID, LOCAL_DATE, ALARM -> true;
+            default -> false;
+        };
+    }
+
+    static long of(double value) {
+        return ValueOrder.flipped(Double.doubleToLongBits(value + 0.0));
+    }
+
+    static double toDouble(long rank) {
+        return Double.longBitsToDouble(ValueOrder.flipped(rank));
+    }
+
+    /** The place of a value among the ranks, which may lie between two or beyond all. */
+    static BigDecimal of(FieldPath field, @Nullable Object value) {
+        return switch (value) {
+            case null -> BigDecimal.valueOf(RowAlarm.NEVER);
+            case BigDecimal exact -> exact;
+            case Float _,Double _ -> BigDecimal.valueOf(of(((Number) value).doubleValue()));
+            case Number whole -> BigDecimal.valueOf(whole.longValue());
+            case Boolean flag -> flag ? BigDecimal.ONE : BigDecimal.ZERO;
+            case Character letter -> BigDecimal.valueOf((long) letter);
+            case Id<?> id -> BigDecimal.valueOf(id.bits());
+            case LocalDate date -> BigDecimal.valueOf(date.toEpochDay());
+            case Instant due -> Values.seconds(due.getEpochSecond(), due.getNano()).movePointRight(MICROS_DIGITS);
+            default -> BigDecimal.valueOf(field.value().constants().indexOf(value));
+        };
+    }
+
+    /** The ranks of some rows, in the batch's scratch. Each loop is a method, so that the JIT inlines its reads. */
+    long[] load(Batch batch, int[] rows, int count) {
+        long[] ranks = batch.scratch;
+        if (field.part() == FieldPath.Part.SIZE) {
+            for (int i = 0; i < count; i++) {
+                ranks[i] = FieldAccess.count(batch.tails, batch.chunk, rows[i], field.stored());
+            }
+            return ranks;
+        }
+        switch (field.kind()) {
+            case BOOLEAN, BYTE -> bytes(batch.chunk, rows, count, ranks);
+            case SHORT -> shorts(batch.chunk, rows, count, ranks, -1);
+            case CHAR, ENUM -> shorts(batch.chunk, rows, count, ranks, Character.MAX_VALUE);
+            case INT, FLOAT -> ints(batch.chunk, rows, count, ranks);
+            default -> longs(batch.chunk, rows, count, ranks);
+        }
+        rank(ranks, count);
+        return ranks;
+    }
+
+    /** Turns stored bits into ranks. */
+    void rank(long[] bits, int count) {
+        if (field.kind() == FieldKind.FLOAT) {
+            for (int i = 0; i < count; i++) {
+                bits[i] = of(Float.intBitsToFloat((int) bits[i]));
+            }
+        } else if (field.kind() == FieldKind.DOUBLE) {
+            for (int i = 0; i < count; i++) {
+                bits[i] = of(Double.longBitsToDouble(bits[i]));
+            }
+        } else if (field.kind() == FieldKind.ALARM) {
+            for (int i = 0; i < count; i++) {
+                bits[i] = bits[i] == RowAlarm.UNSET ? RowAlarm.NEVER : bits[i];
+            }
+        }
+    }
+
+    private void bytes(MemorySegment chunk, int[] rows, int count, long[] ranks) {
+        for (int i = 0; i < count; i++) {
+            ranks[i] = chunk.get(RowAccess.BYTE, rows[i] + distance);
+        }
+    }
+
+    private void shorts(MemorySegment chunk, int[] rows, int count, long[] ranks, int mask) {
+        for (int i = 0; i < count; i++) {
+            ranks[i] = chunk.get(RowAccess.SHORT, rows[i] + distance) & mask;
+        }
+    }
+
+    private void ints(MemorySegment chunk, int[] rows, int count, long[] ranks) {
+        for (int i = 0; i < count; i++) {
+            ranks[i] = chunk.get(RowAccess.INT, rows[i] + distance);
+        }
+    }
+
+    private void longs(MemorySegment chunk, int[] rows, int count, long[] ranks) {
+        for (int i = 0; i < count; i++) {
+            ranks[i] = chunk.get(RowAccess.LONG, rows[i] + distance);
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of the door. */
-@NullMarked
-package io.kay.door;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.kay.guard;
-
-import org.jspecify.annotations.NullMarked;

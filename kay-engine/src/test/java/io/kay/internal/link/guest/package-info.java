@@ -1,0 +1,5 @@
+/** Tests of guests without sockets. */
+@NullMarked
+package io.kay.internal.link.guest;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kay.internal.row.redact;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of waiting, and of the phases of a system. */
-@NullMarked
-package io.kay.lifecycle;
-
-import org.jspecify.annotations.NullMarked;

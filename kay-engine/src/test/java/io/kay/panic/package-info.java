@@ -1,5 +1,0 @@
-/** What happens when handlers throw: what is paused, what is kept, and how it resumes. */
-@NullMarked
-package io.kay.panic;
-
-import org.jspecify.annotations.NullMarked;

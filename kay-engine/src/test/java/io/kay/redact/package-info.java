@@ -1,4 +1,0 @@
-@NullMarked
-package io.kay.redact;
-
-import org.jspecify.annotations.NullMarked;

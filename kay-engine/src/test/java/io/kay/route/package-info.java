@@ -1,5 +1,0 @@
-/** Tests of addresses. */
-@NullMarked
-package io.kay.route;
-
-import org.jspecify.annotations.NullMarked;

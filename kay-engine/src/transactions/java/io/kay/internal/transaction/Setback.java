@@ -1,0 +1,29 @@
+package io.kay.internal.transaction;
+
+/**
+ * Why an attempt has ended without an outcome.
+ *
+ * @param reason completes "it was waiting for", or names the handler that has diverged
+ */
+public record Setback(Kind kind, String reason) {
+
+    public static final Setback WOUNDED = new Setback(Kind.CONFLICT, "older transactions on the same instances");
+    static final Setback LOST_LOCKS = new Setback(Kind.CONFLICT, "a domain that has restarted or lost its link");
+
+    /** Their order is part of the protocol. */
+    public enum Kind {
+        /** The next attempt may begin at once. */
+        CONFLICT,
+        /** The next attempt begins after a pause. */
+        BUSY,
+        /** A call or a vote may have been lost. */
+        STALLED,
+        /** A handler has not repeated the calls of its run before. */
+        DIVERGED,
+        TIMEOUT
+    }
+
+    public static Setback busy(String reason) {
+        return new Setback(Kind.BUSY, reason);
+    }
+}

@@ -1,0 +1,67 @@
+package io.kay.internal.dispatch.plain;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.kay.fixtures.FaultyClasses;
+import io.kay.fixtures.FaultyClasses.Change;
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Guards;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
+@FromTier(Tier.CI)
+@Guards({"main", "kay-processor"})
+class PlainRunsTest {
+
+    @TempDir private Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void randomHandlersBehaveAsOnOrdinaryObjects(Compiler compiler) {
+        Seeds.of(PlainRunsTest.class, 1, 2, 25).forEach(seed -> {
+            Path own = directory.resolve("seed" + seed);
+            PlainRun.compile(compiler, seed, own);
+            PlainRun.withCrashes(seed, own, false);
+            PlainRun.withAnUpgrade(seed, own);
+        });
+    }
+
+    @Test
+    void randomLoopsKeepTheirChangesThoughGarbageIsCollectedAtEachElement() {
+        Seeds.of(PlainRunsTest.class, 1, 1, 25)
+                .forEach(seed -> LoopRun.inProcess(seed, directory.resolve("seed" + seed)));
+    }
+
+    @Test
+    @FromTier(Tier.SOAK)
+    void aFaultInEachOfTheThreeRulesIsFound() throws Exception {
+        PlainRun.compile(Compiler.JAVAC, 1, directory);
+        PlainRun.withCrashes(1, directory, false);
+
+        assertThatThrownBy(() -> without("escapes")).cause().hasMessageContaining(PlainRun.DIFFERS);
+        assertThatThrownBy(() -> PlainRun.withCrashes(1, directory, true)).hasMessageContaining(PlainRun.UNSEEN);
+        assertThatThrownBy(() -> without("captures")).cause().hasMessageContaining(PlainRun.KEPT);
+    }
+
+    private void without(String finding) throws ReflectiveOperationException {
+        Method run = new FaultyClasses("io.kay.",
+                List.of(new Change("internal.dispatch.plain.ClassScan", finding,
+                        "internal.dispatch.plain.PlainRunsTest#overlooked")))
+                .loadClass(PlainRun.class.getName())
+                .getDeclaredMethod("withCrashes", long.class, Path.class, boolean.class);
+        run.setAccessible(true);
+        run.invoke(null, 1L, directory, false);
+    }
+
+    public static boolean overlooked(Set<?> methods) { return false; }
+}

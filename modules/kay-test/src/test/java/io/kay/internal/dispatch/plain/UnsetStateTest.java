@@ -1,0 +1,257 @@
+package io.kay.internal.dispatch.plain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
+
+/** The build fails for state that can be read before it has a value. */
+@FromTier(Tier.CI)
+class UnsetStateTest {
+
+    @TempDir private Path directory;
+
+    @Test
+    void eachTypeWhoseZeroPassesForAValueNeedsOne() throws IOException {
+        MarkedLines.assertFindings(directory,
+                """
+                        @ActorType public class User {
+                            public enum Role { ADMIN, GUEST }
+                            public record Home(String city, int zip, @Nullable Instant since) {}
+                            private String token;    // no @Spawn … `private @Nullable String token;` … `private String token = "";`
+                            private Role role;                      // `private @Nullable Role role;` … = Role.ADMIN;
+                            private User.Role former;               // `private User.@Nullable Role former;`
+                            private Instant seen;                   // = Instant.EPOCH;
+                            private LocalDate born;                 // = LocalDate.EPOCH;
+                            private Duration pause;                 // = Duration.ZERO;
+                            private Long limit;                     // = 0L;
+                            private Boolean agreed;                 // = false;
+                            private BigDecimal credit;              // = BigDecimal.ZERO;
+                            private UUID session;                   // = new UUID(0, 0);
+                            private Home home;                      // = new Home("", 0, null);
+                            private Id<User> friend;                // = Id.none();
+                            private KeyAddress<User> boss;          // = new KeyAddress<>(User.class, "");
+                            private byte[] hash;                    // = new byte[0];
+                            private String cleared = null;          // User.cleared
+                            @io.kay.upgrade.Backfill("x") private String later; // User.later
+
+                            public static class Card { String number; }
+                            private World world;
+                            private Id<User> id;
+                            @Key private String login;
+                            private External<Object> companion;
+                            private int count;
+                            private List<String> tags;
+                            private HashMap<String, Long> sums;
+                            private long[] grid;
+                            private Optional<String> note;
+                            private @Nullable String marked;
+                            private String given = "", inBlock, inConstructor;
+                            { inBlock = "a"; }
+                            public User() { inConstructor = "b"; }
+                            private Card card;
+                            private LocalDateTime due;
+                            private io.kay.sim.SeededRandom random;
+                            private Answer<String> waiting;
+                            @SuppressWarnings("kay") private String waived;
+                        }
+                        """);
+    }
+
+    @Test
+    void anInitializerThatShowsANullGivesNoValue() throws IOException {
+        MarkedLines.assertFindings(directory, """
+                @ActorType public class User {
+                    private static final String NONE = null, EMPTY = "";
+                    @Key private String login;
+                    private String token = NONE;    // User.token can be read before it has a value
+                    private String name = EMPTY;
+                    public boolean has(String given) { return given.equals(token) || given.equals(name); }
+                }
+                """);
+    }
+
+    @Test
+    void oneOfTheFunctionsOfIfPresentOrElseRuns() throws IOException {
+        MarkedLines.assertFindings(directory,
+                """
+                        @ActorType public class User {
+                            private String both, orRefused, byReference;
+                            private String onlyFirst;       // User.open may return without
+                            private String afterReturn;     // User.open may return without
+                            @Spawn public void open(Optional<String> name) {
+                                name.ifPresentOrElse(it -> both = it, () -> both = "");
+                                name.ifPresentOrElse(it -> orRefused = it, () -> { throw new RefusedException("No name"); });
+                                name.ifPresentOrElse(this::keep, () -> keep(""));
+                                name.ifPresentOrElse(it -> onlyFirst = it, () -> {});
+                                name.ifPresentOrElse(it -> { if (it.isEmpty()) return; afterReturn = it; }, () -> afterReturn = "");
+                            }
+                            private void keep(String name) { byReference = name; }
+                        }
+                        """);
+    }
+
+    @Test
+    void withoutASpawnMethodEachHandlerMustAssign() throws IOException {
+        MarkedLines.assertFindings(directory, """
+                @ActorType public class User {
+                    @Key private String login;
+                    private Instant seen;
+                    private String page;        // User.page can be read before it has a value
+                    private String former;      // User.former can be read before it has a value
+                    public void visit(Instant now, String at) { seen = now; page = at; former += at; }
+                    public void leave(Instant now) { seen = now; former = ""; }
+                }
+                """);
+    }
+
+    @Test
+    void eachBirthMustAssignOnEachPathBeforeItReads() throws IOException {
+        MarkedLines.assertFindings(directory,
+                """
+                        @SuppressWarnings({"kay", "fallthrough"}) @ActorType public class User extends Base {
+                            private String onlyFirst;       // User.adopt may return without assigning it
+                            private String inBranch;        // User.open may return without
+                            private String afterReturn;     // User.open may return without
+                            private String hidden;          // User.open may return without
+                            private String inLoop;          // User.open may return without
+                            private String inLambda;        // User.open may return without
+                            private String inTry;           // User.open may return without
+                            private String inSomeCases;     // User.open may return without
+                            private String afterBreak;      // User.open may return without
+                            private String afterAnd;        // User.open may return without
+                            private String readFirst;       // User.open may read it before it assigns it
+                            private String readByHelper;    // User.open may read it before
+                            private String appended;        // User.open may read it before
+
+                            private String plain, both, orThrow, byHelper, bySetter, allCases, allConstants, caught, yielded,
+                                    untilBreak, inFinally, orRefused, fallsThrough, afterScope, once;
+                            public enum Size { S, L }
+                            @Spawn public void open(String hidden, int n, Size size, List<String> all) {
+                                onlyFirst = hidden;
+                                hidden = "";
+                                if (n > 0) inBranch = "";
+                                for (String each : all) inLoop = each;
+                                all.forEach(each -> inLambda = each);
+                                try { inTry = all.get(0); } catch (RuntimeException e) { n++; }
+                                switch (n) { case 0 -> inSomeCases = ""; case 1 -> inSomeCases = "a"; }
+                                switch (n) { case 0: if (all.isEmpty()) break; afterBreak = ""; break; default: afterBreak = ""; }
+                                if (n > 0 && (afterAnd = "").isEmpty()) n++;
+                                readFirst = readFirst + "a";
+                                this.readByHelper = describe();
+                                appended += "a";
+                                hook();
+
+                                plain = both = "";
+                                if (n > 1) { both = plain; } else { this.both = "b"; }
+                                if (n > 2) orThrow = ""; else throw new RefusedException("no");
+                                if (n > 2) orRefused = ""; else refuse();
+                                help(n);
+                                this.setBySetter(plain);
+                                switch (n) { case 0 -> allCases = ""; default -> allCases = "a"; }
+                                switch (n) { case 0: n++; default: fallsThrough = ""; }
+                                switch (size) { case S -> allConstants = ""; case L -> allConstants = "a"; }
+                                try { caught = all.get(0); } catch (RuntimeException e) { caught = ""; }
+                                try { n++; } finally { inFinally = ""; }
+                                n = switch (n) { case 0 -> { yielded = ""; yield 1; } default -> (yielded = "a").length(); };
+                                while (true) { if (n++ > 9) { untilBreak = ""; break; } }
+                                do { once = ""; } while (n++ < 9);
+                                for (String afterScope : all) n += afterScope.length();
+                                afterScope = "";
+                                super.begin("ann");
+                                if (n > 3) return;
+                                afterReturn = "";
+                            }
+                            @Spawn public void adopt() {
+                                inBranch = afterReturn = hidden = inLoop = inLambda = inTry = inSomeCases = afterBreak = afterAnd = "";
+                                readFirst = readByHelper = appended = plain = both = orThrow = byHelper = bySetter = "";
+                                allCases = allConstants = caught = yielded = untilBreak = inFinally = orRefused = fallsThrough = "";
+                                afterScope = once = "";
+                                begin("");
+                            }
+                            private String describe() { return readByHelper; }
+                            private void help(int n) { if (n > 0) { byHelper = ""; return; } byHelper = "a"; help(n + 1); }
+                            private static void refuse() { throw new RefusedException("no"); }
+                            public void setBySetter(String bySetter) { this.bySetter = bySetter; }
+                            @Override void hook() {}
+                        }
+                        class Base {
+                            private String creator;
+                            protected String editor;        // Base.editor … `protected @Nullable String editor;`
+                            protected void begin(String creator) { this.creator = creator; }
+                            void hook() { editor = ""; }
+                        }
+                        """);
+    }
+
+    @Test
+    void withAccessorsOnlyAnAddressNeedsAValue() throws IOException {
+        MarkedLines.assertFindings(directory,
+                """
+                        @ActorType public abstract class Post implements Actor<Post> {
+                            record Write(@Key long number, KeyAddress<Post> topic) implements KeyedSpawning<Post> {}
+                            @Key abstract long number();
+                            abstract KeyAddress<Post> parent();     // Post.parent … `abstract @Nullable KeyAddress<Post> parent();`
+                            abstract void parent(KeyAddress<Post> value);
+                            abstract KeyAddress<Post> topic();
+                            abstract void topic(KeyAddress<Post> value);
+                            abstract @Nullable KeyAddress<Post> next();
+                            abstract void next(@Nullable KeyAddress<Post> value);
+                            abstract String text();
+                            abstract void text(String value);
+                            @Spawn void write(Write write) { topic(write.topic()); }
+                        }
+                        """);
+    }
+
+    @Test
+    void theFieldsOfALibraryAreJudgedByItsClassFile() throws IOException {
+        Path library = directory.resolve("library");
+        assertThat(Compiler.JAVAC.compile(library, List.of(), """
+                public class Entity {
+                    private String given = "", creator, editor;
+                    private @org.jspecify.annotations.Nullable String note;
+                    @SuppressWarnings("kay") private String waived;
+                    protected void begin(String creator) { setCreator(creator); }
+                    private void setCreator(String creator) { this.creator = creator; }
+                }
+                """)).isEmpty();
+
+        MarkedLines.assertFindings(directory, """
+                @ActorType public class User extends Entity {   // Entity.editor … in that class
+                    @Spawn public void open() { begin("ann"); }
+                }
+                """, library);
+    }
+
+    @Test
+    void anInitializerWithTheZeroKeepsTheStoredLayout() throws Exception {
+        String user = """
+                @ActorType public class User {
+                    public enum Role { ADMIN, GUEST }
+                    @Key private String login;
+                    %s
+                }
+                """;
+        Object before = layout("before", user.formatted("""
+                @SuppressWarnings("kay") private String token;
+                @SuppressWarnings("kay") private Role role;"""));
+
+        assertThat(layout("after", user.formatted("private String token = \"\"; private Role role = Role.ADMIN;")))
+                .isEqualTo(before);
+    }
+
+    private Object layout(String name, String source) throws Exception {
+        Path out = directory.resolve(name);
+        assertThat(Compiler.JAVAC.compile(out, List.of(), source)).isEmpty();
+        return ActorTypeDefinitions.of(Compiler.load("User", out)).layout();
+    }
+}

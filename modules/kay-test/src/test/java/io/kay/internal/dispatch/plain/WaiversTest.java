@@ -1,0 +1,45 @@
+package io.kay.internal.dispatch.plain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Tier;
+
+/** A waiver holds for the one member on which it stands. */
+@FromTier(Tier.CI)
+class WaiversTest {
+
+    private static final String WAIVER = "@SuppressWarnings(\"kay\") ";
+
+    @TempDir private Path directory;
+
+    private List<String> errors(String name, List<Path> libraries, String source) throws IOException {
+        return Compiler.JAVAC.compile(directory.resolve(name), libraries, source.replace("WAIVER ", WAIVER))
+                .lines()
+                .filter(line -> line.contains("error: "))
+                .map(line -> line.replaceFirst(".*error: ([\\w.]+).*", "$1"))
+                .toList();
+    }
+
+    @Test
+    void aWaiverCountsOnAMethodOrItsParameterButNotOnTheClass() throws IOException {
+        assertThat(errors("out", List.of(), """
+                import io.kay.migration.Migration;
+                WAIVER @ActorType public class Cart {
+                    @Key private String owner;
+                    private long count;
+                    @Migration(1) void bare(long count) { count++; }
+                    @Migration(2) WAIVER void method(long count) { count++; }
+                    @Migration(3) void parameter(WAIVER long count) { count++; }
+                    public long count() { return count; }
+                }
+                """)).containsExactly("Cart.bare");
+    }
+}

@@ -1,0 +1,13 @@
+package io.kay.internal.transaction;
+
+import org.junit.jupiter.api.Test;
+
+import io.kay.fixtures.Seeds;
+
+class LambdaRunsTest {
+
+    @Test
+    void eachOrderHasOneOutcomeAndItsEffectsOnce() {
+        Seeds.of(LambdaRunsTest.class, 1, 4, 300).forEach(LambdaRun::run);
+    }
+}

@@ -1,0 +1,56 @@
+package io.kay.internal.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Set;
+
+import org.junit.jupiter.api.Test;
+
+import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Guards;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Tier;
+
+@Guards({"transactions", "queries"})
+class TransactionRunsTest {
+
+    @Test
+    void allAgreesWithASerialReplay() {
+        Seeds.of(TransactionRunsTest.class, 1, 8, 300).forEach(TransactionRun::run);
+    }
+
+    @Test
+    void eachQuerySeesTheStateAfterWholeTransactions() {
+        Seeds.of(TransactionRunsTest.class, 1, 8, 300).forEach(TransactionRun::runWithQueries);
+    }
+
+    @Test
+    @FromTier(Tier.SOAK)
+    void theRunsComeAcrossEachKindOfTrouble() throws IOException {
+        Set<TransactionRun.Seen> missing = EnumSet.allOf(TransactionRun.Seen.class);
+        for (long seed = 0; seed < 100 && !missing.isEmpty(); seed++) {
+            missing.removeAll(TransactionRun.run(seed));
+            if (missing.contains(TransactionRun.Seen.QUERY_OUTLIVES_DOMAIN)) {
+                missing.removeAll(TransactionRun.runWithQueries(seed));
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void aCallOfAnEarlierAttemptGetsTheLockBeforeItsOwnRoot() {
+        record Waiter(String name, long age) implements Lock.Waiter {
+            @Override
+            public boolean tryRun() {
+                return false;
+            }
+        }
+        Lock lock = new Lock(1);
+        lock.jobs().add(new Waiter("root", 7));
+        lock.calls().add(new Waiter("call", 7));
+
+        assertThat(lock.next()).isEqualTo(new Waiter("call", 7));
+    }
+}

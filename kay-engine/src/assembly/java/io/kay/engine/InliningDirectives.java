@@ -86,7 +86,8 @@ final class InliningDirectives {
             "io/kay/internal/row/RecordCursor.*", "io/kay/internal/row/RowMap.*", "io/kay/internal/row/RowLongMap.*",
             "io/kay/internal/row/RowIdMap.*", "io/kay/internal/row/TailMemory.word",
             "io/kay/internal/row/ElementCodec.encode", "io/kay/internal/dispatch/Dispatcher.requireHere", GENERATED
-            + "Row$*.*", GENERATED + "*.read", GENERATED + "*.write");
+                    + "Row$*.*",
+            GENERATED + "*.read", GENERATED + "*.write");
     /** The same for a handler of a plain class. */
     static final List<String> PLAIN_VIEWS =
             List.of("io/kay/internal/dispatch/plain/FieldUse.*", "io/kay/internal/dispatch/plain/ListView*.*",

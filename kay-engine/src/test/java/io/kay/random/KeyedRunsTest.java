@@ -81,6 +81,7 @@ class KeyedRunsTest {
         assertThat(run.register().violations()).as(run.toString()).isEmpty();
         FastDisk.forget(own);
     }
+
     @Test
     void acknowledgedBirthsKeepTheirIdsOverACrash() {
         RESTARTS.forEachInTwoLanes(this::crash);

@@ -56,7 +56,8 @@ class DomainReplayTest {
             resumed.endpoint().shareKeys(List.of(List.of(0, 1)));
             resumed.start();
 
-            assertThat(logs(resumed)).isNotEmpty().map(List::toString)
+            assertThat(logs(resumed)).isNotEmpty()
+                    .map(List::toString)
                     .hasSameElementsAs(noted.subList(2, noted.size()));
             assertThat(resumed.timers().stream().map(NamedTimer::name).sorted().toList()).hasToString(noted.get(1));
         }

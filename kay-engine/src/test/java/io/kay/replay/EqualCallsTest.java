@@ -140,7 +140,7 @@ class EqualCallsTest {
     @Test
     void aDeferredMessageOfTheSnapshotIsNotSkippedForAnotherOne() {
         scope = PanicScope.INSTANCE;
-        
+
         replay("deferred");
 
         assertThat(balance(1)).isEqualTo(200 * 20);

@@ -170,6 +170,7 @@ class RequestUpgradesTest {
         @Spawn
         void open(Open open) {}
     }
+
     private ActorSystemBuilder builder(Class<?> version) {
         return new ActorSystemBuilder().actorType(version)
                 .discardFields(Set.of("Desk.requests"))
@@ -178,7 +179,7 @@ class RequestUpgradesTest {
                 .snapshots(SnapshotSettings.in(directory));
     }
 
-    private void store( List<Message<Before>> messages) {
+    private void store(List<Message<Before>> messages) {
         try (ActorSystem system = builder(Before.class).start()) {
             messages.forEach(message -> system.send(new Before.Open("desk"), message));
             system.stop(Duration.ofMinutes(1)); // close() would store unread what is not handled yet

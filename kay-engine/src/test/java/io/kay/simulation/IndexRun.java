@@ -106,7 +106,7 @@ final class IndexRun {
         scope = !plan.threads && random.nextInt(4) == 0 ? PanicScope.TYPE : PanicScope.INSTANCE;
         litter = random.nextInt(40) == 0 ? CROWD : random.nextInt(3) == 0 ? 200 : 30;
         deployment = plan.threads
-                ? new Deployment.Single(null,  directory, this::application)
+                ? new Deployment.Single(null, directory, this::application)
                 : new Deployment.Cluster(seed, directory, plan.domains, this::application);
         oracle = new IndexOracle(random.split(), deployment, tally);
     }

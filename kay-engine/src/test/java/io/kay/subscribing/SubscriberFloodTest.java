@@ -285,7 +285,7 @@ class SubscriberFloodTest {
         }
     }
 
-    private static <T> List<T> forKeys( IntFunction<T> ofKey) {
+    private static <T> List<T> forKeys(IntFunction<T> ofKey) {
         return IntStream.range(0, AGENTS).mapToObj(ofKey).toList();
     }
 

@@ -23,7 +23,6 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-
 import javax.sql.DataSource;
 
 import io.micrometer.core.instrument.MeterRegistry;

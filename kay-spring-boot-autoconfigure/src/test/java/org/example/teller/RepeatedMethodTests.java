@@ -62,8 +62,9 @@ class RepeatedMethodTests {
 
     @Test
     void soIsOneThatComputesWithObjectsOfItsOwn() {
-        Branch.Receipt receipt = branch.computes(number, List.of(new Branch.Line("EUR", BigDecimal.TEN, Branch.Tier.USUAL),
-                new Branch.Line("CHF", BigDecimal.ONE, new Branch.Flat(7))));
+        Branch.Receipt receipt =
+                branch.computes(number, List.of(new Branch.Line("EUR", BigDecimal.TEN, Branch.Tier.USUAL),
+                        new Branch.Line("CHF", BigDecimal.ONE, new Branch.Flat(7))));
 
         assertThat(ReflectionTestUtils.getField(receipt, "total")).isEqualTo(1115L);
         assertThat(ann.balance()).isEqualTo(1);
@@ -128,11 +129,16 @@ class RepeatedMethodTests {
         CyclicBarrier bothHaveLocked = new CyclicBarrier(2);
         List<UUID> first = List.of(number, other);
         try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
-            return IntStream.range(0, 2).mapToObj(i -> CompletableFuture.runAsync(() -> branch.runs(first.get(i), () -> {
-                outbox.send("mail");
-                await(bothHaveLocked);
-                bank.accounts().of(first.get(1 - i)).book(1);
-            }), threads).handle((_, failure) -> failure == null)).toList().stream().map(CompletableFuture::join).toList();
+            return IntStream.range(0, 2)
+                    .mapToObj(i -> CompletableFuture.runAsync(() -> branch.runs(first.get(i), () -> {
+                        outbox.send("mail");
+                        await(bothHaveLocked);
+                        bank.accounts().of(first.get(1 - i)).book(1);
+                    }), threads).handle((_, failure) -> failure == null))
+                    .toList()
+                    .stream()
+                    .map(CompletableFuture::join)
+                    .toList();
         }
     }
 

@@ -19,8 +19,8 @@ class MessageTypesTest {
         assertThatIllegalArgumentException().isThrownBy(() -> types.of(new Hello("x")))
                 .withMessage(
                         "No actor type of this system handles io.kay.internal.message.MessageTypesTest$1Hello, which is"
-                        + " declared inside a method; declare it as a record in a class or package and add a"
-                        + " handler for it");
+                                + " declared inside a method; declare it as a record in a class or package and add a"
+                                + " handler for it");
     }
 
     @Test

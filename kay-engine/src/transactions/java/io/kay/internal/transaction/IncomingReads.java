@@ -116,7 +116,7 @@ final class IncomingReads {
             site.send(note.from(),
                     note.end(outcome,
                             new AttemptProgress(number() - 1, note.progress().undone(), note.progress().sites(),
-                            note.progress().hasWritten())));
+                                    note.progress().hasWritten())));
         }
 
         private void close() {

@@ -40,10 +40,13 @@ public class Order implements TaskPublisher {
 
     public void age() { old.after(Duration.ofMillis(100)); }
 
-    public void remind() { world.sendAfter(Duration.ofMillis(100), new KeyAddress<>(Order.class, number),
-            Calls.message(Order.class, Order::leave)); }
+    public void remind() {
+        world.sendAfter(Duration.ofMillis(100), new KeyAddress<>(Order.class, number),
+                Calls.message(Order.class, Order::leave));
+    }
 
-    @OnAlarm("old") void aged() { leave(); }
+    @OnAlarm("old")
+    void aged() { leave(); }
 
     public void leave() { world.publish(byTask ? new Store(number, BULK) : new Left(number, BULK)); }
 

@@ -55,7 +55,8 @@ final class EarlierPods {
     private static boolean hasMadeLastEntry(Session session) {
         return session
                 .call(FAILURE,
-                        sql -> sql.query("select body from kay_entry order by seq desc limit 1", row -> row.getBytes(1)))
+                        sql -> sql.query("select body from kay_entry order by seq desc limit 1",
+                                row -> row.getBytes(1)))
                 .stream()
                 .anyMatch(body -> ClusterCodec.isOfEarlierRelease(Body.content(body, "The last row of kay_entry")));
     }

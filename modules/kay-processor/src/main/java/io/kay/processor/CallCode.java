@@ -150,16 +150,17 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                     @java.lang.Override public int hashCode() { return route$.hashCode(); }
 
                 %5$s}
-                """.formatted(actor.name(), actor.parameters(actor.constructor()),
-                PlainModel.arguments(actor.constructor()), Names.display(actor.type()),
-                actor.members()
-                        .all()
-                        .stream()
-                        .filter(this::isOverridden)
-                        .map(this::method)
-                        .distinct()
-                        .collect(Collectors.joining())
-                        .indent(4));
+                """
+                .formatted(actor.name(), actor.parameters(actor.constructor()),
+                        PlainModel.arguments(actor.constructor()), Names.display(actor.type()),
+                        actor.members()
+                                .all()
+                                .stream()
+                                .filter(this::isOverridden)
+                                .map(this::method)
+                                .distinct()
+                                .collect(Collectors.joining())
+                                .indent(4));
     }
 
     boolean isOverridden(ExecutableElement method) {
@@ -215,8 +216,9 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
         if (hasBoundsInside(call)) {
             message = "io.kay.internal.row.form.TextBounds.checked(" + message + ")";
         } else if (!isBirth(call) || keyType().isEmpty()) {
-            code.append("if (route$ instanceof io.kay.internal.dispatch.plain.CallWriter<?> writer && writer.write(%s)) return%s;\n"
-                    .formatted(message, isVoid ? "" : " " + blank));
+            code.append(
+                    "if (route$ instanceof io.kay.internal.dispatch.plain.CallWriter<?> writer && writer.write(%s)) return%s;\n"
+                            .formatted(message, isVoid ? "" : " " + blank));
         }
         return code + (isVoid ? "" : "return (" + result.box() + ") ")
                 + "route$.call(%s, %s);".formatted(message, blank);

@@ -208,9 +208,11 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
             case SCALAR -> "!java.util.Objects.equals(#get, this.#name())";
             case BYTES -> "!java.util.Arrays.equals(#get, this.#name())";
             case MUTABLE,
-                    RANDOM -> "io.kay.internal.dispatch.plain.CallScope.differs(codec$#name(), #get, this.#name())";
+                    RANDOM ->
+                "io.kay.internal.dispatch.plain.CallScope.differs(codec$#name(), #get, this.#name())";
             case SMALL, TEXT,
-                    LARGE -> "#get != it.was$#name && !io.kay.internal.dispatch.plain.CallScope.isSame(#get, this.#name())";
+                    LARGE ->
+                "#get != it.was$#name && !io.kay.internal.dispatch.plain.CallScope.isSame(#get, this.#name())";
             default -> "";
         };
         return differs.isEmpty() ? "" : filled("if (use.writes(#bit) && " + differs + ") changed$ |= #bit;\n");

@@ -79,8 +79,8 @@ final class Names {
     /** On each definition, so that an engine can refuse code that it cannot run. */
     static final AnnotationSpec VERSION =
             AnnotationSpec.builder(ClassName.get("io.kay.internal.dispatch", "GeneratedVersion"))
-            .addMember("value", "$L", GENERATED_VERSION)
-            .build();
+                    .addMember("value", "$L", GENERATED_VERSION)
+                    .build();
     static final ClassName ANSWERS_LATER = ClassName.get("io.kay.plain", "AnswersLater");
     static final ClassName KEYED_BY = ClassName.get("io.kay.internal.row.form", "KeyedBy");
     static final ClassName DISPATCHER = ClassName.get("io.kay.internal.dispatch", "Dispatcher");

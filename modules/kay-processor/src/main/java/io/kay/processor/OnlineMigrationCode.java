@@ -65,11 +65,14 @@ record OnlineMigrationCode(ExecutableElement method, int number) {
 
     /** The members of the generated definition. */
     static String definition(List<OnlineMigrationCode> all) {
-        return all.isEmpty() ? "" : join(all, "", OnlineMigrationCode::field) + """
-                @java.lang.Override default java.util.List<io.kay.internal.dispatch.plain.OnlineMigration> onlineMigrations() {
-                    return java.util.List.of(%s);
-                }
-                """.formatted(join(all, ", ", OnlineMigrationCode::constant));
+        return all.isEmpty() ? ""
+                : join(all, "", OnlineMigrationCode::field)
+                        + """
+                                @java.lang.Override default java.util.List<io.kay.internal.dispatch.plain.OnlineMigration> onlineMigrations() {
+                                    return java.util.List.of(%s);
+                                }
+                                """
+                                .formatted(join(all, ", ", OnlineMigrationCode::constant));
     }
 
     private String field() {

@@ -133,7 +133,8 @@ final class ValidationCode {
                             }
                             newborn$ = 0;
                         }
-                        """.replace("#id", ownId)
+                        """
+                        .replace("#id", ownId)
                         .replace("#class", Names.plain(actor.name()).simpleName())
                         .replace("#actor", actor.name().toString())
                         .replace("#notes", join(fields, "", FieldCode::noteIfChanged).indent(4))

@@ -16,7 +16,8 @@ class PageProgramWriterTest {
     /** The part of kay-browser that the main class names. */
     private static final Map<String, String> RUNTIME = Map.of(
             "io/kay/browser/PageStart.java", "package io.kay.browser; public interface PageStart {}",
-            "io/kay/browser/PageProgram.java", """
+            "io/kay/browser/PageProgram.java",
+            """
                     package io.kay.browser;
                     import io.kay.internal.dispatch.*; import io.kay.internal.message.MessageCodec; import java.util.List;
                     public record PageProgram(PageStart start, List<ActorTypeDefinition<?>> types,

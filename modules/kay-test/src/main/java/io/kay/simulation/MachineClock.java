@@ -42,18 +42,19 @@ public final class MachineClock {
     /** As {@link Simulation#drive}. */
     public ActorSystemBuilder drive(ActorSystemBuilder builder) {
         Execution stepped = simulation.newExecution(Disk.REAL);
-        builder.launcher().execution((Execution) Proxy.newProxyInstance(Execution.class.getClassLoader(),
-                new Class<?>[] {Execution.class}, (_, method, arguments) -> {
-                    try {
-                        return switch (method.getName()) {
-                            case "now" -> trueTime().plus(error);
-                            case "isVirtual" -> !isAskedByTimers();
-                            default -> method.invoke(stepped, arguments);
-                        };
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
+        builder.launcher()
+                .execution((Execution) Proxy.newProxyInstance(Execution.class.getClassLoader(),
+                        new Class<?>[] {Execution.class}, (_, method, arguments) -> {
+                            try {
+                                return switch (method.getName()) {
+                                    case "now" -> trueTime().plus(error);
+                                    case "isVirtual" -> !isAskedByTimers();
+                                    default -> method.invoke(stepped, arguments);
+                                };
+                            } catch (InvocationTargetException e) {
+                                throw e.getCause();
+                            }
+                        }));
         return builder;
     }
 }

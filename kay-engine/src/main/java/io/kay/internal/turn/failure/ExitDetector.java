@@ -20,12 +20,14 @@ public final class ExitDetector {
     /** The classes that call code of users. By name: the detector is to depend on none of them; a test knows them. */
     static final Map<String, Call> CALLERS =
             Map.of(LOOP, Call.OTHER, "io.kay.internal.turn.run.BroadcastPass", Call.BROADCAST,
-            "io.kay.internal.turn.world.PageOperation", Call.PAGE, "io.kay.internal.route.DeadLetters", Call.OTHER,
-            "io.kay.internal.panic.Panics",
-            Call.OTHER, "io.kay.internal.reply.PendingReply", Call.OTHER, "io.kay.internal.turn.Watch", Call.OTHER,
-            "io.kay.internal.turn.Watches", Call.OTHER, "io.kay.internal.turn.Completions", Call.OTHER,
-            "io.kay.internal.turn.run.AlarmPass",
-            Call.ALARM);
+                    "io.kay.internal.turn.world.PageOperation", Call.PAGE, "io.kay.internal.route.DeadLetters",
+                    Call.OTHER,
+                    "io.kay.internal.panic.Panics",
+                    Call.OTHER, "io.kay.internal.reply.PendingReply", Call.OTHER, "io.kay.internal.turn.Watch",
+                    Call.OTHER,
+                    "io.kay.internal.turn.Watches", Call.OTHER, "io.kay.internal.turn.Completions", Call.OTHER,
+                    "io.kay.internal.turn.run.AlarmPass",
+                    Call.ALARM);
 
     /** What a worker was doing when it called {@link System#exit}. */
     public enum Call {

@@ -50,6 +50,7 @@ class OneChoiceTest {
     private static String fileOf(JavaClass type) {
         return type.getEnclosingClass().map(OneChoiceTest::fileOf).orElse(type.getSimpleName());
     }
+
     /** {@code Restore} takes the snapshot after the replay of a journal, unless commits do. */
     @Test
     void onlyTheAssemblyNamesAnImplementation() {
@@ -86,19 +87,20 @@ class OneChoiceTest {
 
     /** Each of these tells something about the mode, so it serves only those whose question it is. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            # The inlined path of a send
-            io.kay.internal.door.Durability | allowsPlainSend  | Ingress
-            # Whether one output passes the gate
-            io.kay.internal.door.Durability | commitForAnswer  | Results
-            io.kay.internal.door.Durability | commitForPages   | GatedInbox Feeds
-            io.kay.internal.door.Durability | commitForWork    | BlockingTasks
-            io.kay.internal.door.Durability | maySpinForAnswer | AnswerWait
-            # Whether handlers see recorded time, as they do in each mode while a journal is replayed
-            io.kay.internal.timer.Ticks     | isRecorded       | HandlerTimers Partition PartitionTime RecordedTimes Timers Uuids
-            # Where instances live, which is a question of routing
-            io.kay.internal.route.Registry  | holdsInstances   | Arrivals Entry GuestHost Inspection NamedTimers
-            """)
+    @CsvSource(delimiter = '|',
+            textBlock = """
+                    # The inlined path of a send
+                    io.kay.internal.door.Durability | allowsPlainSend  | Ingress
+                    # Whether one output passes the gate
+                    io.kay.internal.door.Durability | commitForAnswer  | Results
+                    io.kay.internal.door.Durability | commitForPages   | GatedInbox Feeds
+                    io.kay.internal.door.Durability | commitForWork    | BlockingTasks
+                    io.kay.internal.door.Durability | maySpinForAnswer | AnswerWait
+                    # Whether handlers see recorded time, as they do in each mode while a journal is replayed
+                    io.kay.internal.timer.Ticks     | isRecorded       | HandlerTimers Partition PartitionTime RecordedTimes Timers Uuids
+                    # Where instances live, which is a question of routing
+                    io.kay.internal.route.Registry  | holdsInstances   | Arrivals Entry GuestHost Inspection NamedTimers
+                    """)
     void aNarrowerQuestionIsAskedByNoOthers(String owner, String member, String askers) {
         assertThat(usersOf(owner, member)).isNotEmpty().isSubsetOf(askers.split(" "));
     }

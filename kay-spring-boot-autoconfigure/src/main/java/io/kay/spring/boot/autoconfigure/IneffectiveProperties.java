@@ -97,9 +97,10 @@ record IneffectiveProperties(GivenSettings settings, SettingsCheck check) {
         if (Binder.get(settings.environment()).bind("kay.domain", Integer.class).orElse(0) < OtherDomains.FIRST_GUEST) {
             advise("kay.domain", "in a cluster, which numbers its domains itself. Remove it");
         } else {
-            refuse("kay.domain", "in a cluster. A cluster has only the numbers up to 8191. To go on with the stored ids,"
-                    + " set kay.cluster.enabled to false. To join a cluster, remove kay.domain and begin with an empty"
-                    + " directory");
+            refuse("kay.domain",
+                    "in a cluster. A cluster has only the numbers up to 8191. To go on with the stored ids,"
+                            + " set kay.cluster.enabled to false. To join a cluster, remove kay.domain and begin with an empty"
+                            + " directory");
         }
         if (isSet("kay.cluster.domains")) {
             for (String name : List.of("failover", "directory", "accept-loss")) {

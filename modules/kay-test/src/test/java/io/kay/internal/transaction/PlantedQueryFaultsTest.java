@@ -28,7 +28,7 @@ class PlantedQueryFaultsTest {
     enum Fault {
 
         CHANGES_ARE_NOT_CHECKED("internal.query.Sight", "check"),
-                VIEWS_GET_NO_COPIES("internal.transaction.RowChanges", "keep");
+        VIEWS_GET_NO_COPIES("internal.transaction.RowChanges", "keep");
 
         private final Change change;
 

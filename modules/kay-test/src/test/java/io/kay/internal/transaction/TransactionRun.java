@@ -397,7 +397,7 @@ final class TransactionRun implements AutoCloseable {
             try {
                 String outcome = script.playCalls(
                         (way, key, inner) -> Cells.call((io.kay.internal.dispatch.plain.CallMaker) transactions,
-                        version, way, key, step(Cells.CALLED, inner)));
+                                version, way, key, step(Cells.CALLED, inner)));
                 if (script.mode() != Script.Mode.READ) {
                     var _ = transactions.call(Cells.at(version, "k0"), new Cells.Emit(name + "=" + outcome));
                 }

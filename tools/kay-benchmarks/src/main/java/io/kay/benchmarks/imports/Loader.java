@@ -92,9 +92,10 @@ final class Loader implements ResidentJvm.Commands {
         if (side.needsDatabase) {
             PGSimpleDataSource source = new PGSimpleDataSource();
             source.setUrl(url);
-            builder.launcher().claimed(JdbcStore
-                    .open(source, JdbcStoreSettings.of("products").domains(1).cache(directory.resolve("cache")))
-                    .claim(0, 0));
+            builder.launcher()
+                    .claimed(JdbcStore
+                            .open(source, JdbcStoreSettings.of("products").domains(1).cache(directory.resolve("cache")))
+                            .claim(0, 0));
         }
         Engine system = builder.start();
         return () -> {

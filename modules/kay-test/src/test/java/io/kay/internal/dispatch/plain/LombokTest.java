@@ -28,71 +28,72 @@ class LombokTest {
                 protected @org.jspecify.annotations.Nullable String editor;
             }
             """;
-    private static final String APPLICATION = """
-            import static org.assertj.core.api.Assertions.*;
-            import lombok.*;
-            public class Checks implements Runnable {
-                @interface CheckForNull {}
-                @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME) @interface Autowired {}
-                @Value public static class Money { @NonNull String currency; long cents; }
-                @Data public static class Address { private String street; private String country = "DE"; }
+    private static final String APPLICATION =
+            """
+                    import static org.assertj.core.api.Assertions.*;
+                    import lombok.*;
+                    public class Checks implements Runnable {
+                        @interface CheckForNull {}
+                        @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME) @interface Autowired {}
+                        @Value public static class Money { @NonNull String currency; long cents; }
+                        @Data public static class Address { private String street; private String country = "DE"; }
 
-                @ActorType @Data @EqualsAndHashCode(callSuper = false) @NoArgsConstructor @AllArgsConstructor @Builder
-                @lombok.extern.slf4j.Slf4j
-                public static class Order extends base.Entity<Long> {
-                    private World world;
-                    private @org.jspecify.annotations.Nullable String note;
-                    @CheckForNull private Instant paidAt;
-                    @Builder.Default private int limit = 5;
-                    @Builder.Default private List<String> tags = new ArrayList<>();
-                    @Builder.Default private Address address = new Address();
-                    @Builder.Default private Money total = new Money("EUR", 0);
-                    public void move(String street) { log.debug("{}", this); address.setStreet(street); version++; }
-                    public void edit() { new Object() { void run() { editor = "ann"; } }.run(); }
-                    public void renumber() { setId(9L); }
-                }
-
-                @ActorType @Getter @RequiredArgsConstructor(onConstructor_ = @Autowired) @AllArgsConstructor
-                @lombok.experimental.Accessors(fluent = true)
-                @lombok.experimental.FieldDefaults(level = AccessLevel.PRIVATE)
-                public static class Till {
-                    final LongSupplier prices;
-                    @Key String id;
-                    @CheckForNull Long last;
-                    public void sell() { last = prices.getAsLong(); }
-                }
-
-                public void run() {
-                    try (var kay = io.kay.test.ActorTestKit.of(Order.class, Till.class)
-                            .failurePolicy(io.kay.failure.FailurePolicy.UNDO)
-                            .dependency(LongSupplier.class, () -> 42).inOrder().allowFailures()) {
-                        Order built = Order.builder().build();
-                        built.setId(7L);
-                        Order stored = kay.actors(Order.class).of(7);
-                        for (Order order : List.of(built, stored)) {
-                            assertThat(Arrays.asList(order.getNote(), order.getPaidAt(), order.getEditor()))
-                                    .containsOnlyNulls();
-                            order.setPaidAt(null);
-                            order.setNote("gift");
-                            order.move("Elm Street");
-                            order.edit();
-                            assertThat(List.<Object>of(order.getId(), order.getLimit(), order.getVersion(),
-                                    order.getEditor(), order.getNote(), order.getTotal(), order.getAddress()))
-                                    .containsExactly(7L, 5, 4, "ann", "gift", new Money("EUR", 0), built.getAddress());
+                        @ActorType @Data @EqualsAndHashCode(callSuper = false) @NoArgsConstructor @AllArgsConstructor @Builder
+                        @lombok.extern.slf4j.Slf4j
+                        public static class Order extends base.Entity<Long> {
+                            private World world;
+                            private @org.jspecify.annotations.Nullable String note;
+                            @CheckForNull private Instant paidAt;
+                            @Builder.Default private int limit = 5;
+                            @Builder.Default private List<String> tags = new ArrayList<>();
+                            @Builder.Default private Address address = new Address();
+                            @Builder.Default private Money total = new Money("EUR", 0);
+                            public void move(String street) { log.debug("{}", this); address.setStreet(street); version++; }
+                            public void edit() { new Object() { void run() { editor = "ann"; } }.run(); }
+                            public void renumber() { setId(9L); }
                         }
-                        assertThatThrownBy(() -> stored.setId(8L)).isInstanceOf(IllegalStateException.class)
-                                .hasMessageContainingAll("Order.id: setId", "only kay sets it");
-                        assertThatThrownBy(stored::renumber).hasStackTraceContaining("only kay sets it");
-                        assertThat(io.kay.internal.dispatch.plain.ClassScan.of(Order.class).initial("limit")).isEqualTo(5);
 
-                        Till till = kay.actors(Till.class).of("north");
-                        assertThat(till.last()).isNull();
-                        till.sell();
-                        assertThat(till.id() + till.last()).isEqualTo("north42");
+                        @ActorType @Getter @RequiredArgsConstructor(onConstructor_ = @Autowired) @AllArgsConstructor
+                        @lombok.experimental.Accessors(fluent = true)
+                        @lombok.experimental.FieldDefaults(level = AccessLevel.PRIVATE)
+                        public static class Till {
+                            final LongSupplier prices;
+                            @Key String id;
+                            @CheckForNull Long last;
+                            public void sell() { last = prices.getAsLong(); }
+                        }
+
+                        public void run() {
+                            try (var kay = io.kay.test.ActorTestKit.of(Order.class, Till.class)
+                                    .failurePolicy(io.kay.failure.FailurePolicy.UNDO)
+                                    .dependency(LongSupplier.class, () -> 42).inOrder().allowFailures()) {
+                                Order built = Order.builder().build();
+                                built.setId(7L);
+                                Order stored = kay.actors(Order.class).of(7);
+                                for (Order order : List.of(built, stored)) {
+                                    assertThat(Arrays.asList(order.getNote(), order.getPaidAt(), order.getEditor()))
+                                            .containsOnlyNulls();
+                                    order.setPaidAt(null);
+                                    order.setNote("gift");
+                                    order.move("Elm Street");
+                                    order.edit();
+                                    assertThat(List.<Object>of(order.getId(), order.getLimit(), order.getVersion(),
+                                            order.getEditor(), order.getNote(), order.getTotal(), order.getAddress()))
+                                            .containsExactly(7L, 5, 4, "ann", "gift", new Money("EUR", 0), built.getAddress());
+                                }
+                                assertThatThrownBy(() -> stored.setId(8L)).isInstanceOf(IllegalStateException.class)
+                                        .hasMessageContainingAll("Order.id: setId", "only kay sets it");
+                                assertThatThrownBy(stored::renumber).hasStackTraceContaining("only kay sets it");
+                                assertThat(io.kay.internal.dispatch.plain.ClassScan.of(Order.class).initial("limit")).isEqualTo(5);
+
+                                Till till = kay.actors(Till.class).of("north");
+                                assertThat(till.last()).isNull();
+                                till.sell();
+                                assertThat(till.id() + till.last()).isEqualTo("north42");
+                            }
+                        }
                     }
-                }
-            }
-            """;
+                    """;
 
     @TempDir private Path directory;
 

@@ -22,6 +22,7 @@ import io.kay.ResumeAction;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Tier;
@@ -55,6 +56,7 @@ class BirthsTest {
 
     private static ActorSystemBuilder persistent(Path where) {
         return builder().partitions(1)
+                .failurePolicy(FailurePolicy.PANIC)
                 .snapshots(SnapshotSettings.in(where));
     }
 

@@ -9,13 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import io.kay.DeadLetter;
-import io.kay.api.Internal;
 import io.kay.internal.guard.StoredName;
 import io.kay.internal.route.DeadLetters;
 import io.kay.spring.boot.actuate.endpoint.DeadLettersDescriptor.Letter;
 
 /** Remembers the last dead letters of each domain of this machine for {@link KayEndpoint}. Any thread. */
-@Internal
 public final class RecentDeadLetters {
 
     private static final int KEPT = 100;

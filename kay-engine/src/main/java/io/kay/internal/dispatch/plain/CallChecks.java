@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.World;
 import io.kay.internal.dispatch.ActorTypeDefinition;
-import io.kay.plain.Calls;
 
 /**
  * The constraints of one application's plain classes. The arguments of a call are checked where it is made, and never
@@ -135,7 +134,7 @@ public final class CallChecks {
         journaled = condition;
     }
 
-    /** Applies these checks to {@link Calls} too, which knows no system, until {@link #close}. */
+    /** Applies these checks to {@code Calls} too, which knows no system, until {@link #close}. */
     public void open() {
         OPEN.add(this);
     }

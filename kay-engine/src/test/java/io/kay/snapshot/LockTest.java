@@ -3,12 +3,15 @@ package io.kay.snapshot;
 import static io.kay.snapshot.Bank.payments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,12 @@ class LockTest {
 
     private ActorSystemBuilder committing() {
         return Bank.builder(directory, new Account.Teller()).commits(true);
+    }
+
+    private Engine committingOn(Disk disk) {
+        ActorSystemBuilder builder = committing();
+        DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
+        return builder.start();
     }
 
     /** A disk that does not tell for a while that the lock is gone. */
@@ -104,9 +113,7 @@ class LockTest {
     void whenAnotherSystemCameInThroughARemovedLockTheFirstWritesNoMore() throws IOException {
         Id<Account> ann;
         Silent disk = new Silent();
-        ActorSystemBuilder builder = committing();
-        DirectoryProbe.opening(builder, path -> SnapshotDirectory.open(path, disk));
-        try (Engine first = builder.start()) {
+        try (Engine first = committingOn(disk)) {
             ann = first.spawn(new Open("Ann", 1));
             first.snapshot().join();
             first.send(ann, new Pay(2));
@@ -225,6 +232,52 @@ class LockTest {
 
             assertThatThrownBy(() -> first.snapshot().join()).hasMessageContaining("has taken the directory since");
         }
+    }
+
+    @Test
+    void aSystemThatCannotSeeItsLockAcknowledgesNothingBesideItsSuccessor() throws IOException {
+        Id<Account> ann;
+        Silent disk = new Silent();
+        try (Engine first = committingOn(disk)) {
+            ann = first.spawn(new Open("Ann", 1));
+            disk.silent = true;
+            Files.delete(lock());
+            try (Engine second = committing().start()) {
+                CompletableFuture<Void> paid = payUnacknowledged(first, ann, 99);
+                disk.silent = false;
+                assertThatThrownBy(paid::join).hasMessageContaining("no longer writes there");
+                second.send(ann, new Pay(2));
+            }
+        }
+        try (Engine third = committing().start()) {
+            assertThat(payments(third, ann)).containsExactly(1L, 2L);
+        }
+    }
+
+    @Test
+    void aSystemAcknowledgesAgainOnceItSeesItsLock() throws IOException {
+        Silent disk = new Silent();
+        try (Engine system = committingOn(disk)) {
+            Id<Account> ann = system.spawn(new Open("Ann", 1));
+            disk.silent = true;
+            CompletableFuture<Void> paid = payUnacknowledged(system, ann, 2);
+
+            disk.silent = false;
+
+            paid.join();
+            assertThat(payments(system, ann)).containsExactly(1L, 2L);
+        }
+    }
+
+    /** Returns when the commit has failed, and also the snapshot that was to take its place. */
+    private static CompletableFuture<Void> payUnacknowledged(Engine system, Id<Account> to, long amount) {
+        CompletableFuture<Void> paid =
+                CompletableFuture.runAsync(() -> system.send(to, new Pay(amount)), Thread.ofPlatform()::start);
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> paid.isDone() || system.snapshots().orElseThrow().failure().isPresent());
+        assertThat(paid).isNotDone();
+        assertThat(system.snapshots().orElseThrow().failure().toString()).contains("cannot be checked and may be lost");
+        return paid;
     }
 
     /** Pays to all accounts, and leaves only commits. */

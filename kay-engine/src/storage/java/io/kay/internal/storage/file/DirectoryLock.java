@@ -264,13 +264,14 @@ final class DirectoryLock implements AutoCloseable {
         return ", and another system, process " + owner.pid() + ", has taken the directory since";
     }
 
-    /** If the disk cannot tell, that is no sign of removal. */
+    /** If the disk cannot tell, another system may have got in. That is not final, as the disk may tell later. */
     private boolean isThere() {
         try {
             return Objects.equals(held.key, key(disk, directory.resolve(LOCK)));
         } catch (IOException e) {
-            LOG.warn("The lock in {} cannot be checked", directory, e);
-            return true;
+            requireFence();
+            throw new SnapshotException("The lock in " + directory.toAbsolutePath() + " cannot be checked and may be"
+                    + " lost: " + FileProblems.of(e) + ". Check its volume", e);
         }
     }
 

@@ -36,6 +36,8 @@ public final class KeyHomes {
      * replaces it, and any sender reads it.
      */
     private volatile int[][] joined = {};
+    /** Volatile, as the field above, and replaced before it: whoever finds a key at a new home knows of the loss. */
+    private volatile List<Integer> lost = List.of();
 
     /** The keys of a domain that has all of them until it hears of others. */
     KeyHomes(int own) {
@@ -51,6 +53,18 @@ public final class KeyHomes {
         joined = domains.stream()
                 .map(together -> together.stream().mapToInt(Integer::intValue).toArray())
                 .toArray(int[][]::new);
+    }
+
+    /** Sets the domains that were given up, before others get their keys. Returns whether that is news. */
+    public boolean lose(List<Integer> domains) {
+        boolean news = !domains.equals(lost);
+        lost = domains;
+        return news;
+    }
+
+    /** All domains that were ever given up, in ascending order. */
+    public List<Integer> lost() {
+        return lost;
     }
 
     /** The domain that has had the keys with a hash for the longest time. */

@@ -230,6 +230,10 @@ public final class IncomingCalls {
                 return new Callees.Result(Outcome.id(Outcome.Kind.KEY_TAKEN, target.id()), null);
             }
             if (target == null && invocation.birth() != null) {
+                if (type.type() == Claim.class && !site.domain.rules.mayOpenClaims()) {
+                    frame.giveUp(Setback.busy("all domains to hear that one was given up"));
+                    return new Callees.Result(null, null);
+                }
                 if (spent != null && invocation.generated()) {
                     spent.generated(number);
                 } else if (spent != null) {

@@ -49,10 +49,15 @@ public final class Participant {
         return branches.isEmpty();
     }
 
-    /** Whether changes of an earlier process have yet to be installed or dropped. */
+    /** Whether changes from before a start or a lost domain have yet to be installed or dropped. */
     public boolean hasRestored() {
         restored.removeIf(branch -> branch.state == Branch.State.ENDED);
         return !restored.isEmpty();
+    }
+
+    /** Counts the present branches as restored. Their claims may be lost, and their births are in no row yet. */
+    public void restoreAll() {
+        restored.addAll(branches.values());
     }
 
     public boolean isPrepared(Attempt attempt) {
@@ -292,10 +297,19 @@ public final class Participant {
         for (Branch branch : branches.values().stream().filter(each -> site.now() - each.due >= 0).toList()) {
             switch (branch.state) {
                 case ACTIVE -> inquire(branch);
-                case PREPARED -> vote(branch);
+                case PREPARED -> voteAgain(branch);
                 case COMMITTED -> install(branch);
                 case ENDED -> throw new IllegalStateException("A branch that has ended is still listed");
             }
+        }
+    }
+
+    /** A domain that was given up never decides, and the branch's locks would hold up {@code ClaimPass} for ever. */
+    private void voteAgain(Branch branch) {
+        if (site.routing.registry().homes().lost().contains(Id.domain(branch.attempt.root()))) {
+            end(branch);
+        } else {
+            vote(branch);
         }
     }
 

@@ -94,7 +94,7 @@ public final class StoredEntries {
         }
     }
 
-    void remove(Entry entry) {
+    public void remove(Entry entry) {
         rewrite(entry);
         unlink(entry);
         if (!uninstalled.isEmpty()) {

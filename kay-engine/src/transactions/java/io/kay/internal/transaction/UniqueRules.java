@@ -2,13 +2,13 @@ package io.kay.internal.transaction;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -20,9 +20,17 @@ import io.kay.internal.transaction.rule.UniqueRule;
 import io.kay.internal.turn.Bytes;
 import io.kay.internal.turn.request.RequestHash;
 
-/** Knows which rules are in force: all domains have claimed the values that they had stored without the rule. Any thread. */
+/**
+ * Knows which rules are in force: all domains have claimed the values that they had stored without the rule. A domain
+ * that is given up takes claims with it, so after each such loss a rule counts as a new one. Any thread.
+ */
 public final class UniqueRules {
 
+    /** Stands between the name of a rule and its {@link #losses}. */
+    public static final String AFTER_LOSS = "\0";
+
+    /** A rule without values, which is in force once all domains know the same losses. */
+    private static final String HEARD = "";
     private static final String SERVICE = "unique/1";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final byte[] YES = {1};
@@ -30,13 +38,15 @@ public final class UniqueRules {
     private final Registry registry;
     private final DomainCalls calls;
     private final boolean inCluster;
-    private final Map<String, State> states = new HashMap<>();
+    /** By the name of a rule, followed by the losses. */
+    private final Map<String, State> states = new ConcurrentHashMap<>();
 
     /** Names all rules of this build together. It is in force once all domains have exactly these. */
     public final String fingerprint;
 
     private static final class State {
 
+        final int partitions;
         final AtomicInteger unclaimedPartitions;
         final AtomicBoolean asking = new AtomicBoolean();
         /** Volatile: set by whoever hears the last answer, and never cleared. */
@@ -45,6 +55,7 @@ public final class UniqueRules {
         volatile boolean asked;
 
         State(int partitions) {
+            this.partitions = partitions;
             unclaimedPartitions = new AtomicInteger(partitions);
         }
     }
@@ -60,22 +71,32 @@ public final class UniqueRules {
         fingerprint =
                 states.isEmpty() ? "#" : "#" + RequestHash.digest(String.join("\0", new TreeSet<>(states.keySet())));
         states.put(fingerprint, new State(0));
-        calls.serve(SERVICE, name -> {
-            State state = states.get(new String(name, StandardCharsets.UTF_8));
+        states.put(HEARD, new State(0));
+        calls.serve(SERVICE, request -> {
+            String name = new String(request, StandardCharsets.UTF_8);
+            State state = states.get(name.equals(losses()) ? HEARD : name);
             return CompletableFuture
                     .completedFuture(state != null && state.unclaimedPartitions.get() == 0 ? YES : Bytes.NONE);
         });
     }
 
-    private State state(UniqueRule rule) {
-        return Objects.requireNonNull(states.get(rule.name()));
+    /** Names the domains that were given up, as a suffix for the name of a rule. Empty if there are none. */
+    public String losses() {
+        List<Integer> lost = registry.homes().lost();
+        return lost.isEmpty() ? "" : AFTER_LOSS + lost;
+    }
+
+    private State state(String rule, String losses) {
+        State first = Objects.requireNonNull(states.get(rule));
+        return losses.isEmpty() ? first : states.computeIfAbsent(rule + losses, _ -> new State(first.partitions));
     }
 
     /** One more partition has claimed its values, and no crash can undo that. */
-    public void claimed(UniqueRule rule, boolean everywhere) {
-        State state = state(rule);
+    public void claimed(UniqueRule rule, String losses, boolean everywhere) {
+        State state = state(rule.name(), losses);
         if (everywhere) {
             state.everywhere = true;
+            state(HEARD, losses).everywhere = true;
         }
         state.unclaimedPartitions.decrementAndGet();
     }
@@ -84,29 +105,40 @@ public final class UniqueRules {
         return registry.recipient(Claim.at(digest));
     }
 
-    public boolean isKnownEverywhere(UniqueRule rule) {
-        return state(rule).everywhere;
+    public boolean isKnownEverywhere(UniqueRule rule, String losses) {
+        return state(rule.name(), losses).everywhere;
+    }
+
+    /** A domain that has not heard of a loss would conclude from a new claim that its value was free. */
+    boolean mayOpenClaims() {
+        String losses = losses();
+        return losses.isEmpty() || isInForce(HEARD, losses);
     }
 
     /** If that is not known, it asks the other domains, so that a later call may know. */
     public boolean isInForce(UniqueRule rule) {
-        return isInForce(rule.name());
+        return isInForce(rule.name(), losses());
     }
 
-    public boolean isInForce(String rule) {
-        State state = Objects.requireNonNull(states.get(rule));
+    /** Whether all domains have exactly the rules of this build. It asks them as {@link #isInForce} does. */
+    public boolean areAgreed() {
+        return isInForce(fingerprint, "");
+    }
+
+    private boolean isInForce(String rule, String losses) {
+        State state = state(rule, losses);
         if (state.unclaimedPartitions.get() > 0) {
             return false;
         }
         if (inCluster && !state.everywhere) {
-            ask(rule, state);
+            ask(rule + losses, state);
         }
         return !inCluster || state.everywhere;
     }
 
     /** Whether the first answers of the other domains are on their way, which mostly put the rule in force. */
     boolean isPending(UniqueRule rule) {
-        State state = state(rule);
+        State state = state(rule.name(), losses());
         return !state.asked && !isInForce(rule) && state.asking.get();
     }
 

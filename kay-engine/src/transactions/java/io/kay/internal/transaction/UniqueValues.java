@@ -153,8 +153,8 @@ public final class UniqueValues {
 
     private void requireInForce(UniqueRule rule, Frame frame) {
         if (!site.domain.rules.isInForce(rule)) {
-            frame.giveUp(Setback
-                    .busy("all domains to claim their stored values of " + rule.label() + ", whose @Unique is new"));
+            frame.giveUp(Setback.busy("all domains to claim their stored values of " + rule.label()
+                    + ", as its @Unique is new or a domain was given up"));
             throw Suspended.SIGNAL;
         }
     }

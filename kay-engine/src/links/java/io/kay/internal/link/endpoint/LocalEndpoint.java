@@ -240,6 +240,21 @@ public final class LocalEndpoint implements DomainEndpoint {
         timers.outside().handOver();
     }
 
+    /**
+     * As {@link #shareKeys(List)}, in a cluster that can give up domains.
+     *
+     * @param lost all that it has given up, in ascending order
+     */
+    public void shareKeys(List<List<Integer>> domains, List<Integer> lost) {
+        boolean news = registry.homes().lose(lost);
+        shareKeys(domains);
+        if (news) { // any turn finds that unique values must be claimed again
+            registry.mailboxes().forEach(partition -> partition.execute(() -> {
+            }, _ -> {
+            }, true));
+        }
+    }
+
     /** As {@link io.kay.internal.route.RegisteredType#useKeyFilters}, for all types. */
     public void useKeyFilters(List<KeyFilter> filters) {
         registry.types().forEach(type -> type.useKeyFilters(filters));

@@ -20,13 +20,15 @@ import io.kay.internal.transaction.Outcome;
 import io.kay.internal.transaction.Setback;
 import io.kay.internal.transaction.Site;
 import io.kay.internal.transaction.StoredEntries;
+import io.kay.internal.transaction.UniqueRules;
 import io.kay.internal.transaction.rule.UniqueRule;
 import io.kay.internal.turn.Bytes;
 import io.kay.transaction.Unique;
 
 /**
  * Claims the values that one partition has stored without their rule, each instance in a transaction of its own. Then it
- * stores a mark. A build without the rule drops that, as it changes the values without their claims. Owner only.
+ * stores a mark. A build without the rule drops that, as it changes the values without their claims. The pass begins
+ * again after a domain is given up, as the claims that lived there are gone. Owner only.
  */
 public final class ClaimPass {
 
@@ -37,10 +39,14 @@ public final class ClaimPass {
 
     private final Site site;
     private final Coordinator coordinator;
+    private final List<UniqueRule> rules;
     private final List<UniqueRule> unclaimed;
+    private final List<StoredEntries.Entry> marks = new ArrayList<>();
     /** The marks that do not yet say that their rule is in force, which spares the next start from asking all domains. */
     private final Map<UniqueRule, StoredEntries.Entry> provisional = new LinkedHashMap<>();
     private final List<Claiming> failed = new ArrayList<>();
+    /** The {@link UniqueRules#losses} that the pass and its marks make up for. */
+    private String losses = "";
     private int nextSlot;
     private int open;
     private long retriedAt;
@@ -48,7 +54,8 @@ public final class ClaimPass {
     public ClaimPass(Site site, Coordinator coordinator) {
         this.site = site;
         this.coordinator = coordinator;
-        this.unclaimed = new ArrayList<>(UniqueRule.of(site.turn.type().definition()));
+        this.rules = new ArrayList<>(UniqueRule.of(site.turn.type().definition()));
+        this.unclaimed = new ArrayList<>(rules);
         this.retriedAt = site.services.time().nanoTime();
     }
 
@@ -56,26 +63,49 @@ public final class ClaimPass {
         return unclaimed;
     }
 
+    public void cancel() {
+        rules.clear();
+        unclaimed.clear();
+    }
+
+    /** Drops the marks if a domain was given up since they were made, and returns whether it has. */
+    public boolean beginsAgain() {
+        if (rules.isEmpty() || open > 0 || losses.equals(site.domain.rules.losses())) {
+            return false;
+        }
+        losses = site.domain.rules.losses();
+        marks.forEach(site.stored::remove);
+        marks.clear();
+        provisional.clear();
+        unclaimed.clear();
+        unclaimed.addAll(rules);
+        nextSlot = 0;
+        return true;
+    }
+
     /** Takes over a mark of an earlier process. */
-    public void restore(String name, boolean everywhere) {
+    public void restore(String mark, boolean everywhere) {
+        String name = mark.split(UniqueRules.AFTER_LOSS, -1)[0];
         unclaimed.stream().filter(rule -> rule.name().equals(name)).findFirst().ifPresent(rule -> {
+            losses = mark.substring(name.length());
             mark(rule);
-            site.domain.rules.claimed(rule, everywhere);
+            site.domain.rules.claimed(rule, losses, everywhere);
         });
     }
 
     /** The partition is empty before its first turn. */
     public void skip() {
-        List.copyOf(unclaimed).forEach(rule -> restore(rule.name(), false));
+        List.copyOf(unclaimed).forEach(rule -> restore(rule.name() + losses, false));
     }
 
     private void mark(UniqueRule rule) {
         unclaimed.remove(rule);
         StoredEntries.Entry entry = site.stored.add(StoredEntries.Delays.NOTHING, out -> {
             out.writeByte(StoredEntries.CLAIMED);
-            out.writeUTF(rule.name());
-            out.writeBoolean(site.domain.rules.isKnownEverywhere(rule));
+            out.writeUTF(rule.name() + losses);
+            out.writeBoolean(site.domain.rules.isKnownEverywhere(rule, losses));
         });
+        marks.add(entry);
         if (site.domain.options.inCluster()) {
             provisional.put(rule, entry);
         }
@@ -84,7 +114,7 @@ public final class ClaimPass {
     public void updateMarks() {
         if (!provisional.isEmpty()) {
             for (UniqueRule rule : List.copyOf(provisional.keySet())) {
-                if (site.domain.rules.isKnownEverywhere(rule)) {
+                if (site.domain.rules.isKnownEverywhere(rule, losses)) {
                     site.stored.rewrite(Objects.requireNonNull(provisional.remove(rule)));
                 }
             }
@@ -109,9 +139,10 @@ public final class ClaimPass {
             }
         }
         if (open == 0) {
+            String madeUp = losses;
             for (UniqueRule rule : List.copyOf(unclaimed)) {
                 mark(rule);
-                site.afterCommit(() -> site.domain.rules.claimed(rule, false));
+                site.afterCommit(() -> site.domain.rules.claimed(rule, madeUp, false));
             }
             site.turn.watermark().raise();
         }

@@ -91,7 +91,7 @@ public final class ClaimPurge {
         }
         if (site.now() - retriedAt >= Site.REPEAT_NANOS) {
             retriedAt = site.now();
-            agreed = site.domain.rules.isInForce(rules);
+            agreed = site.domain.rules.areAgreed();
             failed.forEach(check -> site.ready.add(check::begin));
             failed.clear();
         }

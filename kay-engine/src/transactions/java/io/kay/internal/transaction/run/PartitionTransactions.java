@@ -201,6 +201,9 @@ public final class PartitionTransactions implements TransactionWork, Transaction
             site.ready.remove().run();
             receive();
         }
+        if (claims.beginsAgain()) {
+            participant.restoreAll();
+        }
         if (!claims.unclaimed().isEmpty() && !participant.hasRestored()) {
             claims.advance();
         }
@@ -470,7 +473,7 @@ public final class PartitionTransactions implements TransactionWork, Transaction
         }
         participant.settle(decisions, sent);
         coordinator.decided().clear();
-        claims.unclaimed().clear();
+        claims.cancel();
         purge.cancel();
         Stream.of(migrations).forEach(MigrationPass::cancel);
         locks.all().clear();

@@ -3,6 +3,7 @@ package io.kay.cluster.hosting;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -114,7 +115,13 @@ final class HostedDomain implements DomainEngine {
         reachedVersion = table.version();
         meet(table);
         LocalEndpoint endpoint = engine.endpoint();
-        endpoint.shareKeys(table.keyShares()); // before a domain that ended cannot be reached any longer
+        List<Integer> lost = table.domains()
+                .values()
+                .stream()
+                .filter(domain -> domain.state() == ClusterDomain.State.LOST)
+                .map(ClusterDomain::number)
+                .toList();
+        endpoint.shareKeys(table.keyShares(), lost); // before a domain that ended cannot be reached any longer
         reached.removeIf(number -> {
             ClusterDomain domain = table.domains().get(number);
             boolean ended = domain == null || domain.state() == ClusterDomain.State.LOST;

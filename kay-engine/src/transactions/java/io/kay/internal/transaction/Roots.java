@@ -321,7 +321,12 @@ public final class Roots {
             known.note(setback);
             endAttempt();
             if (setback.kind() == Setback.Kind.BUSY) {
-                impatient |= !known.needsPause(site.services.time());
+                if (known.needsPause(site.services.time())) {
+                    site.domain.rules.whenConfirmed(() -> site.turn.mailbox().execute(Roots.this::sweep, _ -> {
+                    }, true));
+                } else {
+                    impatient = true;
+                }
                 rest();
             } else {
                 become(State.QUEUED);

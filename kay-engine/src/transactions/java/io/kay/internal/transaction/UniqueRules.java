@@ -41,6 +41,9 @@ public final class UniqueRules {
     /** By the name of a rule, followed by the losses. */
     private final Map<String, State> states = new ConcurrentHashMap<>();
 
+    /** The answers that were asked for last. Volatile: any thread may ask, and any partition may wait. */
+    private volatile CompletableFuture<Boolean> answers = CompletableFuture.completedFuture(false);
+
     /** Names all rules of this build together. It is in force once all domains have exactly these. */
     public final String fingerprint;
 
@@ -142,6 +145,18 @@ public final class UniqueRules {
         return !state.asked && !isInForce(rule) && state.asking.get();
     }
 
+    /** Runs a brief action if answers of the other domains are on their way, and then put a rule in force. */
+    void whenConfirmed(Runnable action) {
+        CompletableFuture<Boolean> awaited = answers;
+        if (!awaited.isDone()) {
+            var _ = awaited.thenAccept(claimed -> {
+                if (claimed) {
+                    action.run();
+                }
+            });
+        }
+    }
+
     private void ask(String rule, State state) {
         List<Integer> domains = registry.homes().all();
         if (domains.isEmpty() || state.asking.getAndSet(true)) {
@@ -155,7 +170,7 @@ public final class UniqueRules {
                         (others, answer) -> others && answer.length > 0);
             }
         }
-        var _ = all.whenComplete((claimed, failure) -> {
+        answers = all.whenComplete((claimed, failure) -> {
             if (failure == null && claimed) {
                 state.everywhere = true;
             }

@@ -282,6 +282,16 @@ class UniqueTest {
         }
     }
 
+    /** Without a seed, a partition uses up its immediate retries before a link has its first step. */
+    @Test
+    void theFirstValueOfAClusterWaitsForNoTimer() {
+        try (ActorTestKit kay = ActorTestKit.of(Exact.class).machines(2).inOrder()) {
+            kay.actors(Exact.class).of(0).change("a");
+
+            assertTaken("mail", () -> kay.actors(Exact.class).of(1).change("a"));
+        }
+    }
+
     @Test
     void aNewRuleWaitsForAllDomains() throws IOException {
         Simulation simulation = Simulation.seeded(1);

@@ -322,8 +322,7 @@ public final class Roots {
             endAttempt();
             if (setback.kind() == Setback.Kind.BUSY) {
                 if (known.needsPause(site.services.time())) {
-                    site.domain.rules.whenConfirmed(() -> site.turn.mailbox().execute(Roots.this::sweep, _ -> {
-                    }, true));
+                    site.domain.rules.whenConfirmed(site.turn.mailbox(), Roots.this::sweep);
                 } else {
                     impatient = true;
                 }

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.kay.internal.link.DomainCalls;
 import io.kay.internal.route.KeyedRecipient;
+import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.internal.transaction.rule.UniqueRule;
@@ -145,13 +146,14 @@ public final class UniqueRules {
         return !state.asked && !isInForce(rule) && state.asking.get();
     }
 
-    /** Runs a brief action if answers of the other domains are on their way, and then put a rule in force. */
-    void whenConfirmed(Runnable action) {
+    /** Has a partition run a task if answers of the other domains are on their way, and then put a rule in force. */
+    void whenConfirmed(Mailbox partition, Runnable task) {
         CompletableFuture<Boolean> awaited = answers;
         if (!awaited.isDone()) {
             var _ = awaited.thenAccept(claimed -> {
                 if (claimed) {
-                    action.run();
+                    partition.execute(task, _ -> {
+                    }, true);
                 }
             });
         }

@@ -12,7 +12,7 @@
 
     <artifactId>kay-import</artifactId>
     <name>kay-import</name>
-    <description>Imports CSV and JSON Lines as births.</description>
+    <description>Imports CSV and JSON as births.</description>
 
     <properties>
         <java.module.name>io.kay.imports</java.module.name>

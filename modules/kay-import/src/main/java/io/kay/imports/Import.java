@@ -27,12 +27,14 @@ import io.kay.imports.read.Shown;
  *
  * <h2>What a file may look like</h2>
  *
- * <p>The content tells CSV from JSON Lines. These need no option:
+ * <p>The content tells CSV from JSON. These need no option:
  *
  * <ul>
  * <li>Files in UTF-8 or UTF-16, with any line ending. The separator is a comma, semicolon, tab or pipe, or what a
  *     {@code sep=} line names. There may be a title, empty rows and empty last columns. So the output of PostgreSQL's
  *     {@code COPY} with {@code CSV HEADER} fits.
+ * <li>JSON Lines, a JSON array of objects, or indented objects that follow each other. Only in JSON Lines can
+ *     {@link #skipBadRows} pass over malformed JSON.
  * <li>Columns named {@code unitPrice}, {@code Unit price} or {@code UNIT_PRICE}, and {@code position.x} for a nested
  *     record or class.
  * <li>Numbers as {@code 1234.5}, {@code 1.234,5} or {@code 1 234,5}. None is rounded.
@@ -219,7 +221,7 @@ public final class Import {
     /**
      * Imports a file, and waits until all is committed.
      *
-     * @param file CSV or JSON Lines
+     * @param file CSV or JSON
      * @return what has become of the rows
      * @throws ImportException if the import is refused, or stops before its end
      */
@@ -230,7 +232,7 @@ public final class Import {
     /**
      * Copies a stream to a temporary file, and imports that.
      *
-     * @param stream CSV or JSON Lines; it is not closed
+     * @param stream CSV or JSON; it is not closed
      * @return what has become of the rows
      * @throws ImportException if the import is refused, or stops before its end
      */
@@ -242,7 +244,7 @@ public final class Import {
      * As {@link #from(InputStream)}, but a stream that is too large is refused before it is read, and so is one that
      * ends early.
      *
-     * @param stream CSV or JSON Lines; it is not closed
+     * @param stream CSV or JSON; it is not closed
      * @param size its bytes, or -1 if unknown
      * @return what has become of the rows
      * @throws ImportException if the import is refused, or stops before its end

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * What is wrong with a file or with one of its rows. Each text is short, has one line, and shows control characters as
  * escapes.
  *
- * @param line the line of the file as an editor counts it, from 1
+ * @param line the line of the file as an editor counts it, from 1. Where rows of a JSON array share a line, each counts
+ *     as a line of its own
  * @param column the column as the file names it; null if the problem is of a whole row or file
  * @param value the beginning of the value; null if there is none, or if its component is hidden
  * @param cause what is wrong

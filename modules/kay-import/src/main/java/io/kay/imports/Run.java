@@ -119,7 +119,7 @@ final class Run {
                     ledger.see(rows, row.line(), encoded);
                 }
                 if (++rows % ROWS_BETWEEN_REPORTS == 0) {
-                    report(Phase.CHECKING, rows, (double) reader.bytesRead() / source.size());
+                    report(Phase.CHECKING, rows, (double) source.position() / source.size());
                 }
             }
             keys.report((row, line, firstLine) -> fail(row, List.of(new ImportProblem(line, type.keyName(), null,

@@ -90,6 +90,11 @@ final class Source implements Closeable {
         return size;
     }
 
+    /** How many bytes have been read. */
+    long position() throws IOException {
+        return channel.position();
+    }
+
     /** From the beginning. Do not close it. */
     InputStream read() throws IOException {
         return Channels.newInputStream(channel.position(0));

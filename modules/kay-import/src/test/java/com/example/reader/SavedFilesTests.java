@@ -28,6 +28,8 @@ import io.kay.fixtures.Tier;
 import io.kay.hidden.Hidden;
 import io.kay.imports.ImportProblem;
 import io.kay.imports.read.ReadOptions;
+import io.kay.imports.read.Row;
+import io.kay.imports.read.RowReader;
 
 /** Whole files as people and programs save them: each reads as the clean one, or is refused with its cause. */
 @Timeout(120)
@@ -67,6 +69,8 @@ class SavedFilesTests {
             {"sku":"Zoë","unitPrice":1234.50}
             {"sku":"b","unitPrice":2.20,"note":"x, y"}
             """;
+    private static final String ARRAY = "[" + JSON.strip().replace('\n', ',') + "]";
+    private static final String INDENTED = JSON.replace("{", "{\n  ").replace(",\"", ",\n  \"").replace("}", "\n}");
     private static final List<Offer> OFFERS = List.of(new Offer("Zoë", new BigDecimal("1234.50"), Optional.empty()),
             new Offer("b", new BigDecimal("2.20"), Optional.of("x, y")));
 
@@ -83,7 +87,9 @@ class SavedFilesTests {
                 HEADER + " Zoë\u00A0, 1234.50 , \nb , \" 2.20\" , \"x, y\" \n",
                 "\"note\",\"sku\",\"unitPrice\"\n\"\",\"Zoë\",\"1234.50\"\n\"x, y\",\"b\",\"2,20\"\n", JSON,
                 "\uFEFF\n" + JSON.replace("\n", ",\r\n\r\n"), JSON.replace("unitPrice", "UNIT_PRICE"),
-                JSON.replace("1234.50", "\"1,234.50\",\"note\":null"));
+                JSON.replace("1234.50", "\"1,234.50\",\"note\":null"), ARRAY, "\uFEFF\r\n" + ARRAY + "\r\n",
+                ARRAY.replace("},{", "}]\n[{"), INDENTED, "[\n" + INDENTED.replace("}", "},") + "]",
+                "[2030]\n" + CLEAN, "[Draft] offers\n" + CLEAN, "{Offers}\n" + CLEAN);
     }
 
     @ParameterizedTest
@@ -108,8 +114,14 @@ class SavedFilesTests {
         return Stream.of(Arguments.of("", "Line 1: the file is empty"),
                 Arguments.of("PK\3\4...", "Line 1: the file is a zip archive or a workbook"),
                 Arguments.of("<html>\n<p>Sign in", "Line 1: the file is HTML"),
-                Arguments.of("[\n {\"sku\": \"a\"}]", "Line 1: the file is a JSON array"),
-                Arguments.of("{\n \"sku\": \"a\"\n}", "Line 1: a JSON object is spread"),
+                Arguments.of(ARRAY.replace("]", ""), "Line 1: the file ends inside an array"),
+                Arguments.of(ARRAY.replace("]", ",7]"), "Line 3: the row is not a JSON object"),
+                Arguments.of(ARRAY.replace("2.20", "true"), "Line 2, column unitPrice: is true or false"),
+                Arguments.of(ARRAY + "\nDone", "Line 2: the JSON is malformed"),
+                Arguments.of(INDENTED.replace("2.20", "true"), "Line 5, column unitPrice: is true or false"),
+                Arguments.of(INDENTED.replace("2.20,", "2.20"), "Line 8: the JSON is malformed near character 3"),
+                Arguments.of("{\"data\":" + ARRAY + "}", "Line 1: the object has no column, but an array"),
+                Arguments.of(JSON + INDENTED, "Line 3: a JSON object is spread"),
                 Arguments.of("Offers\nsku,note\n", "Line 2, column unitPrice: is missing"),
                 Arguments.of("sku,unitPrice,notes\n",
                         "Line 1, column note: is missing, and the column notes resembles"),
@@ -167,6 +179,35 @@ class SavedFilesTests {
         }
         assertThat(Read.of(Offer.class, ("Offers\nGröße\n" + HEADER).getBytes(ISO_8859_1), ReadOptions.NONE).problem())
                 .contains("not UTF-8");
+    }
+
+    @Test
+    void noCharacterIsTakenForAWrongByte() {
+        String sku = "\uD83C\uDFFF\uFFFD".repeat(20_000);
+
+        assertThat(Read.of(Offer.class, HEADER + sku + ",1,\n").all()).map(Offer::sku).containsExactly(sku);
+    }
+
+    /** The record of an interrupted import holds the numbers of its rows, so no release may count them otherwise. */
+    @ParameterizedTest
+    @ValueSource(strings = {"# Offers", "{\"sku\":\"cut", "{\"sku\":\"a\",", "{'sku': 'a'}", "{}{}"})
+    void eachLineOfJsonLinesIsOneRow(String bad) {
+        Read<Offer> read = Read.of(Offer.class, bad + "\n\n" + JSON + bad + "\n" + ARRAY + "\n" + JSON);
+
+        assertThat(read.problems()).extracting(ImportProblem::line).containsExactly(1L, 5L, 6L);
+        assertThat(read.births()).hasSize(4);
+    }
+
+    @Test
+    void anArrayOnOneLineIsReadAsItComes() throws IOException {
+        String sku = "x".repeat(1000);
+        RowReader<Offer> endless = RowReader.open(endless("[", "{\"sku\":\"" + sku + "\",\"unitPrice\":1},"),
+                Offer.class, ReadOptions.NONE);
+
+        for (int row = 1; row <= 2500; row++) {
+            assertThat(endless.next())
+                    .isEqualTo(new Row<>(row, new Offer(sku, BigDecimal.ONE, Optional.empty()), List.of()));
+        }
     }
 
     @Test
@@ -261,7 +302,8 @@ class SavedFilesTests {
     @FromTier(Tier.CI)
     void aRowBeyondTheLimitsEndsTheReading() {
         assertThat(Stream.of(endless("", "x"), endless(HEADER, "x"), endless(HEADER + "\"", "x\n"),
-                endless(HEADER, "\"" + "x\n".repeat(500) + "\","), endless("{\"sku\":\"", "x"))
+                endless(HEADER, "\"" + "x\n".repeat(500) + "\","), endless("{\"sku\":\"", "x"),
+                endless("[{\"sku\":[", "1,\n"))
                 .map(file -> Read.of(Offer.class, file, ReadOptions.NONE).problems().getLast().cause()))
                 .containsOnly("the row has more than 2,000,000 characters");
         assertThat(Read.of(Offer.class, endless(HEADER, ","), ReadOptions.NONE).problem()).contains("16,384 columns");
@@ -282,7 +324,7 @@ class SavedFilesTests {
                 + "1 day 01:00:00,123e4567-e89b-12d3-a456-426614174000,\"{a,b}\",\"{\"\"1\"\":\"\"1 Jan 2030\"\"}\",7\n";
         int refused = 0;
         for (int i = 0; i < 3000; i++) {
-            StringBuilder file = new StringBuilder(List.of(CLEAN, JSON, all).get(i % 3));
+            StringBuilder file = new StringBuilder(List.of(CLEAN, i % 2 == 0 ? JSON : ARRAY, all).get(i % 3));
             for (int edits = 0; edits < 3; edits++) {
                 int at = random.nextInt(file.length());
                 file.replace(at, at + random.nextInt(4), String.valueOf(signs.charAt(random.nextInt(signs.length()))));

@@ -56,7 +56,7 @@ final class CsvRows<B> implements RowReader<B> {
         this.births = births;
         this.separator = header.separator();
         String beginning = text.beginning();
-        text.drop(header.offset());
+        var _ = text.skip(header.offset());
         cells = Cells.below(header.linesAbove());
         options = births.options.cells();
         dump = Boolean.TRUE.equals(options.backslashEscapes()) ? new DumpRows(text, separator, cells) : null;
@@ -375,10 +375,5 @@ final class CsvRows<B> implements RowReader<B> {
     @Override
     public List<String> unusedColumns() {
         return births.columns.unused();
-    }
-
-    @Override
-    public long bytesRead() {
-        return text.bytesRead();
     }
 }

@@ -3,6 +3,7 @@ package io.kay.imports.read;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -32,7 +33,7 @@ sealed interface Json {
         TRUE, FALSE, NULL
     }
 
-    /** Reads one value, which must be all of the text. No message of Jackson is passed on, as they quote the text. */
+    /** Reads one value, which must be all of the text. */
     static Json parse(String text) {
         try (JsonParser parser = Parsing.FACTORY.createParser(ObjectReadContext.empty(), text)) {
             Json value = Parsing.value(parser, parser.nextToken());
@@ -40,20 +41,25 @@ sealed interface Json {
                 throw new BadValue("there is more than one JSON value", "write each object on a line of its own");
             }
             return value;
-        } catch (StreamConstraintsException _) {
-            throw new BadValue("the JSON is nested more than " + Limits.DEPTH + " levels deep, or has a number"
-                    + " of more than 1,000 characters", "shorten it");
         } catch (JacksonException e) {
-            throw new BadValue("the JSON is malformed"
-                    + (e.getLocation() == null ? "" : " near character " + (e.getLocation().getCharOffset() + 1)),
-                    "check its quotes, commas and brackets");
+            throw Parsing.malformed(e);
         }
     }
 
-    /** What only {@link Json#parse} needs. */
+    /** The bracket with which a text begins as JSON; null for any other text, also for a title such as [2030]. */
+    static @Nullable JsonToken startOf(String text) {
+        try (JsonParser parser = Parsing.FACTORY.createParser(ObjectReadContext.empty(), text)) {
+            JsonToken first = parser.nextToken();
+            return first != null && first.isStructStart() && !parser.nextToken().isScalarValue() ? first : null;
+        } catch (JacksonException _) {
+            return null;
+        }
+    }
+
+    /** Makes values of Jackson's tokens. */
     final class Parsing {
 
-        private static final JsonFactory FACTORY = JsonFactory.builder()
+        static final JsonFactory FACTORY = JsonFactory.builder()
                 .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
                 .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN
                 .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES) // a table of the keys of all maps
@@ -66,7 +72,18 @@ sealed interface Json {
 
         private Parsing() {}
 
-        private static Json value(JsonParser parser, JsonToken token) {
+        /** No message of Jackson is passed on, as they quote the text. */
+        static BadValue malformed(JacksonException e) {
+            if (e instanceof StreamConstraintsException) {
+                return new BadValue("the JSON is nested more than " + Limits.DEPTH + " levels deep, or has a number"
+                        + " of more than 1,000 characters", "shorten it");
+            }
+            return new BadValue("the JSON is malformed"
+                    + (e.getLocation() == null ? "" : " near character " + e.getLocation().getColumnNr()),
+                    "check its quotes, commas and brackets");
+        }
+
+        static Json value(JsonParser parser, JsonToken token) {
             return switch (token) {
                 case VALUE_STRING -> new Text(parser.getString());
                 case VALUE_NUMBER_INT -> new Digits(parser.getString());

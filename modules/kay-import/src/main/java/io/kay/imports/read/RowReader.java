@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a file of CSV or JSON Lines, which it tells apart by their content. One thread uses it, and the caller
+ * The rows of a file of CSV or JSON, which it tells apart by their content. One thread uses it, and the caller
  * closes the stream. What a value means depends on its row, the header and the options, and never on its place.
  */
 public interface RowReader<B> {
@@ -31,11 +31,8 @@ public interface RowReader<B> {
     Row<B> next() throws IOException;
 
     /**
-     * The columns so far that the birth lacks and that no option ignores, fit to be shown. In JSON Lines, each row can
+     * The columns so far that the birth lacks and that no option ignores, fit to be shown. In JSON, each row can
      * add some.
      */
     List<String> unusedColumns();
-
-    /** How many bytes have been taken from the stream. */
-    long bytesRead();
 }

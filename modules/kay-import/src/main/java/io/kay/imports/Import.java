@@ -35,9 +35,11 @@ import io.kay.imports.read.Shown;
  *     {@code COPY} with {@code CSV HEADER} fits.
  * <li>JSON Lines, a JSON array of objects, or indented objects that follow each other. Only in JSON Lines can
  *     {@link #skipBadRows} pass over malformed JSON.
+ * <li>MongoDB's export, relaxed or canonical: {@code $oid}, {@code $date}, its numbers, bytes and UUIDs.
  * <li>Columns named {@code unitPrice}, {@code Unit price} or {@code UNIT_PRICE}, and {@code position.x} for a nested
  *     record or class.
- * <li>Numbers as {@code 1234.5}, {@code 1.234,5} or {@code 1 234,5}. None is rounded.
+ * <li>Numbers as {@code 1234.5}, {@code 1.234,5} or {@code 1 234,5}. None is rounded. A currency sign as in
+ *     {@code £19.99} is dropped, and a second sign in the same column is a problem.
  * <li>Times as {@code 2030-01-31}, {@code 31.01.2030}, {@code 31 Jan 2030} or {@code 2030-01-31 12:00:00+01}, and
  *     durations as {@code PT90M}, {@code 01:30:00} or {@code 90m}.
  * <li>Booleans such as {@code true}, {@code t}, {@code yes} or {@code 1}, enums in any case, bytes as Base64, arrays,
@@ -52,9 +54,9 @@ import io.kay.imports.read.Shown;
  * missing column is a problem.
  *
  * <p>What is ambiguous is a problem that names its option. {@code 1,234} needs {@link #decimalSign}, and so does
- * {@code 1.234}, except for a fractional component in JSON or between commas. Totals rows, rows with too many or too
- * few cells, and numbers that Excel has rounded to {@code 1.2E+17} are problems too. No problem shows a {@code @Hidden}
- * value.
+ * {@code 1.234}, except for a fractional component without a currency sign, in JSON or between commas. A list without
+ * brackets needs {@link #listSeparator}. Totals rows, rows with too many or too few cells, and numbers that Excel has
+ * rounded to {@code 1.2E+17} are problems too. No problem shows a {@code @Hidden} value.
  *
  * <p>An export of kay's endpoint imports as it is, where the birth has its fields, and loses its protecting
  * apostrophes. After a spreadsheet has saved it again, it needs {@link #dropApostrophes}. Instances get new ids, but
@@ -186,12 +188,23 @@ public final class Import {
     }
 
     /**
-     * {@return an import that reads one more word as an empty cell} In quotes, the word stays a text.
+     * {@return an import that reads one more word as an empty cell} Where a text or an enum is expected, the word
+     * keeps its meaning in quotes, and so in JSON.
      *
      * @param word such as {@code NA} or {@code NULL}. An empty one says that the file has no such word
      */
     public Import emptyWord(String word) {
         return new Import(plan.with(plan.reading().withCells(cells -> cells.withEmptyWord(word))));
+    }
+
+    /**
+     * {@return an import that reads a cell such as {@code Gold, Silver} as a list} The elements lose their padding. A
+     * cell in brackets is still JSON.
+     *
+     * @param separator between the elements
+     */
+    public Import listSeparator(char separator) {
+        return new Import(plan.with(plan.reading().withCells(cells -> cells.withListSeparator(separator))));
     }
 
     /** {@return an import in which texts without quotes keep the blanks around them} */

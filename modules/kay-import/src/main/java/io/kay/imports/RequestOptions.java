@@ -20,7 +20,7 @@ record RequestOptions(Map<String, List<String>> parameters) {
 
     static final List<String> NAMES = List.of("birth", "dryRun", "skipBadRows", "name", "separator", "charset",
             "decimalSign", "dateOrder", "zone", "dropApostrophes", "backslashEscapes", "emptyWord", "keepBlanks",
-            "ignore", "rename");
+            "listSeparator", "ignore", "rename");
 
     /** The words spare the escapes of a URL. */
     private static final Map<String, Character> SIGNS =
@@ -56,6 +56,8 @@ record RequestOptions(Map<String, List<String>> parameters) {
             case "backslashEscapes" -> before.withCells(cells -> cells.withBackslashEscapes(flag(name)));
             case "emptyWord" -> before.withCells(cells -> cells.withEmptyWord(value));
             case "keepBlanks" -> flag(name) ? before.withCells(CellOptions::keepingBlanks) : before;
+            case "listSeparator" ->
+                before.withCells(cells -> cells.withListSeparator(sign(name, value, "comma, semicolon or one sign")));
             case "ignore" -> before.withIgnore(value);
             case "rename" -> {
                 int sign = value.lastIndexOf('=');

@@ -89,7 +89,8 @@ class SavedFilesTests {
                 "\uFEFF\n" + JSON.replace("\n", ",\r\n\r\n"), JSON.replace("unitPrice", "UNIT_PRICE"),
                 JSON.replace("1234.50", "\"1,234.50\",\"note\":null"), ARRAY, "\uFEFF\r\n" + ARRAY + "\r\n",
                 ARRAY.replace("},{", "}]\n[{"), INDENTED, "[\n" + INDENTED.replace("}", "},") + "]",
-                "[2030]\n" + CLEAN, "[Draft] offers\n" + CLEAN, "{Offers}\n" + CLEAN);
+                "[2030]\n" + CLEAN, "[Draft] offers\n" + CLEAN, "{Offers}\n" + CLEAN,
+                HEADER + "Zoë,\"£1,234.50\",\nb,£2.20,\"x, y\"\n");
     }
 
     @ParameterizedTest
@@ -129,6 +130,9 @@ class SavedFilesTests {
                 Arguments.of("a,1,\n" + CLEAN, "Line 1: the line reads as a row"),
                 Arguments.of(CLEAN + HEADER, "Line 4: the row repeats the header"),
                 Arguments.of(CLEAN + "Total,1236.70,\n", "Line 4: the row looks like a row of totals"),
+                Arguments.of(CLEAN + "Total,£1236.70,\n", "Line 4: the row looks like a row of totals"),
+                Arguments.of(CLEAN + "c,€1.234,\n", "Line 4, column unitPrice, \"€1.234\": is ambiguous"),
+                Arguments.of(CLEAN + "c,£1,\nd,$1,\n", "Line 5, column unitPrice, \"$1\": has another currency"),
                 Arguments.of(CLEAN + "c,1\n", "Line 4: the row has 2 cells instead of 3"),
                 Arguments.of(CLEAN + "c,1,5,\n", "Line 4: the row has 4 cells instead of 3"),
                 Arguments.of(HEADER + "c,1,5,\n", "Line 2: the row has 4 cells instead of 3"),
@@ -165,6 +169,7 @@ class SavedFilesTests {
 
         assertThat(read.births()).isEmpty();
         assertThat(read.problems()).extracting(ImportProblem::line).containsExactly(2L, 3L);
+        assertThat(Read.of(Offer.class, HEADER + "a,£23,705,\nb,£1,200.50,\n").births()).isEmpty();
     }
 
     @Test

@@ -44,6 +44,7 @@ class ValuesTests {
         return switch (option) {
             case null -> ReadOptions.NONE;
             case ".", "," -> ReadOptions.NONE.withDecimalSign(option.charAt(0));
+            case "list,", "list;" -> ReadOptions.NONE.withCells(cells -> cells.withListSeparator(option.charAt(4)));
             case "DAY_FIRST", "MONTH_FIRST" -> ReadOptions.NONE.withDateOrder(DateOrder.valueOf(option));
             default -> ReadOptions.NONE.withZone(ZoneId.of(option));
         };
@@ -72,6 +73,14 @@ class ValuesTests {
             decimal | 1.234          | 1234 | ,
             decimal | 1,234          | 1.234 | ,
             decimal | 1,234E-2       | 0.01234 |
+            whole   | £23,705        | 23705 | .
+            decimal | -$1,234.50     | -1234.50 |
+            decimal | $ (12.50)      | -12.50 |
+            decimal | (£12.50)       | -12.50 |
+            decimal | -1.234,50\u00A0€ | -1234.50 |
+            tags    | Gold, Silver,  | [Gold, Silver] | list,
+            tags    | a,b;c          | [a,b, c] | list;
+            tags    | ["a;b"]        | [a;b] | list;
             real    | 0.10000000000000001 | 0.1 |
             real    | -Infinity      | -Infinity |
             single  | 16777216       | 1.6777216E7 |
@@ -159,7 +168,15 @@ class ValuesTests {
             friend  | 17             | not the id of an instance |
             text    | thirteen long  | more than 12 characters |
             text    | ******         | is masked |
-            tags    | a, b           | is not JSON |
+            decimal | £23,705        | option decimalSign |
+            decimal | 1$50           | not a number |
+            decimal | -$-5           | not a number |
+            decimal | 50¢            | not a number |
+            decimal | $5M            | not a number |
+            decimal | unrated        | option emptyWord |
+            tags    | a, b           | option listSeparator |
+            tags    | "a, b", c      | separator inside an element | list,
+            tags    | 1,200, 3,400   | separator inside an element | list,
             tags    | ["a", null]    | column tags[1]: is null |
             tags    | {a,NULL}       | column tags[1]: is null |
             tags    | {"a": 1}       | not a list |
@@ -177,6 +194,50 @@ class ValuesTests {
         assertThat(read("decimal", "9".repeat(1_000_000), ReadOptions.NONE).problem()).contains("1,000 characters")
                 .hasSizeLessThan(200);
         assertThat(read("owner", "k".repeat(5000), ReadOptions.NONE).problem()).contains("Specimen.name is too long");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            text    | {"$oid": "5f1d7f3e"}                          | 5f1d7f3e
+            large   | {"$numberLong": "9007199254740993"}           | 9007199254740993
+            whole   | {"$numberInt": "-7"}                          | -7
+            decimal | {"$numberDecimal": "1.250"}                   | 1.250
+            real    | {"$numberDouble": "-Infinity"}                | -Infinity
+            at      | {"$date": "2030-01-01T12:00:00.5Z"}           | 2030-01-01T12:00:00.500Z
+            at      | {"$date": {"$numberLong": "-1000"}}           | 1969-12-31T23:59:59Z
+            day     | {"$date": 86400000}                           | 1970-01-02
+            pair    | {"first": {"$numberLong": "1"}}               | Pair[first=1, second=Optional.empty]
+            uuid    | {"$binary": {"base64": "Ej5FZ+ibEtOkVkJmFBdAAA==", "subType": "04"}} \
+                                                                    | 123e4567-e89b-12d3-a456-426614174000
+            """)
+    void aValueOfMongoDb(String column, String json, String expected) {
+        assertThat(Read.of(All.class, "{\"" + column + "\": " + json + "}", options(",")).all()).singleElement()
+                .asString()
+                .contains(column + "=Optional[" + expected + "]");
+    }
+
+    @Test
+    void bytesOfMongoDbAreNoUuidOfAnUnknownOrderAndAMapKeepsItsKeys() {
+        record Document(byte[] photo, Map<String, String> link) {}
+        String legacy = "{\"$binary\": {\"base64\": \"Ej5FZ+ibEtOkVkJmFBdAAA==\", \"subType\": \"03\"}}";
+
+        Document read =
+                Read.of(Document.class, "{\"photo\": " + legacy + ", \"link\": {\"$oid\": \"a\"}}").all().getFirst();
+
+        assertThat(read.photo()).hasSize(16).startsWith(0x12, 0x3e);
+        assertThat(read.link()).isEqualTo(Map.of("$oid", "a"));
+        assertThat(Read.of(All.class, "{\"uuid\": " + legacy + "}").problem()).contains("column uuid: is an object");
+    }
+
+    @Test
+    void anEmptyWordAndAListSeparatorApplyToJson() {
+        record Rated(String name, Optional<Double> rating, Pair<Long> votes, List<String> tags) {}
+        ReadOptions options = options("list,").withCells(cells -> cells.withEmptyWord("unrated").withEmptyWord("-1"));
+
+        assertThat(Read.of(Rated.class, """
+                {"name": "unrated", "rating": "unrated", "votes": {"first": 1, "second": -1}, "tags": "a, b"}
+                """, options).all()).containsExactly(
+                new Rated("unrated", Optional.empty(), new Pair<>(1L, Optional.empty()), List.of("a", "b")));
     }
 
     /** As {@code COPY ... TO STDOUT CSV HEADER} of PostgreSQL 17 writes it. */

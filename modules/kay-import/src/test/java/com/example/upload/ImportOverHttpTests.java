@@ -92,7 +92,8 @@ class ImportOverHttpTests {
         assertThat(server.post("types/Article/import", FILE)).startsWith("400").contains("one of Offer, Restock");
         for (String wrong : List.of("dryrun=true|did you mean 'dryRun'", "dryRun|true or false", "zone=Mars|UTC",
                 "dryRun=true&dryRun=false|give it once", "separator=|semicolon", "charset=%3C|windows-1252",
-                "rename=price|Cost=price", "rename=price=cost|use one of sku, price", "decimalSign=x|a point")) {
+                "rename=price|Cost=price", "rename=price=cost|use one of sku, price", "decimalSign=x|a point",
+                "listSeparator=x|use a sign")) {
             String[] parts = wrong.split("\\|", -1);
             assertThat(server.post(OFFER + "&" + parts[0], FILE)).as(wrong).startsWith("400").contains(parts[1]);
         }

@@ -81,6 +81,20 @@ class ImportedValuesTests {
     }
 
     @Test
+    void aListWithoutBracketsNeedsItsSeparator() {
+        String file = "id;currencies\n1;EUR, USD\n";
+        assertThat(into(Rule.class, file).toString()).contains("option listSeparator");
+
+        Imports.of(system)
+                .into(Rule.class)
+                .listSeparator(',')
+                .from(new ByteArrayInputStream(file.getBytes(StandardCharsets.UTF_8)))
+                .orThrow();
+
+        assertThat(system.actors(Rule.class).of(1L).received()).endsWith("[EUR, USD]]");
+    }
+
+    @Test
     void aGeneratedKeyNeedsItsColumn() {
         assertThat(into(Rule.class, "note,currencies\na,\n").toString()).contains("an import generates no keys");
     }
@@ -93,6 +107,8 @@ class ImportedValuesTests {
         into(Remark.class, row).orThrow();
 
         assertThat(into(Remark.class, row + row).toString()).contains("1 born, 1 existed");
+        assertThat(into(Remark.class, "[" + row + "," + row + "," + row + "]").toString())
+                .contains("1 born, 2 existed");
         assertThatThrownBy(() -> into(Remark.class, row.replace("null", "\"\"") + row))
                 .hasMessageContaining("other rows");
     }

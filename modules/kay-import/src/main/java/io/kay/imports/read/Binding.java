@@ -183,7 +183,26 @@ final class Binding {
             failures.addAll(flaws());
             return null;
         }
-        return read(root, record, cells, failures);
+        return read(root, record, record.columns.emptyWords().isEmpty() ? cells : withoutEmptyWords(cells), failures);
+    }
+
+    /** The texts of JSON have quotes, so as in CSV, the option emptyWord applies only where no text is expected. */
+    private List<Object> withoutEmptyWords(List<?> cells) {
+        List<Object> row = new ArrayList<>(cells);
+        for (int column = 0; column < shapes.length; column++) {
+            Shape shape = shapes[column];
+            if (shape != null && shape.isNeverAWord() && row.get(column) instanceof Json json) {
+                String word = switch (MongoValues.unwrap(json, true)) {
+                    case Json.Text(String text) -> Names.trim(text);
+                    case Json.Digits(String text) -> text;
+                    default -> "";
+                };
+                if (!word.isEmpty() && record.columns.emptyWords().contains(word)) {
+                    row.set(column, "");
+                }
+            }
+        }
+        return row;
     }
 
     private @Nullable Object read(Node node, Shape shape, List<?> cells, List<BadValue> failures) {

@@ -26,7 +26,8 @@ final class Births<B> {
         this.options = options;
         this.numbers = new Numbers(options.decimalSign());
         this.columns = new Columns(options);
-        this.shape = row.apply(new Shapes(numbers, new Times(options.dateOrder(), options.zone()), columns));
+        this.shape = row.apply(new Shapes(numbers, new Times(options.dateOrder(), options.zone()), columns,
+                options.cells().listSeparator()));
         columns.requireTargets(shape);
     }
 

@@ -34,7 +34,7 @@ public final class CallReader {
         this.actor = actor;
         this.options = options;
         ReadOptions ofValues = new ReadOptions(null, null, options.decimalSign(), options.dateOrder(), options.zone(),
-                null, Set.of(), Map.of(), CellOptions.NONE);
+                null, Set.of(), Map.of(), new CellOptions(null, List.of(), false, options.cells().listSeparator()));
         this.message =
                 new Births<>(codec.type(), ofValues, shapes -> shapes.ofMessage(codec.type(), actor.type())).shape;
         this.requestIdName = Objects.requireNonNull(codec.requestIdName());

@@ -44,6 +44,10 @@ final class Columns {
                 .toList();
     }
 
+    List<String> emptyWords() {
+        return options.cells().emptyWords();
+    }
+
     boolean ignores(RecordShape record, String name, List<String> names) {
         return mention(options.ignore(), record, name, names) != null;
     }

@@ -116,11 +116,17 @@ final class CsvRows<B> implements RowReader<B> {
                 : ofHeader;
     }
 
-    /** Whether a decimal comma without quotes may have made two cells of one. */
+    /** Whether a comma in a number without quotes may have made two cells of one. */
     private boolean splitsANumber(List<String> row) {
         return separator == ',' && IntStream.range(0, names.size())
-                .anyMatch(column -> (isA(column, BigDecimal.class) || isBinary(column))
-                        && DIGITS.matcher(row.get(column)).matches() && DIGITS.matcher(row.get(column + 1)).matches());
+                .anyMatch(column -> areOneNumber(column, row.get(column), row.get(column + 1)));
+    }
+
+    private boolean areOneNumber(int column, String cell, String next) {
+        Shape shape = binding.shapeOf(column);
+        return (shape != null && shape.isNeverAWord() && !next.isEmpty() && Amounts.isAmount(cell + "," + next))
+                || ((isA(column, BigDecimal.class) || isBinary(column)) && DIGITS.matcher(cell).matches()
+                        && DIGITS.matcher(next).matches());
     }
 
     private boolean isBinary(int column) {
@@ -258,7 +264,7 @@ final class CsvRows<B> implements RowReader<B> {
     private void applyOptions(int column, Shape shape) {
         String cell = cells.texts.get(column);
         Shape inner = shape.innermost();
-        if (cells.isQuoted(column) && !isNeverAWord(inner)) {
+        if (cells.isQuoted(column) && !inner.isNeverAWord()) {
             return;
         }
         if (!cell.isEmpty() && options.emptyWords().contains(cell)) {
@@ -266,7 +272,7 @@ final class CsvRows<B> implements RowReader<B> {
         } else if (options.emptyWords().isEmpty() && shape.mayBeEmpty() && mayMeanNothing(cell, inner)) {
             throw shape.about(cell, new BadValue("may stand for a missing value",
                     "name it in the option emptyWord"
-                            + (isNeverAWord(inner) ? "" : ", or put it in quotes if it is meant")))
+                            + (inner.isNeverAWord() ? "" : ", or put it in quotes if it is meant")))
                     .in(names.get(column));
         } else if (inner instanceof Shape.Text && (options.keepBlanks() || dump != null)) {
             cells.texts.set(column, cells.padded.get(column));
@@ -275,16 +281,11 @@ final class CsvRows<B> implements RowReader<B> {
 
     /** MySQL's client writes NULL. R writes NA, and puts all texts in quotes, so elsewhere that is Namibia. */
     private boolean mayMeanNothing(String cell, Shape shape) {
-        if (shape instanceof Shape.Word && !isNeverAWord(shape)) {
+        if (shape instanceof Shape.Word && !shape.isNeverAWord()) {
             return false;
         }
         return cell.equals("NULL")
                 || (shape instanceof Shape.Text ? headerInQuotes && cell.equals("NA") : NO_VALUE.contains(cell));
-    }
-
-    /** As numbers and times. Quotes change nothing about those. */
-    private static boolean isNeverAWord(Shape shape) {
-        return shape instanceof Shape.Word word && !word.type.isEnum() && word.type != byte[].class;
     }
 
     private void requireData() {
@@ -300,10 +301,14 @@ final class CsvRows<B> implements RowReader<B> {
         String label = row.get(first);
         if (mayBeTotal(label) && TOTAL.matcher(label).matches() && cells.filled() > first + 1
                 && (!cells.isQuoted(first) || (headerInQuotes && row.contains("")))
-                && row.stream().skip(first + 1L).allMatch(cell -> FIGURE.matcher(cell).matches())) {
+                && row.stream().skip(first + 1L).allMatch(CsvRows::isFigure)) {
             throw new BadValue("the row looks like a row of totals",
                     "delete it, or put its label in quotes if it is data");
         }
+    }
+
+    private static boolean isFigure(String cell) {
+        return FIGURE.matcher(cell).matches() || Amounts.isAmount(cell);
     }
 
     /** Spares nearly all rows the regular expression. */

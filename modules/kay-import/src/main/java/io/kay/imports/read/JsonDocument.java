@@ -2,6 +2,7 @@ package io.kay.imports.read;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -40,7 +41,7 @@ final class JsonDocument<B> extends JsonRows<B> {
             text.beginRow(line);
             return row(line, Json.Parsing.value(parser, token));
         } catch (JacksonIOException e) {
-            throw e.getCause();
+            throw Objects.requireNonNull(e.getCause());
         } catch (JacksonException e) {
             int at = parser.currentLocation().getLineNr();
             if (text.ended() && !parser.streamReadContext().inRoot()) {

@@ -43,11 +43,11 @@ final class JsonLines<B> extends JsonRows<B> {
         }
         if (opensObject(json)) {
             throw new UnreadableFileException(line, "a JSON object is spread over several lines",
-                    "write each object on one line, or put all into one array");
+                    "write each object on one line, or all in one array with nothing before it");
         }
         if (!json.startsWith("{")) {
             return failed(line, new BadValue("the line is not a JSON object",
-                    "write one object on each line and nothing else, or put all into one array"));
+                    "write one object on each line and nothing else, or all in one array with nothing before it"));
         }
         if (text.endedInLine() && !json.endsWith("}")) {
             throw new UnreadableFileException(line, "the file ends inside an object, so it is cut off",

@@ -92,7 +92,8 @@ final class Numbers {
     private String ungrouped(String text, boolean whole) {
         Matcher parts = NUMBER.matcher(text);
         if (!parts.matches()) {
-            throw notANumber(whole);
+            throw text.chars().anyMatch(Character::isDigit) ? notANumber(whole)
+                    : new BadValue("is not a number", "write one, or name it in the option emptyWord if it means none");
         }
         String digits = parts.group(2);
         String exponent = parts.group(3) == null ? "" : parts.group(3);

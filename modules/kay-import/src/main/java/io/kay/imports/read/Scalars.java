@@ -82,7 +82,7 @@ final class Scalars {
         };
     }
 
-    private static UUID uuid(String text) {
+    static UUID uuid(String text) {
         if (!UUID_FORM.matcher(text).matches()) { // UUID.fromString would take one that has lost digits
             throw new BadValue("is not a UUID", "write its 32 digits, as 123e4567-e89b-12d3-a456-426614174000");
         }

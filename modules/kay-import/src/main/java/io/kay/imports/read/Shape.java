@@ -53,6 +53,11 @@ abstract class Shape {
         return this instanceof Wrapper wrapper ? wrapper.inner.innermost() : this;
     }
 
+    /** Whether it reads numbers, times or the like. Quotes change nothing about those. */
+    final boolean isNeverAWord() {
+        return innermost() instanceof Word word && !word.type.isEnum() && word.type != byte[].class;
+    }
+
     /** Whether {@code ""} is a value that differs from null. */
     boolean hasEmptyText() {
         return false;
@@ -157,7 +162,7 @@ abstract class Shape {
 
         @Override
         Object readJson(Json json) {
-            return switch (json) {
+            return switch (MongoValues.unwrap(json, false)) {
                 case Json.Text(String text) -> readCell(text);
                 case Json.Digits(String text) when text.chars().allMatch(Character::isDigit) -> readCell(text);
                 default -> throw unexpected(json, "a text in quotes");
@@ -228,7 +233,7 @@ abstract class Shape {
 
         @Override
         Object readJson(Json json) {
-            return switch (json) {
+            return switch (MongoValues.unwrap(json, type == byte[].class)) {
                 case Json.Text(String text) -> readCell(text);
                 case Json.Digits(String text) when type != byte[].class -> read(ofDigits, text);
                 case Json.Literal literal when literal != Json.Literal.NULL && type == Boolean.class ->
@@ -320,12 +325,16 @@ abstract class Shape {
         private static final Pattern ELEMENT =
                 Pattern.compile("(?s)\\G(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([^\"\\\\{},]++))(?:,(?=.)|}\\z)");
 
+        private static final Pattern COMMA_IN_NUMBER = Pattern.compile("\\d,\\d");
+
         private final Shape element;
         private final ValueType.Sequence type;
+        private final @Nullable Character separator;
 
-        Sequence(Shape element, ValueType.Sequence type) {
+        Sequence(Shape element, ValueType.Sequence type, @Nullable Character separator) {
             super(element.secret);
             this.element = element;
+            this.separator = separator;
             this.type = type;
         }
 
@@ -337,7 +346,31 @@ abstract class Shape {
         @Override
         Object readCell(String cell) {
             return readJson(cell.isEmpty() || cell.equals("{}") ? new Json.Elements(List.of())
-                    : cell.startsWith("{") ? postgresArray(cell) : parsed(cell, "[1, 2] or [\"a\", \"b\"]"));
+                    : cell.startsWith("{") ? postgresArray(cell)
+                            : isSeparated(cell) ? separated(cell) : parsed(cell, "[1, 2] or [\"a\", \"b\"]"));
+        }
+
+        private boolean isSeparated(String cell) {
+            return (element.innermost() instanceof Text || element.innermost() instanceof Word)
+                    && !Names.trim(cell).startsWith("[") && !Names.trim(cell).startsWith("{");
+        }
+
+        /** Only the option tells Gold, Silver from Smith, John. */
+        private Json separated(String cell) {
+            if (separator == null) {
+                throw about(cell, new BadValue("is a list without brackets, so its elements are not certain",
+                        "set the option listSeparator, or write it as [1, 2] or [\"a\", \"b\"]"));
+            }
+            List<String> parts = Pattern.compile(separator.toString(), Pattern.LITERAL)
+                    .splitAsStream(Names.trim(cell))
+                    .map(Names::trim)
+                    .toList();
+            if (parts.stream().anyMatch(part -> part.startsWith("\""))
+                    || (separator == ',' && cell.contains(", ") && COMMA_IN_NUMBER.matcher(cell).find())) {
+                throw about(cell, new BadValue("may have the list's separator inside an element",
+                        "write it as [1, 2] or [\"a\", \"b\"]"));
+            }
+            return new Json.Elements(parts.stream().<Json>map(Json.Text::new).toList());
         }
 
         private Json postgresArray(String cell) {
@@ -359,6 +392,9 @@ abstract class Shape {
 
         @Override
         Object readJson(Json json) {
+            if (json instanceof Json.Text(String text)) {
+                return readCell(text);
+            }
             if (!(json instanceof Json.Elements(List<Json> values))) {
                 throw unexpected(json, "a list, as [1, 2]");
             }

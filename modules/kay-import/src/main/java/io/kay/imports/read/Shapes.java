@@ -60,12 +60,14 @@ final class Shapes {
     private final Numbers numbers;
     private final Times times;
     private final Columns columns;
+    private final @Nullable Character listSeparator;
     private final Map<Enclosing, RecordShape> enclosing = new HashMap<>();
 
-    Shapes(Numbers numbers, Times times, Columns columns) {
+    Shapes(Numbers numbers, Times times, Columns columns, @Nullable Character listSeparator) {
         this.numbers = numbers;
         this.times = times;
         this.columns = columns;
+        this.listSeparator = listSeparator;
     }
 
     RecordShape ofBirth(Class<?> birth) {
@@ -116,7 +118,8 @@ final class Shapes {
                 Shape.Wrapper.optional(of(option.element(), place.holding(place.declared.getGeneric(0))));
             case ValueType.Option option -> Shape.Wrapper.nullable(of(option.element(), place));
             case ValueType.Converted converted -> converted(converted, place);
-            case ValueType.Sequence sequence -> new Shape.Sequence(of(sequence.element(), place.element(0)), sequence);
+            case ValueType.Sequence sequence ->
+                new Shape.Sequence(of(sequence.element(), place.element(0)), sequence, listSeparator);
             case ValueType.Mapping map ->
                 new Shape.Mapping(of(map.key(), place.element(0)), of(map.value(), place.element(1)));
             case ValueType.Composite composite -> record(composite, place);
@@ -159,11 +162,12 @@ final class Shapes {
         if (number != null) {
             boolean binary = type == Double.class || type == Float.class;
             boolean whole = !binary && type != BigDecimal.class;
+            Amounts amounts = new Amounts(numbers);
             return new Shape.Word(hidden, type, text -> {
                 if (binary && !Character.isDigit(text.charAt(text.length() - 1)) && NOT_FINITE.contains(text)) {
                     return type == Float.class ? (Object) Float.valueOf(text) : (Object) Double.valueOf(text);
                 }
-                return number.apply(numbers.plain(text, whole));
+                return number.apply(amounts.plain(text, whole));
             }, number, null);
         }
         Function<String, Object> word = type == byte[].class ? Scalars::bytes : Scalars.word(type, times);

@@ -9,6 +9,7 @@ import { card, table } from "../parts.js";
 const OPTIONS = [
     ["separator", "between cells", [["comma", ","], ["semicolon", ";"], ["tab", "tab"], ["|", "|"]]],
     ["decimalSign", "of 1,234", [["point", "point: 1234.5"], ["comma", "comma: 1234,5"]]],
+    ["listSeparator", "in Gold, Silver", [["comma", ","], ["semicolon", ";"], ["|", "|"]]],
     ["dateOrder", "of 01/02/2030", [["DAY_FIRST", "day first"], ["MONTH_FIRST", "month first"]]],
     ["zone", "of times without one", "Europe/Berlin"],
     ["charset", "unless it is UTF-8", "windows-1252"],

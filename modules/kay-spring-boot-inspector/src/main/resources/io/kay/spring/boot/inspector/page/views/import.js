@@ -45,7 +45,7 @@ const offer = () => source("imports", async (live, signal) => {
     return 32;
 });
 
-export const importView = () => html`${heading("Import", "each row of a CSV or JSON Lines file becomes an instance")}
+export const importView = () => html`${heading("Import", "each row of a CSV or JSON file becomes an instance")}
     ${loaded(offer(), known => typeof known === "string" ? card("Not available", "", html`<p>${known}</p>`)
         : known.births.length === 0 ? empty("No actor type of this application has a birth.") : steps(known))}`;
 

@@ -34,7 +34,6 @@ final class KeepAlives {
     /** So many signs come in one idle time, so one may be lost. */
     private static final int SIGNS = 3;
 
-    private final Ingress ingress;
     private final Asks asks;
     private final Partitions partitions;
     private final DomainCalls calls;
@@ -52,7 +51,6 @@ final class KeepAlives {
 
     KeepAlives(Ingress ingress, Asks asks, Partitions partitions, DomainCalls calls, Timers timers,
             Callbacks callbacks) {
-        this.ingress = ingress;
         this.asks = asks;
         this.partitions = partitions;
         this.calls = calls;

@@ -85,6 +85,8 @@ public final class ActorTypeDefinitions {
                     Class.forName(nameOf(type, ActorTypeDefinition.SUFFIX), false, type.getClassLoader()));
         } catch (ClassNotFoundException _) {
             // reported by of, if a system is to have the type
+        } catch (NoClassDefFoundError | IncompatibleClassChangeError e) {
+            throw StaleDefinitionException.lacks(type, e);
         }
     }
 

@@ -16,8 +16,7 @@ import io.kay.engine.ActorSystemBuilder;
 /** Each jar in {@code generated} has the actor type {@code library.Tally} as a released commit compiled it. */
 class GeneratedVersionTest {
 
-    private static final String OLDER = "library.Tally was compiled with an older kay-processor; compile it again,"
-            + " with the kay-processor of the same version as kay-engine";
+    private static final String WAY_OUT = "Compile library.Tally again in a clean build, with kay-processor";
 
     @ActorType
     abstract static class Present implements Actor<Present> {}
@@ -45,9 +44,9 @@ class GeneratedVersionTest {
             Class<?> tally = library.loadClass("library.Tally");
 
             assertThatIllegalStateException().isThrownBy(() -> new ActorSystemBuilder().actorType(tally))
-                    .withMessage(OLDER);
+                    .withMessageContaining(WAY_OUT);
             assertThatIllegalStateException().isThrownBy(() -> ActorTypeDefinitions.requireRunnable(tally))
-                    .withMessage(OLDER);
+                    .withMessageContaining(WAY_OUT);
         }
     }
 

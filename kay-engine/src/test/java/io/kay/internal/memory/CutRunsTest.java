@@ -27,9 +27,9 @@ class CutRunsTest {
     }
 
     @ParameterizedTest(name = "{0} without {1}, with assertions: {2}")
-    @CsvSource({"store.Chunks, rewind, false", "store.Chunks, rewind, true",
+    @CsvSource({"internal.memory.Chunks, rewind, false", "internal.memory.Chunks, rewind, true",
             "internal.memory.Chunks#image, forgetReplaced, false",
-            "internal.memory.InstanceStore#spawn, touchUnmarked, false", "store.SizeClass, touchHeader, false"})
+            "internal.memory.InstanceStore#spawn, touchUnmarked, false", "internal.memory.SizeClass, touchHeader, false"})
     @FromTier(Tier.CI)
     void aPlantedFaultIsFound(String caller, String leftOut, boolean assertions) throws ReflectiveOperationException {
         FaultyClasses classes = new FaultyClasses("io.kay.", List.of(new Change(caller, leftOut, "")));

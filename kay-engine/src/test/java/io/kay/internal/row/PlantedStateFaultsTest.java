@@ -47,7 +47,7 @@ class PlantedStateFaultsTest {
             throws ReflectiveOperationException {
         // Invariants is loaded again too, so no other test sees what it remembers.
         FaultyClasses classes = new FaultyClasses("io.kay.", List.of(
-                new Change("state." + caller, method,
+                new Change("internal.row." + caller, method,
                         replacement == null ? "" : "internal.row.StateWorkload#" + replacement)));
         classes.setDefaultAssertionStatus(true); // Surefire enables assertions only for its own class loader
         Runnable workload = (Runnable) classes.loadClass(StateWorkload.class.getName()).getConstructor().newInstance();

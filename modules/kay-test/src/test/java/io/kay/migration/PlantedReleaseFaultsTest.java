@@ -41,7 +41,7 @@ class PlantedReleaseFaultsTest {
 
         Fault(String finding, String caller, String method) {
             this.finding = finding;
-            this.caller = "storage.migration." + caller;
+            this.caller = "internal.storage.migration." + caller;
             this.method = method;
         }
     }

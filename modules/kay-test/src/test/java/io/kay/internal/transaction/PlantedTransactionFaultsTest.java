@@ -71,7 +71,7 @@ class PlantedTransactionFaultsTest {
         }
 
         private static Change without(String caller, String method) {
-            return new Change(caller.contains(".") ? caller : "turn.transaction." + caller, method, "");
+            return new Change(caller.contains(".") ? caller : "internal.transaction." + caller, method, "");
         }
 
         private static Change instead(String caller, String method, String replacement) {

@@ -1,7 +1,7 @@
 package io.kay.outcomes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ class FailedHandlesTest {
     @ParameterizedTest
     @EnumSource(names = {"SKIP_MESSAGE", "KILL_INSTANCE"})
     void aPanicFailsTheHandleOnceItsMessageIsGivenUp(ResumeAction action) {
-        assumeThat(policy).isEqualTo(FailurePolicy.PANIC);
+        assumeTrue(policy == FailurePolicy.PANIC);
         kay.allowPanics();
         CompletableFuture<Long> answer = order("a", Way.PANIC);
         resolve(ResumeAction.RETRY_MESSAGE);

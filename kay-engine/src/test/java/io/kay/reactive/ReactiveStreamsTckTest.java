@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.reactivestreams.FlowAdapters;
@@ -90,11 +91,18 @@ class ReactiveStreamsTckTest {
         public Fate end() { return Fate.DIE; }
     }
 
-    private final Engine system =
-            new ActorSystemBuilder().workers(2).actorType(Source.class).askTimeout(Duration.ofMinutes(1)).start();
-    private final Actors<Source> sources = system.actors(Source.class);
-    private final ReactiveActorSystem reactive = new ReactiveActorSystem(system);
     private final AtomicInteger keys = new AtomicInteger();
+    private Engine system;
+    private Actors<Source> sources;
+    private ReactiveActorSystem reactive;
+
+    /** Not in an initializer, which would also run for a skipped test, whose system nobody stops. */
+    @BeforeEach
+    void start() {
+        system = new ActorSystemBuilder().workers(2).actorType(Source.class).askTimeout(Duration.ofMinutes(1)).start();
+        sources = system.actors(Source.class);
+        reactive = new ReactiveActorSystem(system);
+    }
 
     @AfterEach
     void stop() {

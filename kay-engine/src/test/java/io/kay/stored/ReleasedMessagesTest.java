@@ -67,8 +67,13 @@ class ReleasedMessagesTest {
         }
     }
 
+    /** Commits store what handlers have done, and leave no message to convert. */
+    static List<Path> withJournals() throws IOException {
+        return Stored.of("plain").stream().filter(each -> !each.getFileName().toString().startsWith("commits")).toList();
+    }
+
     @ParameterizedTest
-    @MethodSource("io.kay.stored.StoredDirectoriesTest#plain")
+    @MethodSource("withJournals")
     void journaledBirthsBroadcastsAndQuestionsAreConverted(Path stored) throws IOException {
         List<Long> given = Stored.copy(stored, directory);
 

@@ -266,7 +266,7 @@ class LargeStateTest {
                 await().atMost(SOON).until(system::isPanicked);
                 WatchedMessage seen = watch.next();
                 System.out.println("watched: " + (seen == null ? "nothing"
-                        : seen.changes().stream().map(FieldChange::field).toList()));
+                        : seen.undone().stream().map(FieldChange::field).toList()));
                 Panic panic = system.panics().getFirst();
                 System.out.println("panic: " + panic.cause() + ", before: "
                         + ((Excerpt) panic.before().get("coins")).extent());

@@ -26,11 +26,11 @@ class BuiltInTypesTest {
         assertThat(describe(Claim.TYPE, new Claim.Open(DIGEST), new Claim.Update(3, true), new Claim.Owners()))
                 .isEqualTo("""
                         KayUniqueValue by digest, 0 partitions, 32 bytes: [digest UUID at 8, owners ID_LIST at 24]
-                        io.kay.internal.transaction.Claim$Open SPAWNING 16
+                        io.kay.turn.transaction.Claim$Open SPAWNING 16
                             (digest uuid): [01000000000000000200000000000000]
-                        io.kay.internal.transaction.Claim$Update QUESTION 9, answers [long], later
+                        io.kay.turn.transaction.Claim$Update QUESTION 9, answers [long], later
                             (owner long, owns boolean): [030000000000000001]
-                        io.kay.internal.transaction.Claim$Owners QUESTION 0, answers [long], reads
+                        io.kay.turn.transaction.Claim$Owners QUESTION 0, answers [long], reads
                             (): []
                         """);
     }
@@ -40,13 +40,13 @@ class BuiltInTypesTest {
         assertThat(describe(Receipt.TYPE, new Receipt.Open(DIGEST), new Receipt.Keep(3, new long[] {4}),
                 new Receipt.Read(), new Receipt.Forget())).isEqualTo("""
                         KayRequest by digest, 0 partitions, 32 bytes: [digest UUID at 8, numbers LONG_LIST at 24]
-                        io.kay.internal.transaction.Receipt$Open SPAWNING 16
+                        io.kay.turn.transaction.Receipt$Open SPAWNING 16
                             (digest uuid): [01000000000000000200000000000000]
-                        io.kay.internal.transaction.Receipt$Keep QUESTION -1, answers [long]
+                        io.kay.turn.transaction.Receipt$Keep QUESTION -1, answers [long]
                             (nanos long, numbers [long]): [0300000000000000010000000400000000000000]
-                        io.kay.internal.transaction.Receipt$Read QUESTION 0, answers [long], reads
+                        io.kay.turn.transaction.Receipt$Read QUESTION 0, answers [long], reads
                             (): []
-                        io.kay.internal.transaction.Receipt$Forget QUESTION 0, answers [long], later, reads
+                        io.kay.turn.transaction.Receipt$Forget QUESTION 0, answers [long], later, reads
                             (): []
                         """);
     }
@@ -57,15 +57,15 @@ class BuiltInTypesTest {
                 new KeyEntry.Keep(5, 6, 7, 8, 9), new KeyEntry.Read(), new KeyEntry.Forget())).isEqualTo(
                         """
                                 KayGeneratedKey by digest, 0 partitions, 32 bytes: [digest UUID at 8, numbers LONG_LIST at 24]
-                                io.kay.internal.transaction.KeyEntry$Open SPAWNING 16
+                                io.kay.turn.transaction.KeyEntry$Open SPAWNING 16
                                     (digest uuid): [01000000000000000200000000000000]
-                                io.kay.internal.transaction.KeyEntry$Reserve QUESTION 16, answers [long], later
+                                io.kay.turn.transaction.KeyEntry$Reserve QUESTION 16, answers [long], later
                                     (atLeast long, count long): [03000000000000000400000000000000]
-                                io.kay.internal.transaction.KeyEntry$Keep QUESTION 40, answers [long]
+                                io.kay.turn.transaction.KeyEntry$Keep QUESTION 40, answers [long]
                                     (high long, low long, name long, schema long, content long): [05000000000000000600000000000000070000000000000008000000000000000900000000000000]
-                                io.kay.internal.transaction.KeyEntry$Read QUESTION 0, answers [long], reads
+                                io.kay.turn.transaction.KeyEntry$Read QUESTION 0, answers [long], reads
                                     (): []
-                                io.kay.internal.transaction.KeyEntry$Forget QUESTION 0, answers [long], later, reads
+                                io.kay.turn.transaction.KeyEntry$Forget QUESTION 0, answers [long], later, reads
                                     (): []
                                 """);
     }

@@ -1,4 +1,4 @@
-package io.kay.internal.turn;
+package io.kay.turn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

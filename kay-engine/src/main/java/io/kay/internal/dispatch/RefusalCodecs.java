@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.StaleDefinitionException;
 import io.kay.failure.Refusal;
+import io.kay.dispatch.StaleDefinitionException;
 import io.kay.internal.message.MessageCodec;
 
 /**
@@ -81,6 +82,8 @@ public final class RefusalCodecs {
                         + " to " + RefusalCodecs.class.getModule().getName() + ";");
             }
             return (MessageCodec<?>) instance.get(null);
+        } catch (NoClassDefFoundError e) {
+            throw StaleDefinitionException.lacks(type, e);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(type.getName() + " has no codec; declare it outside of any method, and"
                     + " add kay-processor to the build of its module", e);

@@ -6,6 +6,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 import io.kay.Id;
 
+import io.kay.internal.guard.UserCode;
+
 /**
  * Limits the heap that results take until their callers have them: while the question waits in an inbox, at a lock or
  * for a late answer, while the answer waits for its commit, and while continuations run. Each actor type has its share,
@@ -40,7 +42,7 @@ public final class AnswerRoom {
     /** Charges bytes to the type of an address until a result is complete. */
     public void charge(long to, CompletableFuture<?> result, long bytes) {
         add(to, bytes);
-        var _ = result.whenComplete((_, _) -> add(to, -bytes));
+        UserCode.whenDone(result, (_, _) -> add(to, -bytes));
     }
 
     private void add(long to, long bytes) {

@@ -91,13 +91,14 @@ public final class CrashingDomains implements AutoCloseable {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            execution = simulation.newExecution(disk);
+            SteppedExecution stepped = simulation.newExecution(disk);
+            execution = stepped;
             ActorSystemBuilder builder = new ActorSystemBuilder().workers(2)
                     .chunkBytes(4 << 10)
                     .domain(new DomainIdentity(number, incarnation, ++starts << 20, Map.of()))
                     .snapshots(SnapshotSettings.in(directory).keep(1).onShutdown(false))
                     .commits(true)
-                    .launcher(it -> it.execution(execution));
+                    .launcher(it -> it.execution(stepped));
             application.accept(builder);
             engine = builder.build();
             return engine;

@@ -191,10 +191,11 @@ public final class CrashingSystem implements AutoCloseable {
         release();
         disk.attach();
         ActorSystemBuilder builder = builders.apply(directory).commits(true);
-        execution = simulation.newExecution(disk);
+        SteppedExecution stepped = simulation.newExecution(disk);
+        execution = stepped;
         down = false;
         try {
-            engine = builder.launcher(it -> it.execution(execution)).start();
+            engine = builder.launcher(it -> it.execution(stepped)).start();
         } catch (RuntimeException e) {
             if (!down) { // else the process had ended before
                 crash();

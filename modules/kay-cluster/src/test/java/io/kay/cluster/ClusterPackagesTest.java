@@ -20,7 +20,7 @@ class ClusterPackagesTest {
     private static final String ROOT = "io.kay.cluster";
     /** From the lowest to the highest. */
     private static final List<String> LAYERS =
-            Stream.of(".transport", ".table", "", ".jgroups", ".consensus", ".rehearsal", ".hosting")
+            Stream.of(".transport", ".table", "", ".jgroups", ".former", ".consensus", ".rehearsal", ".hosting")
                     .map(ROOT::concat)
                     .toList();
     private static final List<Use> USES = uses();

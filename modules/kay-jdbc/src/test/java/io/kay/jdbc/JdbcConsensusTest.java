@@ -216,7 +216,7 @@ class JdbcConsensusTest extends StoreFixture {
         agreed(OF_EARLIER_RELEASE).consensus.close();
         sql("insert into kay_machine (name, incarnation, seen) values ('killed', 1, 'infinity')");
 
-        assertThat(new Machine(detectingIn(Duration.ofSeconds(1), "b")).propose("enters").join()).isEqualTo("enters");
+        assertThat(new Machine(detectingIn(Duration.ofSeconds(2), "b")).propose("enters").join()).isEqualTo("enters");
     }
 
     @Test

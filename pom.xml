@@ -64,8 +64,8 @@
         <!-- The packages whose Javadoc must be complete. The compiler checks it as a release does. -->
         <javadoc.checked.packages>io.kay,io.kay.annotation,io.kay.api,io.kay.bookings,io.kay.browser,io.kay.cluster,io.kay.commits,io.kay.convert,io.kay.data,io.kay.domain,io.kay.engine,io.kay.events,io.kay.failure,io.kay.hidden,io.kay.imports,io.kay.index,io.kay.inspect,io.kay.jackson,io.kay.jdbc,io.kay.migration,io.kay.observation,io.kay.parking,io.kay.placement,io.kay.processor,io.kay.query,io.kay.reactive,io.kay.repository,io.kay.scroll,io.kay.sim,io.kay.stale,io.kay.text,io.kay.spring.boot.autoconfigure,io.kay.spring.boot.autoconfigure.diagnostics,io.kay.spring.boot.autoconfigure.health,io.kay.spring.boot.autoconfigure.metrics,io.kay.spring.boot.browser,io.kay.spring.boot.health,io.kay.spring.boot.inspector,io.kay.spring.boot.metrics,io.kay.spring.boot.test,io.kay.test,io.kay.transaction,io.kay.upgrade,io.kay.value,io.kay.web</javadoc.checked.packages>
         <skipTests>false</skipTests>
-        <!-- That of the toolchain. -->
-        <java.executable>java</java.executable>
+        <!-- Many tests wait for processes and disks. -->
+        <forkCount>2</forkCount>
         <!-- The tiers of CONTRIBUTING.md: the profiles ci and soak change these. -->
         <test.tier>quick</test.tier>
         <!-- Names no class that passes. Logs go to files, and FailureLog of kay-fixtures shows that of a test that fails. -->
@@ -108,13 +108,13 @@
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
         <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
         <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
+        <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
         <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
         <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
         <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
         <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
         <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
-        <maven-toolchains-plugin.version>3.3.0</maven-toolchains-plugin.version>
         <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
     </properties>
 
@@ -454,6 +454,31 @@
 
         <plugins>
             <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <version>${maven-enforcer-plugin.version}</version>
+                <inherited>false</inherited>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <requireJavaVersion>
+                                    <version>[25,)</version>
+                                    <message>kay needs JDK 25, but Maven runs on ${java.version}. Use ./mvnw, which finds it.</message>
+                                </requireJavaVersion>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                    <message>kay needs Maven 3.10, but this is ${maven.version}. Use ./mvnw, which downloads it.</message>
+                                </requireMavenVersion>
+                            </rules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
                 <version>${spotless-maven-plugin.version}</version>
@@ -504,68 +529,6 @@
                         <targetPath>META-INF</targetPath>
                     </resource>
                 </resources>
-            </build>
-        </profile>
-        <profile>
-            <!-- Finds a JDK 25 if Maven itself runs on another one. -->
-            <id>toolchain</id>
-            <activation>
-                <jdk>!25</jdk>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-toolchains-plugin</artifactId>
-                        <version>${maven-toolchains-plugin.version}</version>
-                        <executions>
-                            <execution>
-                                <goals>
-                                    <goal>select-jdk-toolchain</goal>
-                                </goals>
-                                <configuration>
-                                    <version>[25,26)</version>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- Many tests wait for processes and disks. With several processes, Maven itself loads the test classes. -->
-            <id>two-test-processes</id>
-            <activation>
-                <jdk>[25,)</jdk>
-            </activation>
-            <properties>
-                <forkCount>2</forkCount>
-                <!-- There is no toolchain, and the path may lead to another JDK. -->
-                <java.executable>${java.home}/bin/java</java.executable>
-            </properties>
-        </profile>
-        <profile>
-            <!-- The toolchain's javac is started for each module, and ends before the JIT's second tier has paid for itself. -->
-            <id>maven-on-an-older-jdk</id>
-            <activation>
-                <jdk>(,25)</jdk>
-            </activation>
-            <build>
-                <pluginManagement>
-                    <plugins>
-                        <plugin>
-                            <groupId>org.apache.maven.plugins</groupId>
-                            <artifactId>maven-compiler-plugin</artifactId>
-                            <configuration>
-                                <compilerArgs combine.children="append">
-                                    <arg>-J-XX:TieredStopAtLevel=1</arg>
-                                    <arg>-J-XX:ReservedCodeCacheSize=240m</arg>
-                                    <arg>-J-XX:+UseParallelGC</arg>
-                                </compilerArgs>
-                            </configuration>
-                        </plugin>
-                    </plugins>
-                </pluginManagement>
             </build>
         </profile>
         <profile>

@@ -178,7 +178,7 @@
                         </goals>
                         <configuration>
                             <skip>${maven.main.skip}</skip>
-                            <executable>${java.executable}</executable>
+                            <executable>${java.home}/bin/java</executable>
                             <classpathScope>compile</classpathScope>
                             <arguments>
                                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -202,7 +202,7 @@
                         </goals>
                         <configuration>
                             <skip>${jcstress.skip}</skip>
-                            <executable>${java.executable}</executable>
+                            <executable>${java.home}/bin/java</executable>
                             <classpathScope>test</classpathScope>
                             <workingDirectory>${project.build.directory}/jcstress</workingDirectory>
                             <arguments>
@@ -305,44 +305,6 @@
             <properties>
                 <jcstress.skip>true</jcstress.skip>
             </properties>
-        </profile>
-        <profile>
-            <!-- The jar tool of an older JDK cannot read the module's descriptor, so that of the toolchain adds it. -->
-            <id>maven-on-an-older-jdk</id>
-            <activation>
-                <jdk>(,25)</jdk>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-jar-plugin</artifactId>
-                        <configuration>
-                            <excludes>
-                                <exclude>module-info.class</exclude>
-                            </excludes>
-                        </configuration>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>exec-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>add-module-descriptor</id>
-                                <phase>package</phase>
-                                <goals>
-                                    <goal>exec</goal>
-                                </goals>
-                                <configuration>
-                                    <executable>jar</executable>
-                                    <workingDirectory>${project.build.outputDirectory}</workingDirectory>
-                                    <commandlineArgs>--update --date ${project.build.outputTimestamp} --file ../${project.build.finalName}.jar module-info.class</commandlineArgs>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

@@ -42,6 +42,9 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" # seeds follow from the commit
       - uses: gradle/actions/setup-gradle@v4
         with:

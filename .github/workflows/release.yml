@@ -45,6 +45,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - run: .ci/release "$GITHUB_REF_NAME" prepare site
         env:
           SITE_BASE: ${{ needs.accept.outputs.site-base }}

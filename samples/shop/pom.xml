@@ -199,32 +199,6 @@
 
     <profiles>
         <profile>
-            <!-- Finds a JDK 25 if Maven itself runs on another one. -->
-            <id>toolchain</id>
-            <activation>
-                <jdk>!25</jdk>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-toolchains-plugin</artifactId>
-                        <version>3.3.0</version>
-                        <executions>
-                            <execution>
-                                <goals>
-                                    <goal>select-jdk-toolchain</goal>
-                                </goals>
-                                <configuration>
-                                    <version>[25,26)</version>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
             <id>soak</id>
             <properties>
                 <argLine>-Dtest.tier=soak -Dtest.share=all</argLine>

@@ -77,45 +77,46 @@
         <!-- `mvn -pl demo-app -am spring-boot:run` visits every module; only demo-app sets this to false. -->
         <spring-boot.run.skip>true</spring-boot.run.skip>
 
-        <spring-boot.version>4.1.2</spring-boot.version>
-        <archunit.version>1.5.0</archunit.version>
-        <checker-qual.version>3.55.1</checker-qual.version>
+        <spring-boot.version>4.2.1</spring-boot.version>
+        <archunit.version>1.5.1</archunit.version>
+        <checker-qual.version>4.5.0</checker-qual.version>
         <commons-compress.version>1.28.0</commons-compress.version>
-        <ecj.version>3.46.100</ecj.version>
-        <error-prone.version>2.52.0</error-prone.version>
+        <ecj.version>3.47.0</ecj.version>
+        <error-prone.version>2.54.0</error-prone.version>
         <guava-testlib.version>33.8.0-jre</guava-testlib.version>
-        <fastcsv.version>4.4.0</fastcsv.version>
-        <javapoet.version>0.22.0</javapoet.version>
+        <fastcsv.version>4.4.1</fastcsv.version>
+        <javapoet.version>0.23.0</javapoet.version>
         <jcstress.version>0.16</jcstress.version>
-        <jgroups.version>5.5.7.Final</jgroups.version>
+        <jgroups.version>5.5.9.Final</jgroups.version>
         <jctools.version>4.0.7</jctools.version>
         <jspecify.version>1.0.1</jspecify.version>
         <microraft.version>0.9</microraft.version>
-        <nullaway.version>0.14.3</nullaway.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <osmpbf.version>1.6.1</osmpbf.version>
-        <protobuf.version>4.36.2</protobuf.version>
+        <protobuf.version>4.37.1</protobuf.version>
         <reactive-streams-tck.version>1.0.4</reactive-streams-tck.version>
-        <selenium.version>4.52.0</selenium.version>
-        <springdoc.version>3.1.1</springdoc.version>
-        <swagger.version>2.2.55</swagger.version>
+        <selenium.version>4.55.0</selenium.version>
+        <springdoc.version>3.4.0</springdoc.version>
+        <swagger.version>2.2.56</swagger.version>
         <teavm.version>0.16.0</teavm.version>
-        <testng.version>7.3.0</testng.version>
+        <testng.version>7.13.0</testng.version>
 
-        <build-helper-maven-plugin.version>3.8.0</build-helper-maven-plugin.version>
+        <build-helper-maven-plugin.version>3.9.1</build-helper-maven-plugin.version>
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
-        <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
-        <git-commit-id-maven-plugin.version>9.2.0</git-commit-id-maven-plugin.version>
+        <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
+        <git-commit-id-maven-plugin.version>10.1.1</git-commit-id-maven-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
-        <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
-        <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
+        <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
+        <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
+        <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
         <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
-        <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
+        <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
         <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
         <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
         <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
-        <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
-        <maven-surefire-plugin.version>3.5.6</maven-surefire-plugin.version>
-        <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
+        <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
+        <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
+        <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
     </properties>
 
     <dependencyManagement>
@@ -428,6 +429,11 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-install-plugin</artifactId>
                     <version>${maven-install-plugin.version}</version>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-dependency-plugin</artifactId>
+                    <version>${maven-dependency-plugin.version}</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>

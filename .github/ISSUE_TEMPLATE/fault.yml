@@ -26,6 +26,6 @@ body:
     id: versions
     attributes:
       label: Versions
-      placeholder: kay 0.1.0, Spring Boot 4.1.2, JDK 25.0.1, Linux x86_64
+      placeholder: kay 0.1.0, Spring Boot 4.2.1, JDK 25.0.1, Linux x86_64
     validations:
       required: true

@@ -16,7 +16,7 @@
 
     <properties>
         <java.module.name>io.kay.spring.boot.inspector</java.module.name>
-        <axe.version>4.11.1</axe.version>
+        <axe.version>4.14.1</axe.version>
         <lit-html.version>3.3.2</lit-html.version>
     </properties>
 

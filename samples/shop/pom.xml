@@ -6,7 +6,7 @@
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>4.1.2</version>
+        <version>4.2.1</version>
         <relativePath/>
     </parent>
 
@@ -161,7 +161,7 @@
             <!-- It checks the page with the script of axe, and needs nothing else of it. -->
             <groupId>com.deque.html.axe-core</groupId>
             <artifactId>selenium</artifactId>
-            <version>4.11.1</version>
+            <version>4.14.1</version>
             <scope>test</scope>
             <exclusions>
                 <exclusion>

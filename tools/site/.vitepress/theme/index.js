@@ -1,3 +1,4 @@
+/// <reference types="vitepress/client" />
 import theme from "vitepress/theme";
 import "./style.css"; // after the theme, whose values it replaces
 

@@ -21,7 +21,7 @@ telemetry:
 spring:
   config.activate.on-profile: "!connected"
   autoconfigure.exclude:
-    - org.springframework.boot.amqp.autoconfigure.RabbitAutoConfiguration
+    - org.springframework.boot.rabbitmq.autoconfigure.RabbitAutoConfiguration
     - org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration
 ---
 spring:

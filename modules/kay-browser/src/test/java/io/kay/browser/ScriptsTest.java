@@ -28,7 +28,7 @@ public class ScriptsTest {
     @Test
     void allScriptsPass() throws IOException, InterruptedException {
         assumeTrue(hasNode(), "node is not installed");
-        Process node = new ProcessBuilder("node", "--test", "src/test/js/**/*.test.js").redirectErrorStream(true).start();
+        Process node = new ProcessBuilder("node", "--test", "src/test/js/*.test.mjs").redirectErrorStream(true).start();
         String output = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(node.waitFor()).as(output).isZero();

@@ -72,7 +72,8 @@ record BeanAnnotationCheck(Mirrors mirrors, Findings findings) {
             new Kind(Harm.UNDONE, "listen in a bean, and call the actor from there",
                     SPRING + "context.event.EventListener", SPRING + "context.ApplicationListener",
                     SPRING + "messaging.handler.annotation.MessageMapping", SPRING + "kafka.annotation.",
-                    SPRING + "amqp.rabbit.annotation.", SPRING + "jms.annotation.", SPRING + "pulsar.annotation.",
+                    SPRING + "amqp.rabbit.annotation.", SPRING + "amqp.client.annotation.",
+                    SPRING + "jms.annotation.", SPRING + "pulsar.annotation.",
                     SPRING + "integration.annotation.", "io.awspring.cloud.sqs.annotation.SqsListener"),
             new Kind(Harm.UNDONE, "declare private Alarm tick and write @OnAlarm(value = \"tick\", every = \"1m\"), or"
                     + " call the actor from a @Scheduled method of a bean", SPRING + "scheduling.annotation.Scheduled",

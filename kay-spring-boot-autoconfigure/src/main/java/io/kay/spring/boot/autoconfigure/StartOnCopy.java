@@ -27,7 +27,7 @@ final class StartOnCopy implements EnvironmentPostProcessor, Condition {
             "spring.quartz.overwrite-existing-jobs", "spring.kafka.listener.auto-startup",
             "spring.kafka.streams.auto-startup", "spring.jms.listener.auto-startup",
             "spring.rabbitmq.listener.simple.auto-startup", "spring.rabbitmq.listener.direct.auto-startup",
-            "spring.modulith.events.republish-outstanding-events-on-restart");
+            "spring.amqp.listener.auto-startup", "spring.modulith.events.republish-outstanding-events-on-restart");
     private static final List<String> SCRIPTS = List.of("spring.sql.init.mode", "spring.quartz.jdbc.initialize-schema",
             "spring.batch.jdbc.initialize-schema", "spring.integration.jdbc.initialize-schema");
     private static final List<String> DDL =

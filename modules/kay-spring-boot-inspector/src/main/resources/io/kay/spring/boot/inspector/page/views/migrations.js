@@ -5,7 +5,7 @@ import { poll } from "../live.js";
 import { badge, bar, card, instanceLink, loaded, table, typeLink } from "../parts.js";
 
 /** @typedef {{id: string, exception: string, exceptionMessage?: string}} Failure */
-/** @typedef {{type: string, number: number, method: string, state: keyof TONES, remaining: number, migrated: number,
+/** @typedef {{type: string, number: number, method: string, state: keyof typeof TONES, remaining: number, migrated: number,
  *     failed: number, waitsFor?: string, failures: Failure[]}} Migration */
 
 const TONES = /** @type {const} */ ({ FAILING: "bad", RUNNING: "", WAITING: "warn", FINISHED: "good" });

@@ -49,10 +49,12 @@ public record FieldChange(String field, @Nullable Object before, @Nullable Objec
         if (one instanceof List<?> was && other instanceof List<?> is) {
             return was.size() == is.size()
                     && IntStream.range(0, was.size()).allMatch(i -> areEqual(was.get(i), is.get(i)));
-        } else if (one instanceof Map<?, ?> was && other instanceof Map<?, ?> is) {
+        }
+        if (one instanceof Map<?, ?> was && other instanceof Map<?, ?> is) {
             return was.keySet().equals(is.keySet())
                     && was.entrySet().stream().allMatch(entry -> areEqual(entry.getValue(), is.get(entry.getKey())));
-        } else if (one instanceof Excerpt was && other instanceof Excerpt is) {
+        }
+        if (one instanceof Excerpt was && other instanceof Excerpt is) {
             return was.extent().equals(is.extent()) && areEqual(was.first(), is.first());
         }
         return Objects.deepEquals(one, other);

@@ -20,6 +20,7 @@ import io.kay.internal.route.Outbox;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.message.Block;
+import java.util.Collections;
 
 /** One passage of the door. It holds the lock of an outbox until it is closed. The thread that was admitted only. */
 public final class Entry implements AutoCloseable {
@@ -194,7 +195,7 @@ public final class Entry implements AutoCloseable {
         if (commandLane >= 0) {
             addPeer(peers, commandLane, Channel.USER);
         }
-        return peers;
+        return Collections.unmodifiableSet(peers);
     }
 
     private void addPeers(Set<Receipt.Peer> peers, MessageType type) {

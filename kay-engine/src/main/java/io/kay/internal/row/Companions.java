@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
+import java.util.Collections;
 
 /**
  * The companions in the rows of one partition, and those that the current handler call has replaced. A row holds a
@@ -86,7 +87,7 @@ public final class Companions {
                 all.put(offset, companion);
             }
         }
-        return all;
+        return Collections.unmodifiableMap(all);
     }
 
     /** Replaces or removes a companion, in a row whose write has been announced. */

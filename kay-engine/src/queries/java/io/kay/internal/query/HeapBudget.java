@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.InspectionException;
 import io.kay.internal.guard.Digits;
 import io.kay.internal.guard.Text;
+import java.util.Collections;
 
 /**
  * The heap that all queries of a process share, in bytes. Any thread.
@@ -146,7 +147,7 @@ public final class HeapBudget {
             large = first;
             granted.add(first);
         }
-        return granted;
+        return Collections.unmodifiableList(granted);
     }
 
     private static void announce(List<Lease> granted) {

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.internal.memory.ValueOrder;
 import io.kay.internal.row.FieldAccess;
-import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.RowAlarm;
 import io.kay.query.FieldPath;
@@ -78,18 +77,23 @@ record Ranks(FieldPath field, long distance) {
 
     /** Turns stored bits into ranks. */
     void rank(long[] bits, int count) {
-        if (field.kind() == FieldKind.FLOAT) {
-            for (int i = 0; i < count; i++) {
-                bits[i] = of(Float.intBitsToFloat((int) bits[i]));
+        switch (field.kind()) {
+            case FLOAT -> {
+                for (int i = 0; i < count; i++) {
+                    bits[i] = of(Float.intBitsToFloat((int) bits[i]));
+                }
             }
-        } else if (field.kind() == FieldKind.DOUBLE) {
-            for (int i = 0; i < count; i++) {
-                bits[i] = of(Double.longBitsToDouble(bits[i]));
+            case DOUBLE -> {
+                for (int i = 0; i < count; i++) {
+                    bits[i] = of(Double.longBitsToDouble(bits[i]));
+                }
             }
-        } else if (field.kind() == FieldKind.ALARM) {
-            for (int i = 0; i < count; i++) {
-                bits[i] = bits[i] == RowAlarm.UNSET ? RowAlarm.NEVER : bits[i];
+            case ALARM -> {
+                for (int i = 0; i < count; i++) {
+                    bits[i] = bits[i] == RowAlarm.UNSET ? RowAlarm.NEVER : bits[i];
+                }
             }
+            default -> {}
         }
     }
 

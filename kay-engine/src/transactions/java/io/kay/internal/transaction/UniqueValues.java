@@ -30,6 +30,7 @@ import io.kay.internal.turn.Bytes;
 import io.kay.internal.turn.Suspended;
 import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
+import java.util.Collections;
 
 /**
  * Keeps the unique fields of one partition unique. At the end of each handler it calls the {@link Claim}s of the values
@@ -91,7 +92,7 @@ public final class UniqueValues {
                 compare(rules.get(i), row, born, dies, changes);
             }
         }
-        return changes;
+        return Collections.unmodifiableList(changes);
     }
 
     /** Spares most handlers the reading of values. */

@@ -6,6 +6,7 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 
 import com.palantir.javapoet.ClassName;
+import java.util.Collections;
 
 /** Resolves the names in the {@code @Formerly} of a message class to binary names, which files contain. */
 final class FormerNames {
@@ -46,6 +47,6 @@ final class FormerNames {
             names.add(outer.reflectionName().replace(Names.PLAIN, "") + "$" + binary);
         }
         names.add(message.packageName().isEmpty() ? binary.toString() : message.packageName() + "." + binary);
-        return names;
+        return Collections.unmodifiableList(names);
     }
 }

@@ -420,12 +420,11 @@ public final class Partition implements Asker {
         ExitDetector.Call call =
                 turn.transactions().cutCalleeShort() ? ExitDetector.Call.OTHER : ExitDetector.call(stack);
         Throwable panic = durability.panicOnExit(() -> ExitDetector.cause(stack));
-        if (call == ExitDetector.Call.BROADCAST) {
-            passes.cutShort(panic);
-        } else if (call == ExitDetector.Call.PAGE) {
-            panics.cutShort(turn.store().find(turn.dispatcher().id()), null, panic);
-        } else if (call == ExitDetector.Call.ALARM) {
-            alarmPass.cutShort(panic);
+        switch (call) {
+            case BROADCAST -> passes.cutShort(panic);
+            case PAGE -> panics.cutShort(turn.store().find(turn.dispatcher().id()), null, panic);
+            case ALARM -> alarmPass.cutShort(panic);
+            default -> {}
         }
         loop.cutShort(call, panic);
         if (turn.isEnlisted()) {

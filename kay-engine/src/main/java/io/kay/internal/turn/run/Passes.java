@@ -21,6 +21,7 @@ import io.kay.internal.turn.TurnState;
 import io.kay.internal.turn.failure.FailedCalls;
 import io.kay.internal.turn.failure.PanicRecorder;
 import io.kay.internal.turn.request.Requests;
+import java.util.Collections;
 
 /** The broadcasts of one partition that are under way, and what they share. Owner only. */
 public final class Passes {
@@ -194,7 +195,7 @@ public final class Passes {
             passes.add(standing);
         }
         passes.removeIf(pass -> !pass.isBroadcast());
-        return passes;
+        return Collections.unmodifiableList(passes);
     }
 
     /** Retains what paused instances have still to receive from the given broadcasts. Under a cut. */

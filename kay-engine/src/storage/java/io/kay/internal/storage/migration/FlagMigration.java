@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.internal.row.StateField;
+import java.util.Collections;
 
 /**
  * Decides which values of a converted row or element are present. One thread.
@@ -239,7 +240,7 @@ final class FlagMigration {
                 settled.addAll(value.fields);
             }
         }
-        return settled;
+        return Collections.unmodifiableSet(settled);
     }
 
     /** Whether all values around one are present. */

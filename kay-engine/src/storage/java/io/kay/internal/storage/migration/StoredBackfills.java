@@ -16,6 +16,7 @@ import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.internal.storage.file.SnapshotReader;
 import io.kay.internal.storage.file.SnapshotWriter;
+import java.util.Collections;
 
 /**
  * The fields with a {@link io.kay.upgrade.Backfill} or an initializer, as a snapshot lists them. An older version
@@ -72,6 +73,7 @@ public final class StoredBackfills {
         return snapshot.section(SECTION)
                 .stream()
                 .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).lines())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+                .collect(Collectors.collectingAndThen(Collectors.toCollection(LinkedHashSet::new),
+                        Collections::unmodifiableSet));
     }
 }

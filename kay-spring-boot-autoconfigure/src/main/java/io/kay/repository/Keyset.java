@@ -23,6 +23,7 @@ import io.kay.query.QuerySchema;
 import io.kay.query.Row;
 import io.kay.scroll.InvalidPositionException;
 import io.kay.scroll.PositionMarks;
+import java.util.Collections;
 
 /** An order without ties, and the translation between its rows and Spring Data's keyset positions. Immutable. */
 final class Keyset {
@@ -114,7 +115,7 @@ final class Keyset {
             values.add(converted(schema.path(field), keys.get(field)));
         }
         values.add(values.get(fields().indexOf(id))); // the engine ends each order with the id
-        return values;
+        return Collections.unmodifiableList(values);
     }
 
     private @Nullable Object converted(FieldPath field, @Nullable Object value) {

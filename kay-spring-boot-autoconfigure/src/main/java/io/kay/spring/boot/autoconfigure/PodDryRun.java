@@ -11,6 +11,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.internal.storage.migration.Rollout;
 import io.kay.link.DomainIdentity;
 import io.kay.remote.DomainStore;
+import java.util.Collections;
 
 /** The dry run of a pod. It joins no cluster and claims nothing, so it may run beside the pods that serve. */
 final class PodDryRun {
@@ -36,6 +37,6 @@ final class PodDryRun {
             }
         }
         report.addAll(Rollout.ofAllDomains(rollout));
-        return report;
+        return Collections.unmodifiableList(report);
     }
 }

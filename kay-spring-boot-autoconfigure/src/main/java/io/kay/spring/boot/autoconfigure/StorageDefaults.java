@@ -11,6 +11,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
+import java.util.Collections;
 
 /** Turns {@code kay.storage} into the defaults of the properties that a service needs. Any of them that is set itself wins. */
 final class StorageDefaults implements EnvironmentPostProcessor {
@@ -36,7 +37,7 @@ final class StorageDefaults implements EnvironmentPostProcessor {
         } else {
             return Map.of();
         }
-        return defaults;
+        return Collections.unmodifiableMap(defaults);
     }
 
     /** Whether {@code kay.storage} names a directory or a database. */

@@ -14,6 +14,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
 import io.kay.annotation.Formerly;
+import java.util.Collections;
 
 /**
  * The names under which earlier versions have stored the requests of a method, by the {@link Formerly} of that method and
@@ -97,7 +98,7 @@ final class FormerOperations {
             names.add(outer.getName() + "$" + binary);
         }
         names.add(present.getPackageName().isEmpty() ? binary : present.getPackageName() + "." + binary);
-        return names;
+        return Collections.unmodifiableList(names);
     }
 
     private static List<String> inUse(ConfigurableListableBeanFactory beans) {

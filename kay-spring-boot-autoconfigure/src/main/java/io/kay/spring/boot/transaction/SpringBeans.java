@@ -38,6 +38,7 @@ import org.springframework.util.ReflectionUtils;
 import io.kay.internal.dispatch.plain.EffectScan;
 import io.kay.internal.dispatch.plain.EffectScan.Call;
 import io.kay.internal.guard.ActorClasses;
+import java.util.Collections;
 
 /** Tells an {@link EffectScan} which of Spring's beans are harmless, and what lies behind proxies and events. */
 record SpringBeans(ApplicationContext context) implements EffectScan.Beans {
@@ -111,7 +112,7 @@ record SpringBeans(ApplicationContext context) implements EffectScan.Beans {
             calls.addAll(codeOf(advice, proxy, method));
         }
         calls.add(new Call(target(proxy, method), declaration(proxy, method)));
-        return calls;
+        return Collections.unmodifiableList(calls);
     }
 
     private static boolean isA(Object bean, String names) {

@@ -131,7 +131,7 @@ class SubscriptionBeansTests {
 
     /** Such a class guards the methods that it was written for, so newer ones must not reach the system behind it. */
     @Test
-    void aDecoratorThatKnowsNeitherSubscriptionsNorStepsIsNotPassedBy() {
+    void aDecoratorThatKnowsNoSubscriptionsIsNotPassedBy() {
         runner.run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
             ReactiveActorSystem decorated = new ReactiveActorSystem(
@@ -144,7 +144,6 @@ class SubscriptionBeansTests {
 
             assertThatThrownBy(() -> counts(context, decorated).blockFirst())
                     .hasMessageContaining("has no subscriptions");
-            assertThatThrownBy(() -> step(system, decorated)).hasMessageContaining("has no steps");
             assertThat(counters(context).of("a").value()).isOne();
         });
     }

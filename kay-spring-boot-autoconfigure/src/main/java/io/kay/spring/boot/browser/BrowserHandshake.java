@@ -2,22 +2,30 @@ package io.kay.spring.boot.browser;
 
 import java.util.Map;
 
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.http.server.ServerHttpResponse;
 import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.web.socket.WebSocketHandler;
-import org.springframework.web.socket.server.HandshakeInterceptor;
+import org.springframework.web.socket.server.support.OriginHandshakeInterceptor;
 
 import io.kay.gateway.HandshakeCheck;
 import io.kay.gateway.PageSession;
 
-/** Has Spring MVC refuse who may not open a socket. */
-record BrowserHandshake(HandshakeCheck check) implements HandshakeInterceptor {
+/**
+ * Has Spring MVC refuse who may not open a socket. Its superclass only tells Spring that origins are checked here, as
+ * Spring would otherwise refuse the allowed ones too.
+ */
+final class BrowserHandshake extends OriginHandshakeInterceptor {
 
     /** The attribute of a socket with the HTTP session that opened it. */
     static final String SESSION = PageSession.class.getName();
+
+    private final HandshakeCheck check;
+
+    BrowserHandshake(HandshakeCheck check) {
+        this.check = check;
+    }
 
     @Override
     public boolean beforeHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
@@ -34,11 +42,5 @@ record BrowserHandshake(HandshakeCheck check) implements HandshakeInterceptor {
             }
         }
         return refused == 0;
-    }
-
-    @Override
-    public void afterHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
-            @Nullable Exception exception) {
-        // the handler does the rest
     }
 }

@@ -79,9 +79,11 @@ record FilteredBodyReader(Filter filter, List<HttpMessageConverter<?>> converter
         return false;
     }
 
+    /** Spring for GraphQL writes with the converter that reads, and does not ask whether it can. */
     @Override
+    @SuppressWarnings("unchecked") // the converter reads that type
     public void write(Object value, ResolvableType type, @Nullable MediaType mediaType, HttpOutputMessage response,
-            @Nullable Map<String, Object> hints) {
-        throw new UnsupportedOperationException("This converter only reads");
+            @Nullable Map<String, Object> hints) throws IOException {
+        ((HttpMessageConverter<Object>) reader(type, mediaType).orElseThrow()).write(value, mediaType, response);
     }
 }

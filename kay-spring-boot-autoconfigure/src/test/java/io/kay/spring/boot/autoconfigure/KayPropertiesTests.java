@@ -27,6 +27,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import java.util.Objects;
 
 class KayPropertiesTests {
 
@@ -70,7 +71,7 @@ class KayPropertiesTests {
     }
 
     private static Object field(ActorSystemBuilder builder, String name) {
-        Object value = ReflectionTestUtils.getField(builder, name);
+        Object value = ReflectionTestUtils.getField(Objects.requireNonNull(ReflectionTestUtils.getField(builder, "chosen")), name);
         assertThat(value).as(name).isNotNull();
         return value;
     }

@@ -34,6 +34,8 @@ class BrowserFloodTests {
     }
 
     public static void main(String[] arguments) {
+        // DevTools would load the tests' classes again, which then cannot reach into the gateway's package.
+        System.setProperty("spring.devtools.restart.enabled", "false");
         Thread.currentThread().setUncaughtExceptionHandler((_, thrown) -> {
             thrown.printStackTrace();
             Runtime.getRuntime().halt(1);

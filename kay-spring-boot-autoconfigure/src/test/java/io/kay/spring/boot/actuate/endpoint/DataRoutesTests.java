@@ -258,10 +258,16 @@ class DataRoutesTests {
             "types/Safe/column/-/events?filter=x,filter", "types/Safe/export.csv?sort=weight,order",
             "types/Safe/export.jsonl?excel=true,excel", "types/Safe/keys/s1/events?events=1,events",
             "types/Safe/instances?where=weight > 1,cursor", "types/Safe/top/weight?limit=3,takes k",
-            "types/Safe/statistics/weight?where=weight > 1,buckets", "timers?path=types,path", "panics?type=Safe,type",
+            "types/Safe/statistics/weight?where=weight > 1,buckets", "panics?type=Safe,type",
             "cluster/domains/0/types/Safe/instances?where=x,where", "cluster/flow?type=Safe,type"})
     void anUnknownParameterIsRefusedByEachRoute(String path, String hint) throws Exception {
         assertThat(kay.answer(path)).startsWith("400").contains("no parameter", hint);
+    }
+
+    /** The endpoint's selector has that name. */
+    @Test
+    void aParameterCalledPathLeadsToNoOtherRoute() throws Exception {
+        assertThat(kay.answer("timers?path=types")).isEqualTo(kay.answer("timers"));
     }
 
     @Test

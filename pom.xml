@@ -97,7 +97,7 @@
         <reactive-streams-tck.version>1.0.4</reactive-streams-tck.version>
         <selenium.version>4.55.0</selenium.version>
         <springdoc.version>3.4.0</springdoc.version>
-        <swagger.version>2.2.56</swagger.version>
+        <swagger.version>3.0.0</swagger.version>
         <teavm.version>0.16.0</teavm.version>
         <testng.version>7.13.0</testng.version>
 

@@ -132,7 +132,7 @@
         </dependency>
         <dependency>
             <groupId>io.swagger.core.v3</groupId>
-            <artifactId>swagger-models-jakarta</artifactId>
+            <artifactId>swagger-models</artifactId>
             <version>${swagger.version}</version>
             <optional>true</optional>
             <exclusions>
@@ -144,7 +144,7 @@
         </dependency>
         <dependency>
             <groupId>io.swagger.core.v3</groupId>
-            <artifactId>swagger-core-jakarta</artifactId>
+            <artifactId>swagger-core</artifactId>
             <version>${swagger.version}</version>
             <optional>true</optional>
             <exclusions>
@@ -153,12 +153,6 @@
                     <artifactId>*</artifactId>
                 </exclusion>
             </exclusions>
-        </dependency>
-        <!-- Swagger describes types by those of Jackson 2. -->
-        <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-core</artifactId>
-            <optional>true</optional>
         </dependency>
         <dependency>
             <groupId>org.springframework.graphql</groupId>

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.transaction.support.TransactionTemplate;
+import java.util.Collections;
 
 /**
  * The tombstones in {@code kay_erasure}, which keep out the changes that were on their way during an erasure.
@@ -80,7 +81,7 @@ record ErasureTable(JdbcTemplate jdbc, TransactionTemplate transaction, HistoryS
                 new Tombstone(row.getObject(2, OffsetDateTime.class).toInstant(), row.getBoolean(3)));
         jdbc.query("select digest, erased_at, dead from kay_erasure where system_name = ? and digest = any(?)"
                 + " order by erased_at", keep, system, byDigest.keySet().toArray(String[]::new));
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 
     void purge(Instant before) {

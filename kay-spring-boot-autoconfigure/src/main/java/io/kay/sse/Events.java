@@ -1,6 +1,5 @@
 package io.kay.sse;
 
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -70,22 +69,11 @@ final class Events {
                 : null;
     }
 
-    /** A client drops one blank at the beginning of each line, and Spring writes none for that. */
-    static Object withExactText(Object element, String text) {
+    static void requireExact(String text) {
         if (text.contains("\r")) {
             throw new IllegalArgumentException("The text of an event has a carriage return at index "
                     + text.indexOf('\r') + ", which server-sent events cannot carry. Put the text into a record, "
                     + "which is sent as JSON, or replace the carriage returns");
         }
-        String padded = (text.startsWith(" ") ? " " : "") + text.replace("\n ", "\n  ");
-        if (!(element instanceof ServerSentEvent<?> event)) {
-            return padded;
-        }
-        ServerSentEvent.Builder<String> copy = ServerSentEvent.builder(padded);
-        Optional.ofNullable(event.id()).ifPresent(copy::id);
-        Optional.ofNullable(event.event()).ifPresent(copy::event);
-        Optional.ofNullable(event.retry()).ifPresent(copy::retry);
-        Optional.ofNullable(event.comment()).ifPresent(copy::comment);
-        return copy.build();
     }
 }

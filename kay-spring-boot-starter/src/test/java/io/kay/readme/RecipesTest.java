@@ -143,7 +143,7 @@ class RecipesTest {
                             .peek(_ -> actors("Sensor").send(sensor, call("measured", 20.5)))
                             .limit(2);
 
-            assertThat(events).containsExactly("data:{\"celsius\":0.0}", "data:{\"celsius\":20.5}");
+            assertThat(events).containsExactly("data: {\"celsius\":0.0}", "data: {\"celsius\":20.5}");
         }
     }
 

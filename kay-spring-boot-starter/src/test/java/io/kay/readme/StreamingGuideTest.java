@@ -44,13 +44,13 @@ class StreamingGuideTest {
         try (StreamingApplication application = new StreamingApplication(classes, folder, Web.MVC)) {
             String chat = application.url("/chats/lobby?user=");
             Events ann = open(chat + "Ann", 0);
-            assertThat(ann.through("[")).containsExactly("data:{\"line\":null,\"users\":[\"Ann\"]}");
+            assertThat(ann.through("[")).containsExactly("data: {\"line\":null,\"users\":[\"Ann\"]}");
             send("POST", chat + "Ann", "one");
             send("POST", chat + "Ann", "two");
             Events bob = open(chat + "Bob", 1);
             assertThat(bob.through("[")).containsExactly("id:2",
-                    "data:{\"line\":{\"number\":2,\"user\":\"Ann\",\"text\":\"two\"},\"users\":null}",
-                    "data:{\"line\":null,\"users\":[\"Ann\",\"Bob\"]}");
+                    "data: {\"line\":{\"number\":2,\"user\":\"Ann\",\"text\":\"two\"},\"users\":null}",
+                    "data: {\"line\":null,\"users\":[\"Ann\",\"Bob\"]}");
             assertThat(ann.through("Bob")).filteredOn(line -> line.startsWith("id:")).containsExactly("id:1", "id:2");
             bob.body.close();
 
@@ -67,7 +67,7 @@ class StreamingGuideTest {
             send("POST", agent, "again");
             assertThat(resumed.through("said:")).hasSize(8).noneMatch(line -> line.contains("\"text\":\"word\""));
 
-            assertThat(ann.through("[")).containsExactly("data:{\"line\":null,\"users\":[\"Ann\"]}");
+            assertThat(ann.through("[")).containsExactly("data: {\"line\":null,\"users\":[\"Ann\"]}");
             application.stopCleanly();
         }
     }

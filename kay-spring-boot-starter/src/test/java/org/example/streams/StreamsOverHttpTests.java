@@ -229,7 +229,7 @@ class StreamsOverHttpTests {
 
     @Test
     void theBodiesOfOtherFluxesStaySprings() throws Exception {
-        assertThat(get(request("/foreign")).body()).isEqualTo("data: one\n\ndata:two\ndata:\n\n");
+        assertThat(get(request("/foreign")).body()).isEqualTo("data:  one\n\ndata: two\ndata: \n\n");
         assertThat(get(request("/list")).body()).isEqualTo("[{\"number\":1,\"text\":\"one\"}]");
         if (server == Server.WEBFLUX) {
             assertThat(get(request("/bytes")).body()).isEqualTo("raw");

@@ -198,7 +198,7 @@ class TokenFiltersTests {
         }
         assertThat(send("DELETE", door, TOKEN).statusCode()).isEqualTo(200);
 
-        assertThat(stream.body()).contains("data:{\"calls\":3}", "id:kay-end");
+        assertThat(stream.body()).contains("data: {\"calls\":3}", "id:kay-end");
         assertThat(stream.headers().allValues("X-Content-Type-Options")).containsExactly("nosniff");
         assertThat(stream.headers().allValues("Set-Cookie")).isEmpty();
         assertThat(log.getAll()).doesNotContain("ERROR");

@@ -118,7 +118,7 @@ class DeviceControllerTests {
             });
 
             assertThat(answer.join().body().filter(line -> line.contains("\"hot\":true")).findFirst())
-                    .contains("data:{\"serial\":\"TOKYO-1\",\"celsius\":70.0,\"hot\":true}");
+                    .contains("data: {\"serial\":\"TOKYO-1\",\"celsius\":70.0,\"hot\":true}");
         } finally {
             http.shutdownNow();
         }

@@ -118,7 +118,8 @@ class TestStateTests {
     @SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
     static class First {}
 
-    static class LikeFirst extends First {}
+    @SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE)
+    static class LikeFirst {}
 
     @TestPropertySource(properties = "other=context")
     static class Second extends First {}

@@ -153,6 +153,11 @@ public final class ClusterOperations {
         return clustered.cluster().domains();
     }
 
+    /** A text that changes whenever a domain gets a new incarnation. */
+    String incarnations() {
+        return domains().stream().map(one -> one.number() + "." + one.incarnation()).sorted().toList().toString();
+    }
+
     /** All domains that the application's own system does not run. */
     List<ClusterDomain> otherDomains() {
         return domains().stream()

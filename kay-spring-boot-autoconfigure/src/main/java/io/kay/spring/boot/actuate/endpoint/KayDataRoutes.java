@@ -250,14 +250,7 @@ public final class KayDataRoutes implements SmartInitializingSingleton, SmartLif
 
     /** A system that resumes from an older state, or from none, gives the ids that it has lost to others. */
     private String incarnation() {
-        return own.isClustered()
-                ? own.requireCluster()
-                        .domains()
-                        .stream()
-                        .map(domain -> domain.number() + "." + domain.incarnation())
-                        .sorted()
-                        .toList()
-                        .toString()
+        return own.isClustered() ? own.requireCluster().incarnations()
                 : own.instanceOperations().inspector().system().started().toString();
     }
 

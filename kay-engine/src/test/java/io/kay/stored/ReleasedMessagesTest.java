@@ -69,7 +69,10 @@ class ReleasedMessagesTest {
 
     /** Commits store what handlers have done, and leave no message to convert. */
     static List<Path> withJournals() throws IOException {
-        return Stored.of("plain").stream().filter(each -> !each.getFileName().toString().startsWith("commits")).toList();
+        return Stored.of("plain")
+                .stream()
+                .filter(each -> !each.getFileName().toString().startsWith("commits"))
+                .toList();
     }
 
     @ParameterizedTest

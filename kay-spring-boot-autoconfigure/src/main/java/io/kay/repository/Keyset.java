@@ -3,6 +3,7 @@ package io.kay.repository;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,6 @@ import io.kay.query.QuerySchema;
 import io.kay.query.Row;
 import io.kay.scroll.InvalidPositionException;
 import io.kay.scroll.PositionMarks;
-import java.util.Collections;
 
 /** An order without ties, and the translation between its rows and Spring Data's keyset positions. Immutable. */
 final class Keyset {

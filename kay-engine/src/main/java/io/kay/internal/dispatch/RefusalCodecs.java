@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.dispatch.StaleDefinitionException;
 import io.kay.failure.Refusal;
-import io.kay.dispatch.StaleDefinitionException;
 import io.kay.internal.message.MessageCodec;
 
 /**

@@ -5,7 +5,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 import io.kay.Id;
-
 import io.kay.internal.guard.UserCode;
 
 /**

@@ -1,5 +1,6 @@
 package io.kay.internal.door;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -20,7 +21,6 @@ import io.kay.internal.route.Outbox;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.message.Block;
-import java.util.Collections;
 
 /** One passage of the door. It holds the lock of an outbox until it is closed. The thread that was admitted only. */
 public final class Entry implements AutoCloseable {

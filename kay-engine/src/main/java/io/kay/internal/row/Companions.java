@@ -3,12 +3,12 @@ package io.kay.internal.row;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
-import java.util.Collections;
 
 /**
  * The companions in the rows of one partition, and those that the current handler call has replaced. A row holds a

@@ -1,6 +1,7 @@
 package io.kay.internal.query;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import io.kay.InspectionException;
 import io.kay.internal.guard.Digits;
 import io.kay.internal.guard.Text;
-import java.util.Collections;
 
 /**
  * The heap that all queries of a process share, in bytes. Any thread.

@@ -29,7 +29,8 @@ class CutRunsTest {
     @ParameterizedTest(name = "{0} without {1}, with assertions: {2}")
     @CsvSource({"internal.memory.Chunks, rewind, false", "internal.memory.Chunks, rewind, true",
             "internal.memory.Chunks#image, forgetReplaced, false",
-            "internal.memory.InstanceStore#spawn, touchUnmarked, false", "internal.memory.SizeClass, touchHeader, false"})
+            "internal.memory.InstanceStore#spawn, touchUnmarked, false",
+            "internal.memory.SizeClass, touchHeader, false"})
     @FromTier(Tier.CI)
     void aPlantedFaultIsFound(String caller, String leftOut, boolean assertions) throws ReflectiveOperationException {
         FaultyClasses classes = new FaultyClasses("io.kay.", List.of(new Change(caller, leftOut, "")));

@@ -3,6 +3,7 @@ package io.kay.internal.transaction;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +31,6 @@ import io.kay.internal.turn.Bytes;
 import io.kay.internal.turn.Suspended;
 import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
-import java.util.Collections;
 
 /**
  * Keeps the unique fields of one partition unique. At the end of each handler it calls the {@link Claim}s of the values

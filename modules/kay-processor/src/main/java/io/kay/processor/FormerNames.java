@@ -1,12 +1,12 @@
 package io.kay.processor;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
 
 import com.palantir.javapoet.ClassName;
-import java.util.Collections;
 
 /** Resolves the names in the {@code @Formerly} of a message class to binary names, which files contain. */
 final class FormerNames {

@@ -3,6 +3,7 @@ package io.kay.internal.turn.run;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,7 +22,6 @@ import io.kay.internal.turn.TurnState;
 import io.kay.internal.turn.failure.FailedCalls;
 import io.kay.internal.turn.failure.PanicRecorder;
 import io.kay.internal.turn.request.Requests;
-import java.util.Collections;
 
 /** The broadcasts of one partition that are under way, and what they share. Owner only. */
 public final class Passes {

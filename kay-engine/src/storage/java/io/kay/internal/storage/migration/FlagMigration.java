@@ -1,6 +1,7 @@
 package io.kay.internal.storage.migration;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.SnapshotException;
 import io.kay.internal.row.StateField;
-import java.util.Collections;
 
 /**
  * Decides which values of a converted row or element are present. One thread.

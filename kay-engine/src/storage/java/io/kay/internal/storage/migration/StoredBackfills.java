@@ -2,6 +2,7 @@ package io.kay.internal.storage.migration;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,6 @@ import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.internal.storage.file.SnapshotReader;
 import io.kay.internal.storage.file.SnapshotWriter;
-import java.util.Collections;
 
 /**
  * The fields with a {@link io.kay.upgrade.Backfill} or an initializer, as a snapshot lists them. An older version

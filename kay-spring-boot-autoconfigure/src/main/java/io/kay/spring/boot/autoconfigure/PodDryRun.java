@@ -1,6 +1,7 @@
 package io.kay.spring.boot.autoconfigure;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,6 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.internal.storage.migration.Rollout;
 import io.kay.link.DomainIdentity;
 import io.kay.remote.DomainStore;
-import java.util.Collections;
 
 /** The dry run of a pod. It joins no cluster and claims nothing, so it may run beside the pods that serve. */
 final class PodDryRun {

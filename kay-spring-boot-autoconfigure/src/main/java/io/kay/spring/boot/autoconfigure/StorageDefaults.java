@@ -1,5 +1,6 @@
 package io.kay.spring.boot.autoconfigure;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
-import java.util.Collections;
 
 /** Turns {@code kay.storage} into the defaults of the properties that a service needs. Any of them that is set itself wins. */
 final class StorageDefaults implements EnvironmentPostProcessor {

@@ -3,6 +3,7 @@ package io.kay.spring.boot.transaction;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,6 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
 import io.kay.annotation.Formerly;
-import java.util.Collections;
 
 /**
  * The names under which earlier versions have stored the requests of a method, by the {@link Formerly} of that method and

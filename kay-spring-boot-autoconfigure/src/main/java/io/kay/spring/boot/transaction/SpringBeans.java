@@ -2,6 +2,7 @@ package io.kay.spring.boot.transaction;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -38,7 +39,6 @@ import org.springframework.util.ReflectionUtils;
 import io.kay.internal.dispatch.plain.EffectScan;
 import io.kay.internal.dispatch.plain.EffectScan.Call;
 import io.kay.internal.guard.ActorClasses;
-import java.util.Collections;
 
 /** Tells an {@link EffectScan} which of Spring's beans are harmless, and what lies behind proxies and events. */
 record SpringBeans(ApplicationContext context) implements EffectScan.Beans {

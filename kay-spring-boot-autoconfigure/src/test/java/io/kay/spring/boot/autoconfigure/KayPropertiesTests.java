@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -27,7 +28,6 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
-import java.util.Objects;
 
 class KayPropertiesTests {
 
@@ -71,7 +71,8 @@ class KayPropertiesTests {
     }
 
     private static Object field(ActorSystemBuilder builder, String name) {
-        Object value = ReflectionTestUtils.getField(Objects.requireNonNull(ReflectionTestUtils.getField(builder, "chosen")), name);
+        Object value = ReflectionTestUtils
+                .getField(Objects.requireNonNull(ReflectionTestUtils.getField(builder, "chosen")), name);
         assertThat(value).as(name).isNotNull();
         return value;
     }

@@ -2,6 +2,7 @@ package io.kay.events.changes;
 
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,6 @@ import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.transaction.support.TransactionTemplate;
-import java.util.Collections;
 
 /**
  * The tombstones in {@code kay_erasure}, which keep out the changes that were on their way during an erasure.

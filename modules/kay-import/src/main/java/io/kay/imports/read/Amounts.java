@@ -8,8 +8,9 @@ final class Amounts {
     /** Without the cent, which is a hundredth of what the component is likely to count. */
     private static final String SIGN = "[\\p{Sc}&&[^\\u00A2\\uFFE0]]";
     private static final String FIGURE = "[-+\\u2212(]?+[\\d.,'\\u2019\\h]++[-)]?+\\h*+";
-    private static final Pattern AMOUNT = Pattern.compile("[-+\\u2212(]?+" + SIGN + "\\h*+" + FIGURE + "|" + FIGURE + SIGN
-            + "\\)?");
+    private static final Pattern AMOUNT =
+            Pattern.compile("[-+\\u2212(]?+" + SIGN + "\\h*+" + FIGURE + "|" + FIGURE + SIGN
+                    + "\\)?");
 
     private final Numbers numbers;
     private char currency;

@@ -75,10 +75,7 @@ final class EventStream implements StreamListener {
         headerHasLeft = true;
         String text = active && !containsExplicit ? Events.text(element) : null;
         lastWasText = text != null;
-        if (text != null) {
-            Events.requireExact(text);
-        }
-        return element;
+        return text == null ? element : Events.withExactText(element, text);
     }
 
     /** Spring sends the header only with an event, so a subscription that begins without a value begins with a beat. */

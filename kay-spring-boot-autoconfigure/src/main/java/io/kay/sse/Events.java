@@ -1,5 +1,6 @@
 package io.kay.sse;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ final class Events {
     /** Without this header, nginx holds a response back until its buffer is full. */
     static final String BUFFERING = "X-Accel-Buffering";
     static final ServerSentEvent<?> HEARTBEAT = ServerSentEvent.builder().comment("").build();
+
+    /** Spring writes a blank before the data of an event since 7.1. */
+    private static final boolean SPRING_PADS = ServerSentEvent.builder("").build().format().endsWith(" ");
 
     /** A server strips the blanks around a header, and does not read it as the UTF-8 that a browser sends. */
     private static final Pattern FITS_A_HEADER = Pattern.compile("(?! )[ -~]*(?<! )");
@@ -69,11 +73,25 @@ final class Events {
                 : null;
     }
 
-    static void requireExact(String text) {
+    /** A client drops one blank at the beginning of each line, so one is added unless Spring writes it. */
+    static Object withExactText(Object element, String text) {
         if (text.contains("\r")) {
             throw new IllegalArgumentException("The text of an event has a carriage return at index "
                     + text.indexOf('\r') + ", which server-sent events cannot carry. Put the text into a record, "
                     + "which is sent as JSON, or replace the carriage returns");
         }
+        if (SPRING_PADS) {
+            return element;
+        }
+        String padded = (text.startsWith(" ") ? " " : "") + text.replace("\n ", "\n  ");
+        if (!(element instanceof ServerSentEvent<?> event)) {
+            return padded;
+        }
+        ServerSentEvent.Builder<String> copy = ServerSentEvent.builder(padded);
+        Optional.ofNullable(event.id()).ifPresent(copy::id);
+        Optional.ofNullable(event.event()).ifPresent(copy::event);
+        Optional.ofNullable(event.retry()).ifPresent(copy::retry);
+        Optional.ofNullable(event.comment()).ifPresent(copy::comment);
+        return copy.build();
     }
 }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import io.swagger.v3.core.converter.AnnotatedType;
 import io.swagger.v3.core.converter.ModelConverter;
 import io.swagger.v3.core.converter.ModelConverterContext;
+import io.swagger.v3.core.util.Json;
 import io.swagger.v3.oas.models.media.ComposedSchema;
 import io.swagger.v3.oas.models.media.ObjectSchema;
 import io.swagger.v3.oas.models.media.Schema;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.ParameterCustomizer;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
 import tools.jackson.core.type.ResolvedType;
 
 import io.kay.KeyAddress;
@@ -32,6 +34,11 @@ public final class OpenApiKeys implements ModelConverter, ParameterCustomizer {
     private final Supplier<KeyConversion> keys;
 
     public OpenApiKeys(Supplier<KeyConversion> keys) {
+        // An older one describes types by those of Jackson 2, so addresses and values would be described wrongly.
+        if (!ClassUtils.getMethod(Json.class, "mapper").getReturnType().getName().startsWith("tools.jackson.")) {
+            throw new IllegalStateException("kay needs springdoc 3.4 or later, but this application has an older one."
+                    + " Raise the version of springdoc in your build");
+        }
         this.keys = keys;
     }
 

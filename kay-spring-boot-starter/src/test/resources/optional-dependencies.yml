@@ -33,7 +33,7 @@ packages:
   servlet: [jakarta.servlet]
   servlet-websocket: [jakarta.websocket]
   session: [~session]
-  springdoc: [org.springdoc, io.swagger, com.fasterxml.jackson.core]
+  springdoc: [org.springdoc, io.swagger]
   tracing: [io.micrometer.tracing]
   tx: [~transaction, ~dao]
   validation: [jakarta.validation]
@@ -44,6 +44,7 @@ packages:
 
 # What is always there with a library.
 brings:
+  springdoc: [jackson]
   kay-events: [jackson]
   kay-import: [jackson]
   kay-spring-boot-inspector: [actuator-autoconfigure]

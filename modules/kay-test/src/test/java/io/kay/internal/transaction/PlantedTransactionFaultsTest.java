@@ -56,7 +56,7 @@ class PlantedTransactionFaultsTest {
         KEPT_RUN_OUTLIVES_CHANGE(44, instead("Roots$Queued#validRun", "isOvertaken", "never")),
         KEPT_RUN_LOSES_EFFECTS(0, without("KeptRuns#replays", "putBack")),
         KEPT_CALLEE_CLAIMS_NOTHING(0, without("Callees#claim", "claim")),
-        DECISION_NOT_STORED(99, without("Coordinator#restore", "remember")),
+        DECISION_NOT_STORED(235, without("Coordinator#restore", "remember")),
         DECISION_FORGOTTEN_EARLY(9, instead("Participant#commit", "sendAfterCommit", "atOnce")),
         PROMISED_BIRTH_NOT_AWAITED(25, instead("internal.turn.run.MessageLoop", "isPromised", "never")),
         PREPARED_NOT_CONVERTED(159,

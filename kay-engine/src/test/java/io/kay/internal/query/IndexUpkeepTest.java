@@ -107,10 +107,14 @@ class IndexUpkeepTest {
     }
 
     @Test
-    void withoutMemoryQueriesScanUntilThereIsSome() {
+    void withoutMemoryQueriesScanUntilThereIsSome(@TempDir Path directory) {
         int many = 350_000; // 10 MB of rows and slots, which leave no 6 MB to the index
-        engine = builder.memoryLimit(21 << 20).chunkBytes(1 << 20).inboxLimit(256 << 10).start();
+        engine = builder.snapshots(SnapshotSettings.in(directory)).chunkBytes(1 << 20).start();
         print(many);
+        engine.close();
+
+        // The rows come from a snapshot. Births would race with the index for the memory, and could be the ones refused.
+        engine = builder.memoryLimit(21 << 20).inboxLimit(256 << 10).start();
         await().until(() -> !index().ready() && index().bytes() == 0);
 
         for (int i = 0; i < 5; i++) {

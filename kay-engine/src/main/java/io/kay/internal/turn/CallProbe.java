@@ -124,6 +124,12 @@ public final class CallProbe {
         return context(sender, -1, trace == null ? null : trace.ofMessage());
     }
 
+    /** The same for a pass over many instances that goes on in a later turn. Each of its calls gets a span of its own. */
+    public CallContext postponeAll() {
+        return runner == null ? CallContext.NONE
+                : new CallContext(sender, -1, trace == null ? null : trace.ofMessage(), null);
+    }
+
     /** The context of a call that runs later. */
     public CallContext context(int from, int fromType, @Nullable TraceContext parent) {
         return runner == null ? CallContext.NONE

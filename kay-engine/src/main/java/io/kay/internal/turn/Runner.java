@@ -4,6 +4,7 @@ import io.kay.World;
 import io.kay.internal.dispatch.Safepoint;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.Outbox;
+import io.kay.internal.route.RegisteredType;
 
 /** The worker that runs a turn, as the turn sees it. Its own thread only. */
 public interface Runner {
@@ -52,6 +53,15 @@ public interface Runner {
 
     /** Whether no partition waits in its queue. */
     boolean isQueueEmpty();
+
+    /**
+     * Whether a pass over the instances of a type should end the turn, as answers or other types wait. If so, the workers
+     * do not end before {@link #passGoesOn}.
+     */
+    boolean interruptsPass(RegisteredType<?> type);
+
+    /** The turn continues a pass that was interrupted. */
+    void passGoesOn();
 
     /** Enqueues a partition that has more to do after its turn. */
     void enqueueAgain(Mailbox mailbox);

@@ -23,6 +23,7 @@ import io.kay.internal.panic.Panics;
 import io.kay.internal.reply.PendingAsks;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.Outbox;
+import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Routing;
 import io.kay.internal.route.SendProbe;
 import io.kay.internal.turn.Completions;
@@ -52,6 +53,7 @@ public class Worker implements Runnable, Runner {
     private final TimeSource time;
     private final int index;
     private final TurnPublisher publisher;
+    private final UndoableCall call;
     private final TurnWorld world;
     private final WeakReference<Runner> self;
     private final Completions completions;
@@ -66,6 +68,8 @@ public class Worker implements Runnable, Runner {
     private volatile @Nullable Thread thread;
     /** The same for {@link #isCurrentThread}, which handlers pay for. Only that thread ever finds itself here. */
     private @Nullable Thread current;
+    /** Whether that thread has its {@linkplain WorkerMarks mark}. A simulated worker has no thread, and marks each turn. */
+    private boolean marked;
     /** Whether its next slice follows a sleep. Whoever wakes it counts it as looking for work. */
     private boolean woken;
     private final Safepoint safepoint = new Safepoint();
@@ -112,11 +116,11 @@ public class Worker implements Runnable, Runner {
         this.time = services.time();
         this.index = index;
         this.publisher = publisher;
+        this.call = publisher.call();
         this.world = new TurnWorld(this, publisher.outbox(), services.world());
         this.self = new WeakReference<>(this);
         Executor viewers = services.world().sender().durability().continuations(services.callbacks()::run);
-        this.completions = new Completions(services.asks(), this::standIfWanted, viewers,
-                publisher.call());
+        this.completions = new Completions(services.asks(), this::standIfWanted, viewers, call);
         this.ready = ready;
         this.next = new NextPartition(workers, index, ready, services.partitions());
         this.search = new WorkSearch(workers, parked, safepoint, services.asks());
@@ -134,6 +138,7 @@ public class Worker implements Runnable, Runner {
     private void carriedBy(@Nullable Thread value) {
         current = value;
         thread = value;
+        marked = false;
     }
 
     public MpmcVarHandleArrayQueue<Mailbox> ready() {
@@ -240,7 +245,7 @@ public class Worker implements Runnable, Runner {
 
     @Override
     public final UndoableCall call() {
-        return publisher.call();
+        return call;
     }
 
     @Override
@@ -412,8 +417,9 @@ public class Worker implements Runnable, Runner {
 
     /** The first part of a turn: handles messages. */
     public final void enter(Partition partition) {
-        if (partition.type().withdraws()) {
+        if (!marked && partition.type().withdraws()) {
             WorkerMarks.mark(self);
+            marked = Thread.currentThread() == current;
         }
         world.enter(partition);
         if (partition.type().hasBeans()) {
@@ -551,6 +557,18 @@ public class Worker implements Runnable, Runner {
     @Override
     public final boolean isQueueEmpty() {
         return ready.isEmpty();
+    }
+
+    /** A simulated worker has no thread that could finish the pass at a stop. */
+    @Override
+    public final boolean interruptsPass(RegisteredType<?> type) {
+        return Thread.currentThread() == current && (!completions.isEmpty() || workers.hasReadyBeside(type))
+                && workers.interruptedPasses().add();
+    }
+
+    @Override
+    public final void passGoesOn() {
+        workers.interruptedPasses().remove();
     }
 
     @Override

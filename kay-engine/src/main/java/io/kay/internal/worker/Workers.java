@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 
 import io.kay.internal.guard.Durations;
 import io.kay.internal.route.Mailbox;
+import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Scheduler;
 import io.kay.internal.turn.BirthWaitlist;
 
@@ -29,6 +30,7 @@ public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, Wo
     /** Workers that were replaced. */
     private final List<Worker> relieved = new CopyOnWriteArrayList<>();
     private final GlobalSafepoint globalSafepoint = new GlobalSafepoint();
+    private final InterruptedPasses interruptedPasses = new InterruptedPasses();
     /**
      * How many workers look for work: awake, but in no turn. Read after a full fence by a thread that has enqueued a
      * partition: one that looks will find it, so nobody must be woken. See {@link #endSearch}.
@@ -113,6 +115,10 @@ public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, Wo
 
     public GlobalSafepoint globalSafepoint() {
         return globalSafepoint;
+    }
+
+    InterruptedPasses interruptedPasses() {
+        return interruptedPasses;
     }
 
     boolean running() {
@@ -286,6 +292,18 @@ public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, Wo
         return false;
     }
 
+    /** The same for the partitions of all types but one. */
+    boolean hasReadyBeside(RegisteredType<?> type) {
+        for (Worker worker : workers) {
+            for (Mailbox waiting : worker.ready()) {
+                if (!waiting.type().equals(type)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Steals a ready partition from another worker; null if there is none. */
     @Nullable
     Mailbox takeFromOthers(int worker) {
@@ -299,11 +317,12 @@ public final class Workers implements Scheduler, BirthWaitlist.TurnsUnderWay, Wo
     }
 
     /**
-     * Ends all workers after their current turn.
+     * Ends all workers after their current turn, and after the broadcasts that have begun.
      *
      * @return whether all ended in time
      */
     public boolean stop(Duration patience) {
+        interruptedPasses.close(patience);
         running = false;
         workers.forEach(Worker::end);
         boolean ended = join(patience);

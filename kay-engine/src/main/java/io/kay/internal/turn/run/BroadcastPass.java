@@ -30,14 +30,19 @@ import io.kay.internal.turn.Way;
 import io.kay.message.Block;
 
 /**
- * One broadcast or collect on one turn. It visits every instance alive at its start exactly once, in ascending row
+ * One broadcast or collect on one partition. It visits every instance alive at its start exactly once, in ascending row
  * order. When an instance dies, the last row moves to its place and is visited there. No instance is born meanwhile,
  * because a birth is a message too.
+ *
+ * <p>A long pass {@linkplain Passes#givesWay gives way} to other types. Its partition does nothing else until it has gone on.
  *
  * <p>If a panic pauses the type, the pass keeps the ids still to visit. What happens to the rows until it resumes does
  * not matter.
  */
 public final class BroadcastPass {
+
+    /** After so many steps that were too short to be timed, it reads the clock all the same. */
+    private static final int UNTIMED_STEPS = 64;
 
     private final Passes passes;
     private final TurnState turn;
@@ -52,6 +57,11 @@ public final class BroadcastPass {
     private long @Nullable [] remaining;
     /** Whether another process began it, possibly with another version of the message class. */
     private boolean restored;
+    /** Whether it has left its first row. */
+    private boolean begun;
+    /** For the calls after it has given way; null at other times. */
+    private @Nullable CallContext postponed;
+    private int untimed;
     /** Where it starts: a row, or an index into the ids. */
     private int next;
     /** How many instances have yet to answer once they are not locked, and whether all others have. */
@@ -98,6 +108,7 @@ public final class BroadcastPass {
     static BroadcastPass of(BroadcastPassImage image, Passes passes, int handler, InboxReader from) {
         BroadcastPass pass = new BroadcastPass(passes, handler, image.message(), from, null);
         pass.restored = true;
+        pass.begun = true;
         pass.remaining = image.ids();
         pass.next = image.row();
         return pass;
@@ -163,6 +174,19 @@ public final class BroadcastPass {
 
     /** Begins, or continues after it was suspended. */
     void run() {
+        CallContext context = postponed;
+        if (context == null) {
+            visit();
+        } else {
+            postponed = null;
+            turn.watermark().raise();
+            turn.probe().resume(context);
+            visit();
+            turn.probe().endReading();
+        }
+    }
+
+    private void visit() {
         passes.begins(this);
         passes.awaitPrepared(); // a loop would be compiled at once and stay so
         if (shared == null && HandlerScan.whyCopied(turn.type().definition(), handler).isEmpty() && !isRead()) {
@@ -205,7 +229,6 @@ public final class BroadcastPass {
         InstanceStore store = turn.store();
         CallBudget budget = passes.budget(handler);
         int row = next;
-        boolean begun = restored;
         long clock = 0; // when the previous calls ended; 0 if anything was done since
         while (row < store.count()) {
             if (standIfWanted(row)) {
@@ -251,13 +274,30 @@ public final class BroadcastPass {
                     return false;
                 }
                 row = failed + 1;
+                if (givesWay(row, 0)) {
+                    return false;
+                }
                 continue;
             }
             row += handled;
             if (handled < count) {
                 store.remove(row);
             }
+            if (givesWay(row, clock)) { // also after the last row, as many short passes may follow each other
+                return false;
+            }
         }
+        return true;
+    }
+
+    /** @param clock the time, or 0 if the last step was not timed */
+    private boolean givesWay(int at, long clock) {
+        if ((clock == 0 && ++untimed % UNTIMED_STEPS != 0)
+                || !passes.givesWay(this, clock == 0 ? passes.time().nanoTime() : clock)) {
+            return false;
+        }
+        next = at;
+        postponed = turn.probe().postponeAll();
         return true;
     }
 
@@ -284,6 +324,9 @@ public final class BroadcastPass {
             }
             next = i;
             if (!queueIfLocked(row) && endsAt(row, () -> Arrays.copyOfRange(ids, rest, ids.length))) {
+                return false;
+            }
+            if (givesWay(rest, passes.budget(handler).isMeasured(1) ? passes.time().nanoTime() : 0)) {
                 return false;
             }
         }

@@ -136,7 +136,7 @@ final class MessageLoop {
     }
 
     private boolean paused(InboxReader from) {
-        return !from.essential && (turn.isPaused() || passes.isSuspended() || passes.isBlocked());
+        return from.essential ? passes.hasGivenWay() : turn.isPaused() || passes.isSuspended() || passes.isBlocked();
     }
 
     /** Handles messages of an inbox, fewer if a task waits for the turn to end, or the turn is spent. */

@@ -101,7 +101,7 @@ public final class Partition implements Asker {
     private final Durability durability;
     /** Limits the messages per turn, so that the worker's other partitions do not wait long. */
     private final CallBudget budget = new CallBudget(FIRST_TURN_MESSAGES, Integer.MAX_VALUE / 2, TURN_NANOS);
-    /** Whether the turn left memory to free, or rows to index. */
+    /** Whether the turn left memory to free, rows to index, or a pass that has given way. */
     private boolean untidy;
     /** Whether a turn has waited for the JIT's preparation. */
     private boolean prepared;
@@ -251,28 +251,10 @@ public final class Partition implements Asker {
         long start = runner.now();
         long handledBefore = counters.handled;
         turn.enter(runner);
-        passes.resumeInterrupted();
-        if (turn.transactions().hasNotes()) {
-            turn.transactions().receive();
-        }
-        boolean copied = !mailbox.tasks().isEmpty() && runTasks();
-        waitlist.fence(); // before the essential inbox is read: see the class BirthWaitlist
-        if (!turn.essential().isEmpty()) {
-            loop.handle(turn.essential(), Integer.MAX_VALUE);
-        }
-        gate.fetch(runner); // also while user messages are pending: they are counted then
-        if (!mailbox.isPaused()) {
-            if (hasAlarms) {
-                alarmPass.fireRetries();
-            }
-            int most = Math.min(runner.turnMessages(), budget.calls());
-            if (yielding.isActive()) {
-                most = yielding.review(most);
-            }
-            passes.resumeSuspended();
-            loop.handle(turn.user(), most);
-        }
-        boolean unfinished = turn.isEnlisted() && turn.transactions().work();
+        passes.beginTurn(start);
+        boolean copied = !passes.hasGivenWay() && handleWaiting(runner);
+        boolean amidPass = passes.hasGivenWay(); // then nothing may touch the rows
+        boolean unfinished = !amidPass && turn.isEnlisted() && turn.transactions().work();
         turn.steps().enter(null);
         turn.dispatcher().leave();
         failures.endTurn();
@@ -281,8 +263,8 @@ public final class Partition implements Asker {
         if (routing.blocks().isBursting()) {
             yielding.sent(runner.outbox());
         }
-        untidy = store.tidy() || unfinished;
-        if (hasAlarms || ownTimers.isUsed()) {
+        untidy = amidPass || store.tidy() || unfinished;
+        if (!amidPass && (hasAlarms || ownTimers.isUsed())) {
             tidyTimersAndAlarms();
         }
         if (store.hasAbandoned()) {
@@ -305,12 +287,37 @@ public final class Partition implements Asker {
         if (handled == 0 && gate.isUnderWay()) {
             runner.waits();
         }
-        if (hasIndexes) { // after the clock is read, as this is not what the messages took
+        if (hasIndexes && !amidPass) { // after the clock is read, as this is not what the messages took
             untidy |= store.indexes().tidy(handled);
         }
         counters.turnNanos += nanos;
         counters.publish(store.count(), store.bytes() + requests.bytes());
         turn.steps().endTurn(); // last, so that the caller of a step sees the new counts
+    }
+
+    /** Handles notes, tasks and both inboxes. Returns whether a task has copied rows. */
+    private boolean handleWaiting(Runner runner) {
+        if (turn.transactions().hasNotes()) {
+            turn.transactions().receive();
+        }
+        boolean copied = !mailbox.tasks().isEmpty() && runTasks();
+        waitlist.fence(); // before the essential inbox is read: see the class BirthWaitlist
+        if (!turn.essential().isEmpty()) {
+            loop.handle(turn.essential(), Integer.MAX_VALUE);
+        }
+        gate.fetch(runner); // also while user messages are pending: they are counted then
+        if (!mailbox.isPaused() && !passes.hasGivenWay()) {
+            if (hasAlarms) {
+                alarmPass.fireRetries();
+            }
+            int most = Math.min(runner.turnMessages(), budget.calls());
+            if (yielding.isActive()) {
+                most = yielding.review(most);
+            }
+            passes.resumeSuspended();
+            loop.handle(turn.user(), most);
+        }
+        return copied;
     }
 
     private void tidyTimersAndAlarms() {

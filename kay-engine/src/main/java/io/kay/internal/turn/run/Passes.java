@@ -17,6 +17,7 @@ import io.kay.internal.lifecycle.TimeSource;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.turn.Alarms;
 import io.kay.internal.turn.PartitionServices;
+import io.kay.internal.turn.Runner;
 import io.kay.internal.turn.TurnExecution;
 import io.kay.internal.turn.TurnState;
 import io.kay.internal.turn.failure.FailedCalls;
@@ -28,6 +29,8 @@ public final class Passes {
 
     private static final int MAX_ROWS = 16_384;
     private static final long ROWS_NANOS = 200_000;
+    /** How long the passes of a turn keep their worker while others wait for it. */
+    private static final long SLICE_NANOS = 1_000_000;
 
     private static final int SUSPENDED_HEAP_PART = 8;
 
@@ -44,8 +47,15 @@ public final class Passes {
     private final CallBudget[] budgets;
     /** To resume before the next user message: one after a panic, more after a restart. */
     private final ArrayDeque<BroadcastPass> suspended = new ArrayDeque<>();
-    /** Those that were under way when a snapshot was taken. They resume before anything else changes rows. */
+    /**
+     * Those that were under way when a snapshot was taken, or the one that has given its worker to others. They resume
+     * before the partition does anything else, so their rows are as they have left them.
+     */
     private final ArrayDeque<BroadcastPass> interrupted = new ArrayDeque<>();
+    /** Whether a pass has given way in this turn. A field, as the message loop asks before each batch. */
+    private boolean gaveWay;
+    /** When a pass next looks whether others wait. */
+    private long sliceEnd;
     /** The current or last broadcast or collect. */
     private @Nullable BroadcastPass current;
     /** The broadcast that is at a safepoint for a cut. */
@@ -138,13 +148,44 @@ public final class Passes {
         ofSteps.suspend(pass);
     }
 
+    /**
+     * Between two calls of a pass: ends the turn if its slice of time is over and others wait. Partitions of the same type
+     * do not count, as they have the same broadcast to run. Returns whether the pass must stop, until the next turn.
+     */
+    boolean givesWay(BroadcastPass pass, long now) {
+        if (now - sliceEnd < 0) {
+            return false;
+        }
+        sliceEnd = now + SLICE_NANOS;
+        Runner runner = turn.runner();
+        gaveWay = mayGiveWay(runner) && runner.interruptsPass(turn.type());
+        if (gaveWay) {
+            interrupted.add(pass);
+            ofSteps.suspend(pass);
+        }
+        return gaveWay;
+    }
+
+    /**
+     * Several passes must keep their order, and so must the messages of a replay. The end of a turn also publishes blocks
+     * that are partly empty, for which the memory must have room.
+     */
+    private boolean mayGiveWay(Runner runner) {
+        return suspended.isEmpty() && interrupted.isEmpty() && runner.outbox().moment() == null && !blocks.isTight();
+    }
+
+    /** Whether the turn must do nothing more, as a pass has stopped between two rows. */
+    boolean hasGivenWay() {
+        return gaveWay;
+    }
+
     /** Whether a broadcast must run before the next user message. */
     boolean isSuspended() {
         return hasSuspended() || ofSteps.isAnyDue();
     }
 
     boolean hasSuspended() {
-        return !suspended.isEmpty();
+        return gaveWay || !suspended.isEmpty();
     }
 
     /** Adds a broadcast that was under way in the snapshot from which the system is being restored. */
@@ -153,8 +194,13 @@ public final class Passes {
         interrupted.add(BroadcastPass.of(image, this, handler, turn.reader(image.essential())));
     }
 
-    /** Continues the broadcasts of the snapshot. */
-    void resumeInterrupted() {
+    /** Begins a turn with the passes that have stopped between two rows. */
+    void beginTurn(long now) {
+        sliceEnd = now + SLICE_NANOS;
+        if (gaveWay) {
+            gaveWay = false;
+            turn.runner().passGoesOn();
+        }
         resume(interrupted);
     }
 
@@ -208,12 +254,12 @@ public final class Passes {
     }
 
     /**
-     * Abandons the broadcasts that wait for a resume. Only after all workers have ended.
+     * Abandons the passes that have not ended. Only after all workers have ended.
      *
      * @param abandonments receives the actions that call user continuations; the caller runs them
      */
     void abandon(Throwable reason, List<Runnable> abandonments) {
-        suspended.forEach(pass -> abandonments.add(() -> pass.abandon(reason)));
+        Stream.concat(interrupted.stream(), suspended.stream()).forEach(pass -> abandonments.add(() -> pass.abandon(reason)));
     }
 
     /** Number of broadcasts that have not reached all instances. Only after all workers have ended. */

@@ -1,5 +1,7 @@
 package io.kay.message;
 
+import java.util.concurrent.Executor;
+
 import io.kay.PanickedException;
 import io.kay.api.Internal;
 
@@ -15,6 +17,9 @@ public interface Step {
     void hold();
 
     void release();
+
+    /** The same in a turn. If the step can go on, the worker may see to that after the turn, which spares waking a thread. */
+    void release(Executor afterTurn);
 
     /** Whether it has ended or failed. What is left of its work is ordinary traffic then. */
     boolean isOver();

@@ -3,6 +3,7 @@ package io.kay.internal.route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -121,14 +122,14 @@ public final class TurnSteps {
     }
 
     /** Publishes what steps have sent, and releases those of which nothing waits here. */
-    public void endTurn() {
+    public void endTurn(Executor afterTurn) {
         if (held.isEmpty()) {
             return;
         }
         enter(null);
         for (int i = held.size() - 1; i >= 0; i--) {
             if (held.get(i).waiting == 0 || held.get(i).step.isOver()) {
-                held.remove(i).step.release();
+                held.remove(i).step.release(afterTurn);
             }
         }
     }

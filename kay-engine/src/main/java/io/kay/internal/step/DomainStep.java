@@ -3,6 +3,7 @@ package io.kay.internal.step;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
@@ -38,6 +39,7 @@ final class DomainStep implements Step {
 
     private final StepHost host;
     private final Registry registry;
+    private final Executor callbacks;
     private final Announce announcement;
     private final EncodedMessage message;
     private final TraceContext mark;
@@ -74,6 +76,7 @@ final class DomainStep implements Step {
     DomainStep(StepHost host, Announce announcement, EncodedMessage message) {
         this.host = host;
         this.registry = host.registry();
+        this.callbacks = host.callbacks()::run;
         this.announcement = announcement;
         this.message = message;
         this.mark = RunningSteps.mark(announcement.step());
@@ -111,7 +114,7 @@ final class DomainStep implements Step {
             @Override
             public void run() {
                 action.run();
-                release();
+                release(partition.turn().completions());
             }
 
             @Override
@@ -146,11 +149,11 @@ final class DomainStep implements Step {
         return failure.get() != null || ((int) holds.get() == 0 && received.get() >= open.expected);
     }
 
-    /** The response goes to another thread, as the caller may be in a turn or hold the lock of an outbox. */
-    private void respond(boolean anyway) {
+    /** The response is not made at once, as the caller may be in a turn or hold the lock of an outbox. */
+    private void respond(boolean anyway, Executor later) {
         OpenPoll open = poll.get();
         if (open != null && (anyway || isDue(open)) && poll.compareAndSet(open, null)) {
-            host.callbacks().run(() -> open.response.complete(report()));
+            later.execute(() -> open.response.complete(report()));
         }
     }
 
@@ -195,7 +198,7 @@ final class DomainStep implements Step {
         if (!over && overdue(now) >= 0 && host.time().timesOut()) {
             timeOut(now, (int) state == 0);
         }
-        respond(true);
+        respond(true, callbacks);
     }
 
     /** By how many nanoseconds the step has exceeded its limit. */
@@ -230,10 +233,16 @@ final class DomainStep implements Step {
 
     @Override
     public void release() {
+        release(callbacks);
+    }
+
+    /** In a cluster, the response may have to wait for a link, which a worker must not. */
+    @Override
+    public void release(Executor afterTurn) {
         int open = (int) holds.decrementAndGet();
         assert open >= 0 : Invariants.broken("a step is released only by those who hold it");
         if (open == 0) {
-            respond(false);
+            respond(false, registry.isAlone() ? afterTurn : callbacks);
         }
     }
 
@@ -246,7 +255,7 @@ final class DomainStep implements Step {
     public void fail(RuntimeException reason) {
         if (!over && failure.compareAndSet(null, reason)) {
             over = true;
-            respond(true);
+            respond(true, callbacks);
         }
     }
 

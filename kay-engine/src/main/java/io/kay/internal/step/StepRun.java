@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import io.kay.AskTimeoutException;
 import io.kay.internal.guard.UserCode;
 import io.kay.internal.message.MessageType;
+import io.kay.internal.reply.Joiner;
 import io.kay.internal.step.StepProtocol.Announce;
 import io.kay.internal.step.StepProtocol.Begin;
 import io.kay.internal.step.StepProtocol.End;
@@ -43,6 +44,7 @@ final class StepRun {
     private final List<Integer> domains;
     private final String id;
     private final long since;
+    private final Joiner joiner = new Joiner();
 
     StepRun(StepHost host, Function<Request, CompletableFuture<Report>> ownDomain, Announce announcement,
             MessageType message) {
@@ -53,8 +55,8 @@ final class StepRun {
         this.domains = announcement.domains();
         this.id = announcement.step();
         this.since = host.time().nanoTime();
-        this.result =
-                host.results().of("the step of " + name(message), host.registry().mailboxesOf(announcement.to()));
+        this.result = host.results()
+                .of("the step of " + name(message), host.registry().mailboxesOf(announcement.to()), joiner);
     }
 
     static String name(MessageType message) {
@@ -106,7 +108,15 @@ final class StepRun {
                 .filter(Objects::nonNull)
                 .reduce(Failures::sum)
                 .ifPresentOrElse(failures -> host.callbacks().fail(result, failures.ofStep(name(message))),
-                        () -> host.callbacks().run(() -> result.complete(null)));
+                        this::succeed);
+    }
+
+    /** This may be a worker, on which the caller's continuations must not run. */
+    private void succeed() {
+        Runnable completion = () -> result.complete(null);
+        if (!joiner.offer(completion)) {
+            host.callbacks().run(completion);
+        }
     }
 
     private boolean hasEnded(List<Report> before, List<Report> reports) {

@@ -17,7 +17,7 @@ import io.kay.internal.reply.PendingAsks;
  * What a worker does after a turn, once the messages of the turn are published: it answers external askers, and runs
  * actions. Both may call user code, but never a handler. The worker's thread only.
  */
-public final class Completions {
+public final class Completions implements Executor {
 
     /** For an outcome that may follow from any instance of its partition, or from the lack of one. */
     static final long ANY_ROW = Long.MAX_VALUE;
@@ -98,6 +98,11 @@ public final class Completions {
     /** Runs an action after the turn: code that it notifies may rely on the turn's messages. */
     public void afterTurn(Runnable action) {
         actions.add(action);
+    }
+
+    @Override
+    public void execute(Runnable action) {
+        afterTurn(action);
     }
 
     /** As {@link #afterTurn}, for a result of inspection, which waits for no commit. */

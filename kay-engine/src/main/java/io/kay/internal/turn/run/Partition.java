@@ -292,7 +292,7 @@ public final class Partition implements Asker {
         }
         counters.turnNanos += nanos;
         counters.publish(store.count(), store.bytes() + requests.bytes());
-        turn.steps().endTurn(); // last, so that the caller of a step sees the new counts
+        turn.steps().endTurn(runner.completions()); // last, so that the caller of a step sees the new counts
     }
 
     /** Handles notes, tasks and both inboxes. Returns whether a task has copied rows. */
@@ -438,7 +438,7 @@ public final class Partition implements Asker {
             turn.hooks().endJob();
         }
         turn.watermark().endTurn(turn.runner());
-        turn.steps().endTurn();
+        turn.steps().endTurn(turn.runner().completions());
     }
 
     /** Asks all instances of this partition, for {@code CollectOperation}. */

@@ -14,7 +14,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -50,6 +52,8 @@ class SubscriberFloodTest {
     private static final long OFFERED = 10 * (Heap.MAX_BYTES / 8);
     private static final int AGENTS = 40;
     private static final int CHARS = 20_000;
+    private static final int OPEN = 2_000;
+    private static final int BUFFER = 1_000;
 
     public record Part(String text) {}
 
@@ -70,6 +74,10 @@ class SubscriberFloodTest {
 
         public List<Part> history(int parts) {
             return IntStream.range(0, parts).mapToObj(_ -> new Part("ф".repeat(CHARS))).toList();
+        }
+
+        public List<Part> greeting() {
+            return List.of(new Part("hello"));
         }
 
         public void touch() {}
@@ -111,7 +119,11 @@ class SubscriberFloodTest {
         }
 
         boolean wasTooSlow() {
-            return failure instanceof SubscriptionLostException lost && lost.reason() == Reason.TOO_SLOW;
+            return wasLost(Reason.TOO_SLOW);
+        }
+
+        boolean wasLost(Reason reason) {
+            return failure instanceof SubscriptionLostException lost && lost.reason() == reason;
         }
 
         void cancel() {
@@ -153,7 +165,7 @@ class SubscriberFloodTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"here", "elsewhere"})
+    @ValueSource(strings = {"here", "elsewhere", "limits"})
     void onlyThoseWhoDoNotReadPay(String where, @TempDir Path directory) throws IOException, InterruptedException {
         Flood.inSmallProcess(directory, 96, SubscriberFloodTest.class, where, directory.toString());
     }
@@ -163,23 +175,72 @@ class SubscriberFloodTest {
             thrown.printStackTrace();
             Runtime.getRuntime().halt(1);
         });
-        if (arguments[0].equals("here")) {
-            floodHere(Path.of(arguments[1]));
-        } else {
-            floodElsewhere();
+        switch (arguments[0]) {
+            case "here" -> floodHere(Path.of(arguments[1]));
+            case "elsewhere" -> floodElsewhere();
+            default -> floodLimits(Path.of(arguments[1]));
         }
         Runtime.getRuntime().halt(0);
     }
 
     private static Engine start(Path directory) {
+        return builder(directory).start();
+    }
+
+    private static ActorSystemBuilder builder(Path directory) {
         return new ActorSystemBuilder().workers(2)
                 .actorType(Agent.class)
                 .actorType(Ticker.class)
                 .memoryLimit(32 << 20)
                 .snapshots(SnapshotSettings.in(directory))
                 .commits(true)
-                .askTimeout(Duration.ofMinutes(1))
-                .start();
+                .askTimeout(Duration.ofMinutes(1));
+    }
+
+    /** Offers ten times the subscriptions that may be open, and then ten times the buffer of one subscriber. */
+    private static void floodLimits(Path directory) {
+        Engine system = builder(directory.resolve("flooded")).subscriptionLimits(OPEN, BUFFER).start();
+        Actors<Agent> agents = system.actors(Agent.class);
+        Actors<Ticker> tickers = system.actors(Ticker.class);
+        Subscriptions subscriptions = Subscriptions.of(system);
+        Client calm = new Client(subscriptions.subscribe(tickers.key(0), Part.class), true, null);
+        AtomicInteger ticks = new AtomicInteger();
+        Runnable bystander = () -> assertThat(tickers.of(0).tick()).isEqualTo(ticks.incrementAndGet());
+        bystander.run();
+        long heap = usedHeap();
+
+        Supplier<Client> greeted =
+                () -> new Client(subscriptions.subscribe(agents.key(0), Part.class, Agent::greeting), true, null);
+        List<Client> open = new ArrayList<>();
+        while (open.size() < OPEN - 1) {
+            open.add(greeted.get());
+        }
+        assertGet(open, 1);
+        for (int round = 1; round < 10; round++) {
+            List<Client> refused = Stream.generate(greeted).limit(OPEN).toList();
+            bystander.run();
+            eventually(() -> assertThat(refused).allMatch(client -> client.wasLost(Reason.TOO_MANY)));
+        }
+        agents.of(0).report(1, 10);
+        assertGet(open, 2);
+        open.forEach(Client::cancel);
+        open.clear();
+
+        Client stalled = new Client(subscriptions.subscribe(agents.key(1), Part.class), false, null);
+        Client reader = new Client(subscriptions.subscribe(agents.key(1), Part.class, Agent::greeting), true, null);
+        assertGet(List.of(reader), 1);
+        for (int round = 1; round <= 10; round++) {
+            agents.of(1).report(BUFFER, 10);
+            bystander.run();
+            assertGet(List.of(reader), 1 + round * BUFFER);
+        }
+        eventually(() -> assertThat(stalled.wasTooSlow()).isTrue());
+        assertThat(stalled.failure).hasMessageContaining("kay.subscriptions.buffer");
+        assertThat(agents.of(1).reports()).isEqualTo(10);
+
+        assertGet(List.of(calm), ticks.get());
+        assertThat(usedHeap()).isLessThan(heap + Heap.MAX_BYTES / 16);
+        assertThat(fill(system)).isGreaterThanOrEqualTo(fill(start(directory.resolve("fresh"))) * 9 / 10);
     }
 
     private static void floodHere(Path directory) {

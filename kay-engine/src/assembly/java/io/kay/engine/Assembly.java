@@ -257,7 +257,6 @@ final class Assembly {
         execution.built(partitions);
         slowCalls = new SlowCalls(workers, partitions, execution, settings.scheduling().slowHandler());
         offloaded = new BlockingTasks(execution.blockingTasks(name), gate, durability);
-        ingress.room().heap().count(offloaded::heapBytes);
         DomainQuestions elsewhere = new DomainQuestions(routing, domainAnswers, results, callbacks, timers, execution,
                 sending.askTimeout());
         questions = new Questions(ingress, panics, expiry, results, partitions, elsewhere, sending.askTimeout());

@@ -1,6 +1,7 @@
 package io.kay.heap;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
 import io.kay.Actor;
@@ -24,6 +25,8 @@ final class Flooded {
     static volatile boolean slow;
     static volatile boolean stuck;
     static volatile boolean broken;
+    /** What offloaded work waits for. */
+    static volatile CompletableFuture<Integer> remote = new CompletableFuture<>();
 
     private Flooded() {}
 
@@ -111,6 +114,11 @@ final class Flooded {
         public void inquire() {
             Message<Front> heard = world.message(Front.class, Front::heard);
             world.ask(Sink.class, 0, Sink::add).thenSend(id, _ -> heard);
+        }
+
+        public void upload(String text) {
+            Message<Front> heard = world.message(Front.class, Front::heard);
+            world.offload(() -> remote.join() + text.length()).thenSend(id, _ -> heard);
         }
 
         public void heard() {

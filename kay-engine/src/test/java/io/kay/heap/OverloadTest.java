@@ -57,9 +57,9 @@ class OverloadTest {
     @TempDir private Path directory;
 
     enum Place {
-        SENDS, ASKS_WITH_COMMITS, HANDLERS, LATE_ANSWERS, LOCKS, // the others are of the soak tier
+        SENDS, ASKS_WITH_COMMITS, HANDLERS, LATE_ANSWERS, LOCKS, LARGE_OFFLOADS, // the others are of the soak tier
         LARGE_SENDS, ASKS, BROADCASTS, BATCHES, COLLECTS, MULTIPLYING_HANDLERS, MULTIPLYING_BROADCAST, ASKING_HANDLERS,
-        MANY_THREADS, STALLED_COMMIT, PARKED
+        MANY_THREADS, STALLED_COMMIT, PARKED, OFFLOADS
     }
 
     @Test
@@ -184,6 +184,8 @@ class OverloadTest {
                 case LOCKS -> waitAtLock();
                 case STALLED_COMMIT -> waitForCommit();
                 case PARKED -> park();
+                case OFFLOADS -> offload(_ -> fronts.of(0).upload(Flooded.TEXT));
+                case LARGE_OFFLOADS -> offload(_ -> fronts.of(0).upload(PAGE.repeat(10)));
             }
         }
 
@@ -299,6 +301,13 @@ class OverloadTest {
         private void inquire() {
             long accepted = offerWhileSlow(_ -> fronts.of(0).inquire(), this::useOtherType);
             awaitSink(accepted);
+            await(() -> fronts.of(0).getAnswered(), accepted);
+        }
+
+        private void offload(LongConsumer upload) {
+            Flooded.remote = new CompletableFuture<>();
+            long accepted = Flood.offer(upload, InboxFullException.class, this::useOtherType);
+            Flooded.remote.complete(0);
             await(() -> fronts.of(0).getAnswered(), accepted);
         }
 

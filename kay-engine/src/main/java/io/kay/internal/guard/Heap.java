@@ -99,6 +99,31 @@ public final class Heap {
         return sizeOf(value, DEPTH);
     }
 
+    /**
+     * Estimates the texts and the arrays of primitives that a lambda has captured, also within records. Any other object
+     * may be shared, such as a bean, and other threads may be changing it.
+     */
+    public static long sizeOfCaptures(Object lambda) {
+        return sizeOfData(lambda, DEPTH);
+    }
+
+    private static long sizeOfData(@Nullable Object value, int depth) {
+        if (value == null || depth == 0) {
+            return 0;
+        }
+        Class<?> type = value.getClass();
+        if (type == String.class || (type.isArray() && type.componentType().isPrimitive())) {
+            return sizeOf(value, depth);
+        }
+        long bytes = 0;
+        if (value instanceof Record || type.isHidden()) {
+            for (Field field : SHAPES.get(type).parts()) {
+                bytes += sizeOfData(read(field, value), depth - 1);
+            }
+        }
+        return bytes;
+    }
+
     private static long sizeOf(@Nullable Object value, int depth) {
         if (value == null || value instanceof Enum || value instanceof Boolean || depth == 0) {
             return 0;
@@ -149,12 +174,16 @@ public final class Heap {
         Shape shape = SHAPES.get(value.getClass());
         long bytes = shape.bytes();
         for (Field field : shape.parts()) {
-            try {
-                bytes += sizeOf(field.get(value), depth - 1);
-            } catch (IllegalAccessException e) {
-                throw new IllegalStateException(field + " was made accessible, but cannot be read", e);
-            }
+            bytes += sizeOf(read(field, value), depth - 1);
         }
         return bytes;
+    }
+
+    private static @Nullable Object read(Field field, Object owner) {
+        try {
+            return field.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(field + " was made accessible, but cannot be read", e);
+        }
     }
 }

@@ -33,10 +33,12 @@ public final class Inbox {
     private static final int DISCHARGED = 3;
     /** Bytes on the heap besides those of blocks. Opaque: written by the owner only, and only a limit. */
     private static final int ON_HEAP = 4;
+    /** The same for work that ends on other threads. Volatile updates, and only a limit. */
+    private static final int OFFLOADED = 5;
 
     private final MpscUnboundedVarHandleArrayQueue<Block> blocks = new MpscUnboundedVarHandleArrayQueue<>(QUEUE_CHUNK);
     /** In one array, so that a producer fetches them from the owner's cache together. */
-    private final AtomicLongArray counts = new AtomicLongArray(ON_HEAP + 1);
+    private final AtomicLongArray counts = new AtomicLongArray(OFFLOADED + 1);
 
     /** Publishes a block. The caller must not touch it afterwards. Any thread. */
     public void offer(Block block) {
@@ -60,6 +62,12 @@ public final class Inbox {
         long charge = sum(1, block.capacity());
         counts.getAndAdd(CHARGED, charge);
         return () -> counts.getAndAdd(CHARGED, -charge);
+    }
+
+    /** Charges what offloaded work takes on the heap, until the result is run. Any thread. */
+    public Runnable keepsOnHeap(long bytes) {
+        counts.getAndAdd(OFFLOADED, bytes);
+        return () -> counts.getAndAdd(OFFLOADED, -bytes);
     }
 
     /** Charges bytes that the owner keeps on the heap for work that waits; negative ones when it ends. Owner only. */
@@ -109,7 +117,8 @@ public final class Inbox {
 
     /** The bytes that its blocks, and the work that waits with its owner, take on the heap. Any thread. */
     public long heap() {
-        return (open(CHARGED, DISCHARGED) >>> BYTE_BITS) * BLOCK_HEAP_BYTES + counts.getOpaque(ON_HEAP);
+        return (open(CHARGED, DISCHARGED) >>> BYTE_BITS) * BLOCK_HEAP_BYTES + counts.getOpaque(ON_HEAP)
+                + counts.getOpaque(OFFLOADED);
     }
 
     private long open(int begun, int ended) {

@@ -22,7 +22,7 @@ import io.kay.route.ContextPropagator.Scope;
 public final class BlockingTasks {
 
     /** A virtual thread with the stack of a call that blocks. */
-    private static final int THREAD_BYTES = 2048;
+    static final int THREAD_BYTES = 2048;
 
     private final ExecutorService threads;
     private final OutputGate gate;
@@ -113,11 +113,6 @@ public final class BlockingTasks {
     /** Number of tasks that have not ended. */
     public long running() {
         return running.get();
-    }
-
-    /** What those take on the heap. */
-    public long heapBytes() {
-        return running() * THREAD_BYTES;
     }
 
     /** Whether no work is running that must be waited for. */

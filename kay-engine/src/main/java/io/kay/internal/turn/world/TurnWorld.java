@@ -32,6 +32,7 @@ import io.kay.internal.door.Overload;
 import io.kay.internal.extension.EventSink;
 import io.kay.internal.extension.Publisher;
 import io.kay.internal.guard.Durations;
+import io.kay.internal.guard.Heap;
 import io.kay.internal.guard.UserCode;
 import io.kay.internal.guard.UsesReserve;
 import io.kay.internal.lifecycle.TimeSource;
@@ -503,20 +504,26 @@ public final class TurnWorld extends CallingWorld {
 
     @Override
     public <R> Reply<R> offload(Callable<R> work) {
-        return offloaded(CaptureCheck.requireNoneButThis(work, "offload"));
+        return offloaded(CaptureCheck.requireNoneButThis(work, "offload"), Heap.sizeOfCaptures(work));
     }
 
     @Override
     public Reply<Void> offload(Runnable work) {
-        return offloaded(Executors.callable(CaptureCheck.requireNoneButThis(work, "offload"), null));
+        return offloaded(Executors.callable(CaptureCheck.requireNoneButThis(work, "offload"), null),
+                Heap.sizeOfCaptures(work));
     }
 
-    private <R> Reply<R> offloaded(Callable<R> work) {
+    private <R> Reply<R> offloaded(Callable<R> work, long capturedBytes) {
         Partition asker = here();
         Objects.requireNonNull(work, "work");
         CompletableFuture<R> future = new CompletableFuture<>();
         Callable<R> traced = BlockingTasks.within(services.sender.routing().tracing(), outbox.trace(), work);
-        call.whenKept(() -> asker.turn().completions().afterTurn(() -> services.offloaded.run(traced, future)));
+        call.whenKept(() -> {
+            // The work is charged to the inbox of the partition, so that only those who cause more of it wait.
+            Runnable discharge = asker.mailbox().user().keepsOnHeap(BlockingTasks.THREAD_BYTES + capturedBytes);
+            UserCode.whenDone(future, (_, _) -> discharge.run());
+            asker.turn().completions().afterTurn(() -> services.offloaded.run(traced, future));
+        });
         return deliver(null, future);
     }
 

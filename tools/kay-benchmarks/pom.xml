@@ -27,6 +27,7 @@
 
         <artemis-odb.version>2.3.0</artemis-odb.version>
         <commons-math3.version>3.6.1</commons-math3.version>
+        <duckdb.version>2.0.0.1</duckdb.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <mason.version>18</mason.version>
         <modulith.version>2.1.1</modulith.version>
@@ -106,6 +107,12 @@
             <groupId>org.apache.pekko</groupId>
             <artifactId>pekko-remote_2.13</artifactId>
             <version>${pekko.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.duckdb</groupId>
+            <artifactId>duckdb_jdbc</artifactId>
+            <version>${duckdb.version}</version>
+            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>org.hdrhistogram</groupId>

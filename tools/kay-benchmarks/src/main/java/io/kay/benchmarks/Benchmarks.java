@@ -23,6 +23,7 @@ import io.kay.benchmarks.link.LinkTable;
 import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.memory.MemoryTable;
 import io.kay.benchmarks.migrations.MigrationRate;
+import io.kay.benchmarks.ordinary.OrdinaryTable;
 import io.kay.benchmarks.plain.LineTable;
 import io.kay.benchmarks.plain.SendTable;
 import io.kay.benchmarks.rollout.RolloutTable;
@@ -30,7 +31,6 @@ import io.kay.benchmarks.savina.SavinaTable;
 import io.kay.benchmarks.scale.ScaleTable;
 import io.kay.benchmarks.simulations.SimulationTable;
 import io.kay.benchmarks.stores.PodTable;
-import io.kay.benchmarks.stores.QueryTable;
 import io.kay.benchmarks.stores.TakeoverTable;
 import io.kay.benchmarks.stores.TransferTable;
 import io.kay.benchmarks.subscriptions.SubscriptionTable;
@@ -54,7 +54,7 @@ public final class Benchmarks {
         return List.of(AskTable.table(), BroadcastTable.table(), BrowserTable.table(), BrowserTable.asks(),
                 CommitTable.table(),
                 CompileTable.table(), FarAskTable.table(), HandlerTable.table(), LineTable.table(), LinkTable.table(),
-                MemoryTable.table(), QueryTable.table(), RolloutTable.table(), SavinaTable.table(), ScaleTable.table(),
+                MemoryTable.table(), RolloutTable.table(), SavinaTable.table(), ScaleTable.table(),
                 SendTable.table(), SimulationTable.table(), TakeoverTable.table(), TransferTable.table());
     }
 
@@ -65,6 +65,7 @@ public final class Benchmarks {
                 "jpa", JpaTable::measure, "lookups", LookupTable::measure, "migrations", MigrationRate::measure,
                 "pods", PodTable::measure, "subscriptions", SubscriptionTable::measure,
                 "transactions", TransactionTable::measure));
+        all.put("ordinary", OrdinaryTable::measure);
         all.put("sums", SumTable::measure);
         all.put("viewers", ViewerTable::measure);
         for (Table table : forked()) {

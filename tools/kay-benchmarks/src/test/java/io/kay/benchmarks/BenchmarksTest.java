@@ -32,6 +32,7 @@ import io.kay.benchmarks.imports.ImportTable;
 import io.kay.benchmarks.jpa.JpaTable;
 import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.migrations.MigrationRate;
+import io.kay.benchmarks.ordinary.OrdinaryTable;
 import io.kay.benchmarks.stores.PodTable;
 import io.kay.benchmarks.subscriptions.SubscriptionTable;
 import io.kay.benchmarks.transactions.SumTable;
@@ -74,6 +75,17 @@ class BenchmarksTest {
         assumeThat(sides.get(false)).as("sides that need another program")
                 .extracting(side -> side.name() + ": " + side.scenario().missing().orElseThrow())
                 .isEmpty();
+    }
+
+    @Test
+    void ordinaryOperationsHaveEqualResultsOnAllSides() throws Exception {
+        String section = OrdinaryTable.measure(List.of("--count=6000", "--warmups=1", "--repeats=1",
+                "--baseline=" + System.getProperty("java.class.path")));
+
+        assertThat(section).contains("| ms | kay | baseline | objects | DuckDB |")
+                .containsPattern("\\| all rows as records( \\| \\d[^|]+){4} \\|")
+                .containsPattern("\\| a birth and a death by key, from outside( \\| \\d[^|]+){3} \\|")
+                .doesNotContain("NaN", "Infinity");
     }
 
     @Test

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** A table for RESULTS.md: medians, in brackets the lowest and highest fork, ratios of medians. */
-final class Markdown {
+public final class Markdown {
 
     private Markdown() {}
 
@@ -29,19 +29,17 @@ final class Markdown {
     private static String row(Table table, Comparison comparison, Side side) {
         StringBuilder row = new StringBuilder("| " + comparison.one().name() + " | " + side.name() + " |");
         for (Metric metric : table.metrics()) {
-            Spread spread = comparison.spread(side, metric);
-            row.append(' ')
-                    .append(number(spread.median()))
-                    .append(" (")
-                    .append(number(spread.lowest()))
-                    .append("–")
-                    .append(number(spread.highest()))
-                    .append(") |");
+            row.append(' ').append(cell(comparison.spread(side, metric))).append(" |");
             if (metric.compared()) {
                 row.append(' ').append(number(comparison.ratio(side, metric))).append(" |");
             }
         }
         return row.toString();
+    }
+
+    /** The median, and in brackets the lowest and the highest figure. */
+    public static String cell(Spread spread) {
+        return number(spread.median()) + " (" + number(spread.lowest()) + "–" + number(spread.highest()) + ")";
     }
 
     /** Three digits that mean something. */

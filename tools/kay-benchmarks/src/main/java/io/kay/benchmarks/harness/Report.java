@@ -23,11 +23,8 @@ public final class Report {
      * @param arguments the {@link Options}, and {@code --baseline=} with the class path of another build
      */
     public static String of(Forks forks, Table table, List<String> arguments) throws InterruptedException, IOException {
-        Options options = Options.parse(arguments.stream().filter(word -> !word.startsWith(BASELINE)).toList());
-        Optional<Forks> baseline = arguments.stream()
-                .filter(word -> word.startsWith(BASELINE))
-                .findFirst()
-                .map(word -> forks.ofBuild(word.substring(BASELINE.length())));
+        Options options = Options.parse(withoutBaseline(arguments));
+        Optional<Forks> baseline = baseline(arguments).map(forks::ofBuild);
         List<String> shown =
                 arguments.stream().map(word -> word.startsWith(BASELINE) ? BASELINE + "CLASSPATH" : word).toList();
         List<Comparison> comparisons = new ArrayList<>();
@@ -48,6 +45,19 @@ public final class Report {
                 %s""".formatted(table.title(), String.join(" ", prepend(table.name(), shown)),
                 LocalDate.now(ZoneOffset.UTC), machine(), String.join(" ", table.jvmFlags()), peerFlags(table),
                 options.forks(), Markdown.of(table, comparisons) + summary(table, comparisons));
+    }
+
+    /** The class path that {@code --baseline=} gives. */
+    public static Optional<String> baseline(List<String> arguments) {
+        return arguments.stream()
+                .filter(word -> word.startsWith(BASELINE))
+                .findFirst()
+                .map(word -> word.substring(BASELINE.length()));
+    }
+
+    /** The other arguments. */
+    public static List<String> withoutBaseline(List<String> arguments) {
+        return arguments.stream().filter(word -> !word.startsWith(BASELINE)).toList();
     }
 
     private static List<String> prepend(String first, List<String> rest) {

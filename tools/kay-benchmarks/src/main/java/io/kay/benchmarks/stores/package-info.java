@@ -1,4 +1,4 @@
-/** Updates, transfers, queries and takeovers, in kay and in PostgreSQL. */
+/** Updates, transfers and takeovers, in kay and in PostgreSQL. */
 @NullMarked
 package io.kay.benchmarks.stores;
 

@@ -24,6 +24,7 @@ import io.kay.benchmarks.lookups.LookupTable;
 import io.kay.benchmarks.memory.MemoryTable;
 import io.kay.benchmarks.migrations.MigrationRate;
 import io.kay.benchmarks.ordinary.OrdinaryTable;
+import io.kay.benchmarks.plain.BesideTable;
 import io.kay.benchmarks.plain.LineTable;
 import io.kay.benchmarks.plain.SendTable;
 import io.kay.benchmarks.rollout.RolloutTable;
@@ -51,8 +52,8 @@ public final class Benchmarks {
 
     /** The tables that start a JVM for each side of each case. */
     static List<Table> forked() {
-        return List.of(AskTable.table(), BroadcastTable.table(), BrowserTable.table(), BrowserTable.asks(),
-                CommitTable.table(),
+        return List.of(AskTable.table(), BesideTable.table(), BroadcastTable.table(), BrowserTable.table(),
+                BrowserTable.asks(), CommitTable.table(),
                 CompileTable.table(), FarAskTable.table(), HandlerTable.table(), LineTable.table(), LinkTable.table(),
                 MemoryTable.table(), RolloutTable.table(), SavinaTable.table(), ScaleTable.table(),
                 SendTable.table(), SimulationTable.table(), TakeoverTable.table(), TransferTable.table());

@@ -66,7 +66,7 @@ module io.kay.engine {
     exports io.kay.internal.link.guest to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.internal.link.stream to io.kay.cluster, io.kay.test;
     exports io.kay.internal.memory to io.kay.cluster, io.kay.test;
-    exports io.kay.internal.reply to io.kay.bookings, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.internal.reply to io.kay.bookings, io.kay.imports, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.route to io.kay.bookings, io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure,
             io.kay.test;
     exports io.kay.internal.row.redact to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.jdbc,

@@ -53,6 +53,8 @@ import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.internal.commit.Commits;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
+import io.kay.internal.door.OutputGate;
+import io.kay.internal.reply.SystemFuture;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.simulation.Simulation;
 
@@ -279,6 +281,22 @@ class OutputGateTest {
             commits.awaitHeld(2);
         }
         assertThat(after.join()).isEqualTo(196);
+    }
+
+    @Test
+    void aResultThatIsOnlyAwaitedWaitsForItsCommitButNeedsNoCallbackThread() {
+        CompletableFuture<Long> answer;
+        CompletableFuture<Boolean> completedByGate;
+        try (HeldCommits commits = new HeldCommits(system)) {
+            answer = system.ask(ann, new Take(1));
+            SystemFuture.onlyAwait(answer);
+            completedByGate = answer.thenApply(_ -> StackWalker.getInstance()
+                    .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(OutputGate.class.getName()))));
+            commits.awaitHeld(1);
+            assertThat(answer).isNotDone();
+        }
+        assertThat(completedByGate.join()).isTrue();
+        assertThat(answer.join()).isEqualTo(99);
     }
 
     @Test

@@ -17,7 +17,8 @@ import io.kay.internal.timer.Timers;
 
 /**
  * The results that wait at the {@link OutputGate}. Each is completed on a callback thread of its own, as its
- * continuation may wait for a later commit, or for another result of the same one. Any thread.
+ * continuation may wait for a later commit, or for another result of the same one. The exception is one that is
+ * {@linkplain SystemFuture#onlyAwait only awaited}. Any thread.
  */
 public final class HeldResults {
 
@@ -103,7 +104,12 @@ public final class HeldResults {
 
         @Override
         public void release() {
-            if (!future.handOver(outcome)) {
+            if (future.handOver(outcome)) {
+                return;
+            }
+            if (future.isOnlyAwaited()) {
+                UserCode.complete(future, outcome);
+            } else {
                 callbacks.run(() -> UserCode.complete(future, outcome));
             }
         }

@@ -27,6 +27,8 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
     private boolean internal;
     /** Whether an outcome has reached the gate. */
     private volatile boolean decided;
+    /** Whether its asker adds no continuation. Volatile: set after the question is published. */
+    private volatile boolean onlyAwaited;
     /** The context for its continuations. Immutable, so a thread that races with the asker at most misses it. */
     private @Nullable Traced traced;
 
@@ -44,6 +46,17 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
             @Nullable TraceContext context) {
         if (tracing != null && context != null && result instanceof SystemFuture<?> own) {
             own.traced = new Traced(tracing, context);
+        }
+    }
+
+    /**
+     * Promises that the asker only waits for a result, and adds no continuation. The gate then completes it itself, which
+     * saves the callback thread that each result needs while nobody is waiting for it yet.
+     */
+    public static void onlyAwait(CompletableFuture<?> result) {
+        if (result instanceof SystemFuture<?> own) {
+            own.traced = null; // restoring a context runs the application's tracer, which the gate must not do
+            own.onlyAwaited = true;
         }
     }
 
@@ -84,6 +97,10 @@ public abstract class SystemFuture<T> extends CompletableFuture<T> {
 
     final boolean isInternal() {
         return internal;
+    }
+
+    final boolean isOnlyAwaited() {
+        return onlyAwaited;
     }
 
     /** Whether the caller is the first to bring an outcome to the gate. */

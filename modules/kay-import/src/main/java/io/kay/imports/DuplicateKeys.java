@@ -4,12 +4,14 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * which overflow into a temporary file, and then looks at one bucket after the other. For one thread.
  *
  * <pre>
- * | 96 bits of SHA-256 | row: int | line: long |
+ * | hash: 96 bits | row: int | line: long |
  * </pre>
  */
 final class DuplicateKeys implements Closeable {
@@ -36,18 +38,20 @@ final class DuplicateKeys implements Closeable {
     private record Bucket(ByteBuffer last, List<Long> chunks) {}
 
     private final MessageDigest sha = Hashes.sha256();
+    /** Odd, so that different numbers have different products. Random, so that no file can fill one bucket on purpose. */
+    private final long multiplier = ThreadLocalRandom.current().nextLong() | 1;
     private final @Nullable Bucket[] buckets = new Bucket[BUCKETS];
     private @Nullable FileChannel overflow;
 
     void add(byte[] key, int row, long line) throws IOException {
-        byte[] hash = sha.digest(key);
-        int number = Byte.toUnsignedInt(hash[hash.length - 1]);
+        Hash hash = hashOf(key);
+        int number = (int) (hash.high() >>> (Long.SIZE - Byte.SIZE));
         Bucket bucket = buckets[number];
         if (bucket == null) {
             bucket = new Bucket(ByteBuffer.allocate(CHUNK_BYTES), new ArrayList<>());
             buckets[number] = bucket;
         }
-        ByteBuffer last = bucket.last().put(hash, 0, Long.BYTES + Integer.BYTES).putInt(row).putLong(line);
+        ByteBuffer last = bucket.last().putLong(hash.high()).putInt(hash.low()).putInt(row).putLong(line);
         if (!last.hasRemaining()) {
             FileChannel file = overflow();
             bucket.chunks().add(file.position());
@@ -57,6 +61,15 @@ final class DuplicateKeys implements Closeable {
             }
             last.clear();
         }
+    }
+
+    /** A number, the usual key, is its own hash. The lowest bit tells it from the SHA-256 of any other key. */
+    private Hash hashOf(byte[] key) {
+        if (key.length == Long.BYTES) {
+            return new Hash(ByteBuffer.wrap(key).order(ByteOrder.LITTLE_ENDIAN).getLong() * multiplier, 0);
+        }
+        ByteBuffer digest = ByteBuffer.wrap(sha.digest(key));
+        return new Hash(digest.getLong(), digest.getInt() | 1);
     }
 
     private FileChannel overflow() throws IOException {

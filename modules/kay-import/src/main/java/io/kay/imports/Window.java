@@ -14,6 +14,7 @@ import io.kay.DomainLostException;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.imports.ImportException.Reason;
+import io.kay.internal.reply.SystemFuture;
 import io.kay.internal.row.redact.HiddenValues;
 
 /**
@@ -83,7 +84,9 @@ final class Window {
 
     private <R> void send(Call<R> call, int attempt) {
         try {
-            open.add(new Sent<>(call, call.send(), System.nanoTime(), attempt));
+            CompletableFuture<? extends R> answer = call.send();
+            SystemFuture.onlyAwait(answer);
+            open.add(new Sent<>(call, answer, System.nanoTime(), attempt));
         } catch (KayException e) {
             throw stopped(plan, e);
         }

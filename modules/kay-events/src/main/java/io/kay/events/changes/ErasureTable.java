@@ -70,6 +70,10 @@ record ErasureTable(JdbcTemplate jdbc, TransactionTemplate transaction, HistoryS
         jdbc.execute(schema.isPostgres()
                 ? "select pg_advisory_xact_lock_shared(" + LOCK + "); select 1 from kay_history_version for share"
                 : "select 1 from kay_history_version for update wait 30");
+        // Most of the time there is none, and asking costs less than two digests for each change.
+        if (jdbc.queryForList("select 1 from kay_erasure fetch first row only").isEmpty()) {
+            return Map.of();
+        }
         Map<String, Subject> byDigest = new HashMap<>();
         changes.stream()
                 .flatMap(change -> Stream.of(Subject.named(change.type(), change.instance()),

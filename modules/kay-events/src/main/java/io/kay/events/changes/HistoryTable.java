@@ -9,11 +9,12 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import org.springframework.jdbc.core.ConnectionCallback;
@@ -41,6 +42,29 @@ final class HistoryTable {
             "system_name, actor_type, instance, instance_id, changed_at, kind, message, request_id, trace_id, changes";
     private static final int PURGED_AT_ONCE = 5_000;
 
+    /** A column of {@code kay_history}, with the SQL that makes its value of the text that a change has for it. */
+    private record Column(String name, String value, Function<Changed, String> text) {
+
+        Column(String name, Function<Changed, String> text) {
+            this(name, name, text);
+        }
+    }
+
+    private static final List<Column> WRITTEN = List.of(
+            new Column("actor_type", Changed::type),
+            new Column("instance", Changed::instance),
+            new Column("instance_id", Changed::id),
+            new Column("changed_at", "cast(changed_at as timestamp with time zone)",
+                    change -> change.time().truncatedTo(ChronoUnit.MICROS).toString()),
+            new Column("kind", change -> change.kind().name()),
+            new Column("message", Changed::message),
+            new Column("request_id", "nullif(request_id, '')", Changed::requestId),
+            new Column("trace_id", "nullif(trace_id, '')", Changed::traceId),
+            new Column("changes", "changes::jsonb", Changed::fields),
+            new Column("app_version", "nullif(app_version, '')", Changed::version),
+            new Column("arguments", "nullif(arguments, '')::jsonb", Changed::arguments));
+    private static final int WRITTEN_IN_VERSION_1 = 9;
+
     private final JdbcTemplate jdbc;
     /** A pool may hand out connections that do not commit by themselves. */
     private final TransactionTemplate transaction;
@@ -64,21 +88,27 @@ final class HistoryTable {
         return erasures;
     }
 
-    /** Adds rows in their order, within the caller's transaction. */
+    /**
+     * Adds rows in their order, within the caller's transaction. It sends an array for each column, as a statement for each
+     * row would cost the database more than storing the row.
+     */
     void insert(List<Changed> changes) {
-        boolean current = schema.isCurrent();
-        String asJson = schema.isPostgres() ? "::jsonb" : "";
-        jdbc.batchUpdate(
-                "insert into kay_history (" + COLUMNS + (current ? ", app_version, arguments" : "")
-                        + ") values (?, ?, ?, ?, ?, ?, ?, nullif(?, ''), nullif(?, ''), ?" + asJson
-                        + (current ? ", nullif(?, ''), nullif(?, '')" + asJson : "") + ")",
-                changes.stream()
-                        .map(change -> Stream.<Object>concat(
-                                Stream.of(system, change.type(), change.instance(), change.id(), utc(change.time()),
-                                        change.kind().name(), change.message(), change.requestId(), change.traceId(),
-                                        change.fields()),
-                                current ? Stream.of(change.version(), change.arguments()) : Stream.empty()).toArray())
-                        .toList());
+        if (changes.isEmpty()) {
+            return;
+        }
+        List<Column> columns = schema.isCurrent() ? WRITTEN : WRITTEN.subList(0, WRITTEN_IN_VERSION_1);
+        List<Object> values = new ArrayList<>(List.of(system));
+        columns.forEach(column -> values.add(changes.stream().map(column.text()).toArray(String[]::new)));
+        jdbc.update(insertion(columns), values.toArray());
+    }
+
+    private String insertion(List<Column> columns) {
+        String names = columns.stream().map(Column::name).collect(Collectors.joining(", "));
+        String values = columns.stream().map(Column::value).collect(Collectors.joining(", "));
+        String arrays = String.join(", ", Collections.nCopies(columns.size(), "cast(? as varchar array)"));
+        return "insert into kay_history (system_name, " + names + ") select ?, "
+                + (schema.isPostgres() ? values : values.replace("::jsonb", "")) + " from unnest(" + arrays
+                + ") with ordinality as given (" + names + ", place) order by place";
     }
 
     void insert(CorrectionBegins correction) {

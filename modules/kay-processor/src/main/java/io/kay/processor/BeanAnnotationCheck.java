@@ -48,7 +48,7 @@ record BeanAnnotationCheck(Mirrors mirrors, Findings findings) {
         }
 
         boolean covers(String name) {
-            String modern = name.replaceFirst("^javax\\.", "jakarta.");
+            String modern = name.startsWith("javax.") ? "jakarta" + name.substring("javax".length()) : name;
             return names.stream().anyMatch(each -> each.endsWith(".") ? modern.startsWith(each) : modern.equals(each));
         }
     }

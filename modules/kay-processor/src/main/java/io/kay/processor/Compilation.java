@@ -374,8 +374,11 @@ final class Compilation {
     }
 
     private void write(JavaFile file, Element origin) {
-        try {
-            file.writeTo(filer);
+        String name = ClassName.get(file.packageName(), file.typeSpec().name()).canonicalName();
+        String source = file.toString(); // JavaFile.writeTo would pass each word through an encoder by itself
+        Element[] origins = file.typeSpec().originatingElements().toArray(Element[]::new);
+        try (Writer out = filer.createSourceFile(name, origins).openWriter()) {
+            out.write(source);
         } catch (FilerException e) {
             diagnostics.error(origin, file.typeSpec().name() + ": the processor generates a class of this name for "
                     + origin.getSimpleName() + "; rename the class that has the name");

@@ -28,7 +28,7 @@ final class DeclaredMessages {
         Stream.concat(known.stream(), compiled.stream()
                 .map(type -> MessageDeclaration.of(type, mirrors))
                 .flatMap(Optional::stream))
-                .filter(message -> mirrors.isRecord(message.record()) && message.isFor(recipient, mirrors))
+                .filter(message -> message.isFor(recipient, mirrors) && mirrors.isRecord(message.record()))
                 .forEach(message -> messages.putIfAbsent(message.record().getQualifiedName().toString(), message));
         return List.copyOf(messages.values());
     }

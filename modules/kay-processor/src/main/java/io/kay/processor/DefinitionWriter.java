@@ -78,7 +78,7 @@ final class DefinitionWriter {
     // public Stall__ActorType() {
     //     super(Stall.class, "Stall", 0, rowLayout(),
     //             List.of(Sellable.class),
-    //             List.of(
+    //             List.<MessageCodec<?>>of(
     //             Sellable__Codecs.Price__Codec.INSTANCE,
     //             Stall__Codecs.Close__Codec.INSTANCE));
     // }
@@ -97,7 +97,8 @@ final class DefinitionWriter {
         return MethodSpec.constructorBuilder()
                 .addModifiers(Modifier.PUBLIC)
                 .addStatement("super($T.class, $S, $L, rowLayout(),\n$L,\n$L)", actor.name(), actor.label(),
-                        actor.partitions(), LayoutCode.listOf(traits, ", "), LayoutCode.listOf(codecs, ",\n"))
+                        actor.partitions(), LayoutCode.listOf(traits, ", "),
+                        LayoutCode.listOf(Names.MESSAGE_CODEC, codecs))
                 .build();
     }
 

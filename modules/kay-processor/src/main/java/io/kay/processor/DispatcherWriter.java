@@ -355,7 +355,7 @@ final class DispatcherWriter {
     }
 
     // private int eachClose(Stall.Close message, long row, int count, World world) {
-    //     Row self = Objects.requireNonNull(this.self);
+    //     Row self = Objects.<Row>requireNonNull(this.self);
     //     …
     //     for (…) {
     //         …
@@ -374,7 +374,7 @@ final class DispatcherWriter {
     }
 
     // private void collectPrice(Sellable.Price question, long row, int count, Consumer<Object> answers) {
-    //     Row self = Objects.requireNonNull(this.self);
+    //     Row self = Objects.<Row>requireNonNull(this.self);
     //     …
     //     for (…) {
     //         …
@@ -408,7 +408,7 @@ final class DispatcherWriter {
      * The form of this loop was found by measuring. HotSpot vectorises it only if the offset is the loop's variable, and if the
      * flyweight is checked for null before the loop.
      */
-    // Row self = Objects.requireNonNull(this.self);
+    // Row self = Objects.<Row>requireNonNull(this.self);
     // MemorySegment chunk = self.chunk;
     // for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
     //     self.row = at;
@@ -420,7 +420,7 @@ final class DispatcherWriter {
     //     self.stage.select(word);
     //     self.held = self.storing = 0;
     private void beginLoop(MethodSpec.Builder method, Handler handler) {
-        method.addStatement("$T self = $T.requireNonNull(this.self)", row, Objects.class);
+        method.addStatement("$T self = $T.<$T>requireNonNull(this.self)", row, Objects.class, row);
         if (buffers.isStaged(number(handler))) {
             method.beginControlFlow("for (int word = 0, pitch = stage.pitch(), i = 0; i < count; i++, word += pitch)")
                     .addStatement("long at = row + i * $L", step())

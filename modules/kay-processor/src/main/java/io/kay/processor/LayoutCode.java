@@ -96,6 +96,12 @@ final class LayoutCode {
         return CodeBlock.of("$T.of($L)", List.class, listed(items, separator));
     }
 
+    /** The same with the type of the items, which takes the compiler long to infer if each has another one. */
+    // List.<MessageCodec<?>>of(…)
+    static CodeBlock listOf(ClassName generic, List<CodeBlock> items) {
+        return CodeBlock.of("$T.<$T<?>>of($L)", List.class, generic, listed(items, ",\n"));
+    }
+
     /** On lines of their own if the separator breaks lines. */
     // "RED", "GREEN", "DARK_BLUE"
     static CodeBlock listed(List<CodeBlock> items, String separator) {

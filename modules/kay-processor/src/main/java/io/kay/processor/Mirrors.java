@@ -81,7 +81,13 @@ final class Mirrors {
         if (is(type, name)) {
             return Optional.of((DeclaredType) type);
         }
-        return types.directSupertypes(type).stream().flatMap(supertype -> as(supertype, name).stream()).findFirst();
+        for (TypeMirror supertype : types.directSupertypes(type)) {
+            Optional<DeclaredType> found = as(supertype, name);
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether a class implements {@code Actor} of itself. */

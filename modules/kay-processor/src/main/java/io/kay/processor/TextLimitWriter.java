@@ -29,7 +29,7 @@ final class TextLimitWriter {
 
     // @Override
     // public List<TextLimit<?>> textLimits() {
-    //     return List.of(…);
+    //     return List.<TextLimit<?>>of(…);
     // }
     Optional<MethodSpec> method(ActorModel actor) {
         if (trees == null) {
@@ -47,7 +47,7 @@ final class TextLimitWriter {
                 .addModifiers(Modifier.PUBLIC)
                 .returns(ParameterizedTypeName.get(Names.LIST,
                         ParameterizedTypeName.get(TEXT_LIMIT, WildcardTypeName.subtypeOf(Object.class))))
-                .addStatement("return $L", LayoutCode.listOf(limits, ",\n"))
+                .addStatement("return $L", LayoutCode.listOf(TEXT_LIMIT, limits))
                 .build());
     }
 

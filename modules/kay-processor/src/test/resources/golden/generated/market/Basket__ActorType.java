@@ -12,6 +12,7 @@ import io.kay.internal.dispatch.GeneratedVersion;
 import io.kay.internal.dispatch.Stage;
 import io.kay.internal.dispatch.TextLimit;
 import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.row.ElementCodec;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RecordCursor;
@@ -62,7 +63,7 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
     public Basket__ActorType() {
         super(Basket.class, "Basket", 0, rowLayout(),
                 List.of(),
-                List.of(Basket__Codecs.Put__Codec.INSTANCE));
+                List.<MessageCodec<?>>of(Basket__Codecs.Put__Codec.INSTANCE));
     }
 
     private static StateLayout rowLayout() {
@@ -78,7 +79,7 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
 
     @Override
     public List<TextLimit<?>> textLimits() {
-        return List.of(new TextLimit<Basket.Put>(Basket.Put.class, "Put.item.name", 8,
+        return List.<TextLimit<?>>of(new TextLimit<Basket.Put>(Basket.Put.class, "Put.item.name", 8,
                 message -> message.item() == null ? null : message.item().name()));
     }
 
@@ -234,7 +235,7 @@ public final class Basket__ActorType extends ActorTypeDefinition<Basket> {
         }
 
         private int eachPut(Basket.Put message, long row, int count) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;

@@ -10,6 +10,7 @@ import io.kay.internal.dispatch.Dispatcher;
 import io.kay.internal.dispatch.GeneratedVersion;
 import io.kay.internal.dispatch.Stage;
 import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.RowIdList;
@@ -59,7 +60,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
     public Board__ActorType() {
         super(Board.class, "Board", 0, rowLayout(),
                 List.of(Listed.class),
-                List.of(
+                List.<MessageCodec<?>>of(
                 Board__Codecs.Watch__Codec.INSTANCE,
                 Board__Codecs.Post__Codec.INSTANCE,
                 Board__Codecs.Goods__Codec.INSTANCE));
@@ -281,7 +282,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
         }
 
         private int eachWatch(Board.Watch message, long row, int count) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
@@ -293,7 +294,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
         }
 
         private int eachPost(Board.Post message, long row, int count, World world) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
@@ -305,7 +306,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
         }
 
         private int eachGoods(Board.Goods message, long row, int count) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
@@ -318,7 +319,7 @@ public final class Board__ActorType extends ActorTypeDefinition<Board> {
 
         private void collectGoods(Board.Goods question, long row, int count,
                 Consumer<Object> answers) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;

@@ -9,6 +9,7 @@ import io.kay.internal.dispatch.Dispatcher;
 import io.kay.internal.dispatch.GeneratedVersion;
 import io.kay.internal.dispatch.Stage;
 import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.row.Columns;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
@@ -57,7 +58,7 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
     public Crate__ActorType() {
         super(Crate.class, "Crate", 0, rowLayout(),
                 List.of(),
-                List.of(Crate__Codecs.Age__Codec.INSTANCE));
+                List.<MessageCodec<?>>of(Crate__Codecs.Age__Codec.INSTANCE));
     }
 
     private static StateLayout rowLayout() {
@@ -315,7 +316,7 @@ public final class Crate__ActorType extends ActorTypeDefinition<Crate> {
         }
 
         private int eachAge(Crate.Age message, long row, int count) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * 8L; at < end; at += 8L) {
                 self.row = at;

@@ -12,6 +12,7 @@ import io.kay.internal.dispatch.Dispatcher;
 import io.kay.internal.dispatch.GeneratedVersion;
 import io.kay.internal.dispatch.Stage;
 import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.row.AlarmClock;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
@@ -56,7 +57,7 @@ public final class Lease__ActorType extends ActorTypeDefinition<Lease> {
     public Lease__ActorType() {
         super(Lease.class, "Lease", 0, rowLayout(),
                 List.of(),
-                List.of(Lease__Codecs.Sign__Codec.INSTANCE));
+                List.<MessageCodec<?>>of(Lease__Codecs.Sign__Codec.INSTANCE));
     }
 
     private static StateLayout rowLayout() {

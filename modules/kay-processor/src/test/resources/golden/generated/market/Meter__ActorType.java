@@ -9,6 +9,7 @@ import io.kay.internal.dispatch.Dispatcher;
 import io.kay.internal.dispatch.GeneratedVersion;
 import io.kay.internal.dispatch.Stage;
 import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.Rows;
@@ -54,7 +55,7 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
     public Meter__ActorType() {
         super(Meter.class, "Meter", 0, rowLayout(),
                 List.of(),
-                List.of(
+                List.<MessageCodec<?>>of(
                 Meter__Codecs.Install__Codec.INSTANCE,
                 Meter__Codecs.Measure__Codec.INSTANCE));
     }
@@ -308,7 +309,7 @@ public final class Meter__ActorType extends ActorTypeDefinition<Meter> {
         }
 
         private int eachMeasure(Meter.Measure message, long row, int count) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;

@@ -11,6 +11,7 @@ import io.kay.internal.dispatch.KeyDefinition;
 import io.kay.internal.dispatch.Stage;
 import io.kay.internal.message.CompiledAgainst;
 import io.kay.internal.message.EnumOrder;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.Rows;
@@ -57,7 +58,7 @@ public final class Pitch__ActorType extends ActorTypeDefinition<Pitch> {
     public Pitch__ActorType() {
         super(Pitch.class, "Pitch", 0, rowLayout(),
                 List.of(),
-                List.of(Pitch__Codecs.Rent__Codec.INSTANCE));
+                List.<MessageCodec<?>>of(Pitch__Codecs.Rent__Codec.INSTANCE));
     }
 
     private static StateLayout rowLayout() {

@@ -10,6 +10,7 @@ import io.kay.internal.dispatch.Dispatcher;
 import io.kay.internal.dispatch.GeneratedVersion;
 import io.kay.internal.dispatch.Stage;
 import io.kay.internal.message.CompiledAgainst;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.Rows;
@@ -55,7 +56,7 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
     public Stall__ActorType() {
         super(Stall.class, "Stall", 0, rowLayout(),
                 List.of(Sellable.class),
-                List.of(
+                List.<MessageCodec<?>>of(
                 Sellable__Codecs.Price__Codec.INSTANCE,
                 Stall__Codecs.Close__Codec.INSTANCE));
     }
@@ -276,7 +277,7 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
         }
 
         private int eachPrice(Sellable.Price message, long row, int count) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
@@ -287,7 +288,7 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
         }
 
         private int eachClose(Stall.Close message, long row, int count, World world) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
@@ -301,7 +302,7 @@ public final class Stall__ActorType extends ActorTypeDefinition<Stall> {
 
         private void collectPrice(Sellable.Price question, long row, int count,
                 Consumer<Object> answers) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;

@@ -14,6 +14,7 @@ import io.kay.internal.dispatch.Stage;
 import io.kay.internal.message.AnswerHandles;
 import io.kay.internal.message.CompiledAgainst;
 import io.kay.internal.message.LateAnswer;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.row.AlarmClock;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
@@ -59,7 +60,7 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
     public Till__ActorType() {
         super(Till.class, "Till", 0, rowLayout(),
                 List.of(),
-                List.of(
+                List.<MessageCodec<?>>of(
                 Till__Codecs.Pay__Codec.INSTANCE,
                 Till__Codecs.Close__Codec.INSTANCE,
                 LateAnswer.CODEC));
@@ -372,7 +373,7 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
         }
 
         private int eachPay(Till.Pay message, long row, int count) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;
@@ -386,7 +387,7 @@ public final class Till__ActorType extends ActorTypeDefinition<Till> {
         }
 
         private int eachClose(Till.Close message, long row, int count, World world) {
-            Row self = Objects.requireNonNull(this.self);
+            Row self = Objects.<Row>requireNonNull(this.self);
             MemorySegment chunk = self.chunk;
             for (long at = row, end = row + count * STRIDE; at < end; at += STRIDE) {
                 self.row = at;

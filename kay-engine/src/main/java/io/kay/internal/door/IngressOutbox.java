@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.internal.lifecycle.TimeSource;
 import io.kay.internal.message.Origin;
+import io.kay.internal.route.BirthPair;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.Outbox;
 import io.kay.internal.route.PendingOutboxes;
@@ -228,9 +229,10 @@ final class IngressOutbox implements Outbox.Publisher {
         }
     }
 
-    /** Whether the open block of a lane already holds more than one message. */
+    /** Whether the open block of a lane already holds more than one message. A birth and its follower count as one. */
     boolean isFilling(int lane) {
-        return outbox.messages(lane) > 1;
+        int messages = outbox.messages(lane);
+        return messages > 2 || (messages == 2 && !BirthPair.isAt(outbox.block(lane), 0));
     }
 
     /** Has all messages wait until {@link #publishAll}. */

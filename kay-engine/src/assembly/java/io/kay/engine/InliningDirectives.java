@@ -58,15 +58,16 @@ final class InliningDirectives {
     /**
      * The loops over a block of another domain. Inlined into the link, they lie so deep that the JIT no longer inlines
      * the accesses to memory. Also the part of an ask that would use up what the JIT allows for the handler, and the part
-     * of a send that only types with the policy undo need. Writes to growing values and the decoding of a text would use it
-     * up as well, and so would the part of a send by lambda that follows the lambda.
+     * of a send that only types with the policy undo need. Writes to growing values, the search among texts and their decoding
+     * would use it up as well, and so would the part of a send by lambda that follows the lambda.
      */
     static final List<String> APART = List.of("io/kay/internal/link/endpoint/Adoption.adoptAll",
             "io/kay/internal/link/endpoint/Arrivals.deliver",
             "io/kay/internal/turn/world/TurnWorld.awaitAnswer", "io/kay/internal/turn/UndoableCall.endEarlier",
             "io/kay/internal/row/ElementWrites.set", "io/kay/internal/row/ElementWrites.add",
             "io/kay/internal/row/ElementWrites.insert", "io/kay/internal/row/ElementWrites.remove",
-            "io/kay/internal/row/ElementWrites.put", "io/kay/internal/row/TailTexts.decode",
+            "io/kay/internal/row/ElementWrites.put", "io/kay/internal/row/RowEntryMap.lookUp",
+            "io/kay/internal/row/TailTexts.decode",
             "io/kay/internal/turn/world/TurnWorld.sendDraft", "io/kay/internal/turn/world/TurnWorld.spawnDraft");
     /**
      * The generated loops. Inlined into the engine, one uses up what the JIT allows before it reaches sending. It would also
@@ -84,14 +85,18 @@ final class InliningDirectives {
             "io/kay/internal/row/RowDoubleList*.*", "io/kay/internal/row/RowIdList*.*",
             "io/kay/internal/row/RowRecordList.*", "io/kay/internal/row/RowCursor.*",
             "io/kay/internal/row/RecordCursor.*", "io/kay/internal/row/RowMap.*", "io/kay/internal/row/RowLongMap.*",
-            "io/kay/internal/row/RowIdMap.*", "io/kay/internal/row/TailMemory.word",
+            "io/kay/internal/row/RowIdMap.*", "io/kay/internal/row/RowEntryMap.getKey",
+            "io/kay/internal/row/RowEntryMap.putKey", "io/kay/internal/row/RowTextMap.*",
+            "io/kay/internal/row/RowLongTextMap.*", "io/kay/internal/row/RowIdTextMap.*",
+            "io/kay/internal/row/TailMemory.word",
             "io/kay/internal/row/ElementCodec.encode", "io/kay/internal/dispatch/Dispatcher.requireHere", GENERATED
                     + "Row$*.*",
             GENERATED + "*.read", GENERATED + "*.write");
     /** The same for a handler of a plain class. */
     static final List<String> PLAIN_VIEWS =
             List.of("io/kay/internal/dispatch/plain/FieldUse.*", "io/kay/internal/dispatch/plain/ListView*.*",
-                    "io/kay/internal/dispatch/plain/MapView.*");
+                    "io/kay/internal/dispatch/plain/MapView.*", "io/kay/internal/dispatch/plain/UriKeys.spelled",
+                    "java/util/Map.merge", "java/util/Map.compute*", "java/util/Map.putIfAbsent");
     private static final String EXAMPLE = "com/example/Vehicle";
 
     /** Names of the actor types that were requested. Directives apply to the whole JVM. Guarded by the class. */

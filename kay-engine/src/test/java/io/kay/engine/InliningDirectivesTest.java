@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
+import java.net.URI;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,9 @@ class InliningDirectivesTest {
     /** The methods of all classes in the package of a pattern, as directives name them. */
     private static List<String> methodsBeside(String pattern) throws IOException {
         List<String> methods = new ArrayList<>();
-        Path folder = Path.of("target/classes", pattern.substring(0, pattern.lastIndexOf('/')));
+        Path classes = Path.of(pattern.startsWith("java/") ? URI.create("jrt:/java.base")
+                : Path.of("target/classes").toUri());
+        Path folder = classes.resolve(pattern.substring(0, pattern.lastIndexOf('/')));
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.class")) {
             for (Path file : files) {
                 ClassModel type = ClassFile.of().parse(file);

@@ -52,4 +52,9 @@ public abstract class ElementCodec<R> implements ValueCodec<R> {
     public final R decode(byte[] element) {
         return read(MemorySegment.ofArray(element), 0);
     }
+
+    @Override
+    public final R decode(MemorySegment page, long at, int length) {
+        return read(page, at);
+    }
 }

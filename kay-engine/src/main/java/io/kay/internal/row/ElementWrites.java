@@ -116,6 +116,47 @@ final class ElementWrites {
         }
     }
 
+    /** Adds or replaces an entry of a {@link RowEntryMap}. */
+    static <K, V> void put(Tails tails, MemorySegment chunk, long row, int offset, ValueCodec<K> keys, K key,
+            ValueCodec<V> values, V object) {
+        byte[] value = values.encode(object);
+        long word = tails.word(chunk, row, offset);
+        int index = RowEntryMap.search(tails, word, key);
+        if (index >= 0 && overwrite(tails, chunk, row, offset, word, index, value)) {
+            return;
+        }
+        RowEntries entries = new RowEntries(tails, chunk, row, offset);
+        SlottedPage.Entry entry = new SlottedPage.Entry(keys.encode(key), value);
+        if (index >= 0) {
+            entries.setEntry(index, entry);
+            return;
+        }
+        entries.insertEntry(-index - 1, entry);
+        if (StateInvariants.areChecked()) {
+            StateInvariants.require(RowEntryMap.search(tails, tails.word(chunk, row, offset), key) == -index - 1,
+                    "a map finds the key that was put");
+        }
+    }
+
+    /** Returns false, and does nothing, unless the entry is in a small flat page, and has a value of the same size. */
+    private static boolean overwrite(Tails tails, MemorySegment chunk, long row, int offset, long word, int index,
+            byte[] value) {
+        MemorySegment tail = tails.chunk((int) word);
+        long page = tails.offset((int) word);
+        if (value.length == 0 || Tails.isLarge(word, 1)
+                || tail.get(RowAccess.INT, page + SlottedPage.COUNT) == Pages.MARK) {
+            return false;
+        }
+        long entry = page + SlottedPage.start(tail, page, Tails.size(word), index);
+        if (SlottedPage.valueBytes(tail, entry) != value.length) {
+            return false;
+        }
+        long at = SlottedPage.valueAt(tail, entry);
+        tails.beforeWrite(chunk, row, offset, word, 1, (int) (at - page), value.length);
+        write(tails.chunk((int) word), at, value);
+        return true;
+    }
+
     private static boolean isLarge(Tails tails, MemorySegment chunk, long row, int offset, int bytes) {
         return Tails.isLarge(tails.word(chunk, row, offset), bytes);
     }

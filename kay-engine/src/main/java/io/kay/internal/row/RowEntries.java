@@ -9,7 +9,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.Objects;
 
 /** A view of entries in a {@link SlottedPage} or in {@link Pages}. To {@link Tails}, its elements are bytes. */
-abstract class RowEntries extends RowValue {
+class RowEntries extends RowValue {
 
     /** A page that grows gets this fraction as free bytes, so that its slots seldom move. */
     private static final int SPARE = 8;
@@ -51,12 +51,19 @@ abstract class RowEntries extends RowValue {
 
     /** The location of an entry in {@link #tail()}. */
     final long entry(int index) {
-        int count = countOrMark();
-        if (count == Pages.MARK) {
-            return tails.elements(word(), 0).locate(index);
+        return entry(tails, word(), index);
+    }
+
+    /** The same for the entries with a word. */
+    static long entry(Tails tails, long word, int index) {
+        if (Tails.size(word) == 0) {
+            return Objects.checkIndex(index, 0);
         }
-        Objects.checkIndex(index, count);
-        return page() + start(index);
+        MemorySegment tail = tails.chunk((int) word);
+        long page = tails.offset((int) word);
+        int count = tail.get(RowAccess.INT, page + COUNT);
+        return count == Pages.MARK ? tails.elements(word, 0).locate(index)
+                : page + SlottedPage.start(tail, page, Tails.size(word), Objects.checkIndex(index, count));
     }
 
     final byte[] valueBytes(int index) {

@@ -97,6 +97,37 @@ public final class SlottedPage {
         return pageBytes - (index + 1) * SLOT;
     }
 
+    /** Where the entry with an index begins in its page. */
+    static int start(MemorySegment tail, long page, int pageBytes, int index) {
+        return tail.get(RowAccess.INT, page + slot(pageBytes, index));
+    }
+
+    /** The index of a key among sorted entries; if it is absent, {@code -index - 1} of the place where it belongs. */
+    static int search(MemorySegment tail, long page, int pageBytes, int count, Object key) {
+        int low = 0;
+        int high = count - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int order = compare(tail, page + start(tail, page, pageBytes, middle), key);
+            if (order == 0) {
+                return middle;
+            }
+            if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -low - 1;
+    }
+
+    /** Compares the key of an entry, where it lies, with a {@link String} or a {@link Long}. */
+    static int compare(MemorySegment page, long entry, Object key) {
+        return key instanceof String text
+                ? TextBytes.compare(page, entry + ENTRY_HEADER, page.get(RowAccess.INT, entry + KEY_BYTES), text)
+                : Long.compare(page.get(RowAccess.LONG, entry + ENTRY_HEADER), (Long) key);
+    }
+
     static int entryBytes(MemorySegment page, long entry) {
         return ENTRY_HEADER + page.get(RowAccess.INT, entry + KEY_BYTES) + page.get(RowAccess.INT, entry + VALUE_BYTES);
     }
@@ -106,11 +137,22 @@ public final class SlottedPage {
     }
 
     static byte[] value(MemorySegment page, long entry) {
-        return copy(page, entry + ENTRY_HEADER + page.get(RowAccess.INT, entry + KEY_BYTES),
-                page.get(RowAccess.INT, entry + VALUE_BYTES));
+        return copy(page, valueAt(page, entry), valueBytes(page, entry));
     }
 
-    private static byte[] copy(MemorySegment page, long at, int length) {
+    static <V> V value(MemorySegment page, long entry, ValueCodec<V> codec) {
+        return codec.decode(page, valueAt(page, entry), valueBytes(page, entry));
+    }
+
+    static long valueAt(MemorySegment page, long entry) {
+        return entry + ENTRY_HEADER + page.get(RowAccess.INT, entry + KEY_BYTES);
+    }
+
+    static int valueBytes(MemorySegment page, long entry) {
+        return page.get(RowAccess.INT, entry + VALUE_BYTES);
+    }
+
+    static byte[] copy(MemorySegment page, long at, int length) {
         byte[] bytes = new byte[length];
         MemorySegment.copy(page, RowAccess.BYTE, at, bytes, 0, length);
         return bytes;

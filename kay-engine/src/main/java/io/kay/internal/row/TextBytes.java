@@ -1,5 +1,6 @@
 package io.kay.internal.row;
 
+import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 
 /** The stored form of a text in tails and keys: a byte for its encoding, then its chars. The empty text has no bytes. */
@@ -32,6 +33,25 @@ public final class TextBytes {
     /** The non-empty text at the start of a buffer. */
     static String decode(byte[] bytes, int size) {
         return bytes[0] == LATIN1 ? new String(bytes, 1, size - 1, StandardCharsets.ISO_8859_1) : wide(bytes, size);
+    }
+
+    /** Compares a stored text of so many bytes with another text, in the order of {@link String#compareTo}. */
+    static int compare(MemorySegment memory, long at, int bytes, String other) {
+        boolean narrow = bytes == 0 || memory.get(RowAccess.BYTE, at) == LATIN1;
+        int length = narrow ? Math.max(0, bytes - 1) : bytes / Character.BYTES;
+        int common = Math.min(length, other.length());
+        for (int i = 0; i < common; i++) {
+            int own = narrow ? unsigned(memory, at + 1 + i)
+                    : unsigned(memory, at + 1 + 2L * i) << Byte.SIZE | unsigned(memory, at + 2 + 2L * i);
+            if (own != other.charAt(i)) {
+                return own - other.charAt(i);
+            }
+        }
+        return length - other.length();
+    }
+
+    private static int unsigned(MemorySegment memory, long at) {
+        return memory.get(RowAccess.BYTE, at) & 0xFF;
     }
 
     /** Bytes per char of a non-empty text. */

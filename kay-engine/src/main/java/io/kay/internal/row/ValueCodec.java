@@ -38,4 +38,9 @@ public interface ValueCodec<V> {
     byte[] encode(V value);
 
     V decode(byte[] bytes);
+
+    /** Reads a value that lies in a page. */
+    default V decode(MemorySegment page, long at, int length) {
+        return decode(SlottedPage.copy(page, at, length));
+    }
 }

@@ -32,7 +32,7 @@ class PlantedStateFaultsTest {
             OpenEnd#write              | set         |             | an open end
             PageHashes#exchange        | flip        |             | a valid table finds
             RowEntries#shift           | move        |             | each slot names
-            RowEntryMap#putKey         | insertEntry | insertFirst | a map finds the key
+            ElementWrites#put          | insertEntry | insertFirst | a map finds the key
             ElementWrites#put          | set         |             | a map finds the key
             Tails#resizeUnsaved        | reserve     |             | a value fits
             Tails#resize               | beforeShift |             | what an undo has not saved

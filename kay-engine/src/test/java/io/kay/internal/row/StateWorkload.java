@@ -151,7 +151,7 @@ public final class StateWorkload extends Tails implements Runnable {
     }
 
     /** A fault. */
-    static void insertFirst(RowEntryMap<?, ?> map, int unusedIndex, SlottedPage.Entry entry) {
+    static void insertFirst(RowEntries map, int unusedIndex, SlottedPage.Entry entry) {
         map.insertEntry(0, entry);
     }
 

@@ -1,6 +1,12 @@
 package io.kay.internal.route;
 
+import java.lang.foreign.MemorySegment;
+
 import io.kay.Id;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.row.RowAccess;
+import io.kay.message.Block;
 
 /** Whichever instance has a key, as messages name it. Immutable; any thread. */
 public final class KeyedRecipient {
@@ -41,5 +47,17 @@ public final class KeyedRecipient {
      */
     public byte[] suffix() {
         return suffix;
+    }
+
+    /** The most bytes that a message or a birth takes with its envelope and this key. */
+    public int bound(MessageType type, Object message) {
+        return Envelope.size(Envelope.MESSAGE) + type.bound(message) + suffix.length;
+    }
+
+    /** Writes its payload and this key behind the place of an envelope at an offset, and returns where they end. */
+    int write(MessageType type, Object message, Block block, int offset) {
+        int end = type.untyped().write(message, block, offset + Envelope.size(Envelope.MESSAGE));
+        MemorySegment.copy(suffix, 0, block.bytes(), RowAccess.BYTE, end, suffix.length);
+        return end + suffix.length;
     }
 }

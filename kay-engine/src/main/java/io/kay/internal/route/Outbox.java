@@ -260,6 +260,26 @@ public final class Outbox {
         return key.afterBirth().to();
     }
 
+    // Messages by key to a partition of this domain. They need no stamp, and writing them runs no user code.
+
+    /** Sends a message to whichever instance has a key. */
+    public void sendByKey(int lane, KeyedRecipient key, MessageType type, Object message) {
+        Block block = room(lane, key.bound(type, message));
+        complete(lane, block, key.write(type, message, block, block.end()), Envelope.MESSAGE, key.to(), type);
+    }
+
+    /** Sends a {@link BirthPair} whose two messages take one lane. If either cannot be written, neither is sent. */
+    public void sendByKey(int lane, KeyedRecipient key, MessageType birthType, Object birth, MessageType type,
+            Object message) {
+        Block block = room(lane, key.bound(birthType, birth) + key.bound(type, message));
+        int middle = key.write(birthType, birth, block, block.end());
+        int end = key.write(type, message, block, middle);
+        long id = free.of(registry.spawned(birthType), KeySuffix.hash(block.bytes(), end)).next();
+        probe.pairFollows();
+        complete(lane, block, middle, Envelope.SPAWN, id, birthType);
+        complete(lane, block, end, Envelope.MESSAGE, KeyedRecipient.marked(key.to()), type);
+    }
+
     // Messages whose payload lies at the start of a block of the caller
 
     /** Sends a message to all recipients of an address. */

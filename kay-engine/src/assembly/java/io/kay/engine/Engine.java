@@ -44,7 +44,6 @@ import io.kay.internal.dispatch.plain.OpenTransaction.Options;
 import io.kay.internal.dispatch.plain.OutsideCalls;
 import io.kay.internal.door.BulkSend;
 import io.kay.internal.door.Ingress;
-import io.kay.internal.door.Input;
 import io.kay.internal.door.Lease;
 import io.kay.internal.door.Policy;
 import io.kay.internal.door.SendBatch;
@@ -402,8 +401,8 @@ public class Engine
     }
 
     <A> void sendNow(KeyedSpawning<A> birth, Message<? super A> message) {
-        Input spawning = ingress.encode(Envelope.SPAWN, limits.checked(birth));
-        ingress.submit(Policy.USER, spawning, ingress.encode(Envelope.MESSAGE, spawning, limits.checked(message)));
+        ingress.sendByKey(finder.find(birth.getClass()), limits.checked(birth), finder.find(message.getClass()),
+                limits.checked(message));
     }
 
     @Override

@@ -54,6 +54,8 @@ public final class Ingress {
     private static final Logger LOG = LoggerFactory.getLogger(Ingress.class);
 
     private static final int MAX_OUTBOXES = 32;
+    /** A larger message by key is encoded first, so that it takes a block of its size and not of its bound. */
+    private static final int MAX_PLAIN_BYTES = 1024;
 
     final Backpressure backpressure;
     private final InboxRoom room;
@@ -288,14 +290,9 @@ public final class Ingress {
         }
     }
 
-    /**
-     * Sends a user's message. A plain send runs no user code and needs no entry, nor any object; see {@link Outbox#find}.
-     *
-     * <p>Room is then checked only at the start of a block. The inbox counts whole blocks, so nothing changes in
-     * between, and its counters lie in the cache of the processor that empties it.
-     */
+    /** Sends a user's message. A plain send runs no user code and needs no entry, nor any object; see {@link Outbox#find}. */
     public void send(long to, MessageType type, Object message) {
-        if (type.runsUserCode() || needsEntry || overload.isActive()) {
+        if (!isPlain(type)) {
             submit(Policy.USER, encode(Envelope.MESSAGE, to, type, message));
             return;
         }
@@ -303,10 +300,7 @@ public final class Ingress {
         IngressOutbox shared = outbox(Policy.USER);
         shared.lock.lock();
         try {
-            if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
-                awaitRoomUnlocked(shared, to, type);
-            }
-            lifeCycle.requireBefore(Phase.STOPPING);
+            admitPlain(shared, lane, to, type);
             shared.outbox.send(lane, to, type, message);
             if (lane == registry.lanes()) {
                 shared.announceAll();
@@ -320,30 +314,68 @@ public final class Ingress {
         }
     }
 
-    /** The same by key. In a cluster such a message may need a stamp, which only an entry gives. */
+    /** The same by key. */
     public void sendByKey(KeyedRecipient key, MessageType type, Object message) {
         int lane = registry.lane(key.to(), type);
-        if (type.runsUserCode() || needsEntry || overload.isActive() || !registry.isAlone()
-                || lane == registry.lanes()) {
+        if (!isPlainByKey(lane, key, type, message)) {
             submit(Policy.USER, encode(Envelope.MESSAGE, key, type, message));
             return;
         }
         IngressOutbox shared = outbox(Policy.USER);
         shared.lock.lock();
         try {
-            if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
-                awaitRoomUnlocked(shared, key.to(), type);
-            }
-            lifeCycle.requireBefore(Phase.STOPPING);
-            shared.outbox.put(Envelope.MESSAGE, lane, key.to(),
-                    EncodedMessage.keyed(shared.outbox.shelf(), type, message, key.suffix()), Outbox.UNUSED,
-                    Outbox.UNUSED);
+            admitPlain(shared, lane, key.to(), type);
+            shared.outbox.sendByKey(lane, key, type, message);
             shared.announce(lane);
         } catch (OutOfMemoryError e) {
             throw notSent(e);
         } finally {
             shared.unlock();
         }
+    }
+
+    /** The same for a {@link BirthPair}. */
+    public void sendByKey(MessageType birthType, Object birth, MessageType type, Object message) {
+        KeyedRecipient key = registry.spawned(birthType).keyOf(birth);
+        int lane = registry.lane(key.to(), type);
+        if (birthType.essential() != type.essential() || !isPlainByKey(lane, key, birthType, birth)
+                || !isPlainByKey(lane, key, type, message)) {
+            submit(Policy.USER, encode(Envelope.SPAWN, key, birthType, birth),
+                    encode(Envelope.MESSAGE, key.afterBirth(), type, message));
+            return;
+        }
+        IngressOutbox shared = outbox(Policy.USER);
+        shared.lock.lock();
+        try {
+            admitPlain(shared, lane, key.to(), type);
+            shared.outbox.sendByKey(lane, key, birthType, birth, type, message);
+            shared.announce(lane);
+        } catch (OutOfMemoryError e) {
+            throw notSent(e);
+        } finally {
+            shared.unlock();
+        }
+    }
+
+    private boolean isPlain(MessageType type) {
+        return !type.runsUserCode() && !needsEntry && !overload.isActive();
+    }
+
+    /** In a cluster a message by key may need a stamp, which only an entry gives. */
+    private boolean isPlainByKey(int lane, KeyedRecipient key, MessageType type, Object message) {
+        return isPlain(type) && registry.isAlone() && lane != registry.lanes()
+                && key.bound(type, message) <= MAX_PLAIN_BYTES;
+    }
+
+    /**
+     * Admits a plain send, which has the lock. Room is checked only at the start of a block. The inbox counts whole
+     * blocks, so nothing changes in between, and its counters lie in the cache of the processor that empties it.
+     */
+    private void admitPlain(IngressOutbox shared, int lane, long to, MessageType type) {
+        if (!shared.isFilling(lane) && !room.isFor(type, lane)) {
+            awaitRoomUnlocked(shared, to, type);
+        }
+        lifeCycle.requireBefore(Phase.STOPPING);
     }
 
     /** Looks again under the lock, or all threads that have waited for one place would take it. */

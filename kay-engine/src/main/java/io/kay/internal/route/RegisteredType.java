@@ -45,7 +45,8 @@ public final class RegisteredType<A> {
     /** Null if the instances have no key. */
     private final @Nullable KeyFormat keyFormat;
     private final Sharding sharding;
-    /** The class of the keys; null if the instances have none. */
+    /** The key and its class; both are null if the instances have none. The definition makes a new object at each call. */
+    private final @Nullable KeyDefinition declaredKey;
     private final @Nullable Class<?> keyClass;
     /** Null unless kay generates numbers as keys. */
     private final @Nullable SpentKeys spentKeys;
@@ -91,6 +92,7 @@ public final class RegisteredType<A> {
         keyFormat = key == null ? null : new KeyFormat(definition.name(), key.name(), definition.layout());
         reservations = new SlotReservations(domain, number, definition.name(), key == null ? 1 : count);
         this.homes = homes;
+        declaredKey = key;
         keyClass = key == null ? null : key.type();
         sharding = new Sharding(definition, keyFormat);
         spentKeys = key == null || !Number.class.isAssignableFrom(key.type()) ? null
@@ -241,7 +243,7 @@ public final class RegisteredType<A> {
             var _ = KeySuffix.write(EncodedMessage.open(suffix), 0, value, hash);
             return new KeyedRecipient(keyedByNumber(hash), suffix);
         }
-        KeyDefinition declared = definition.key();
+        KeyDefinition declared = declaredKey;
         if (declared == null) {
             throw new IllegalArgumentException(name() + " has no key; annotate the getter of one with @Key");
         }
@@ -322,7 +324,7 @@ public final class RegisteredType<A> {
 
     /** The key of an instance that a record spawns. */
     public KeyedRecipient keyOf(Object spawning) {
-        return recipient(Objects.requireNonNull(definition.key()).of(spawning));
+        return recipient(Objects.requireNonNull(declaredKey).of(spawning));
     }
 
     /**

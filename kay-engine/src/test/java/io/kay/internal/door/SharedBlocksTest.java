@@ -1,6 +1,7 @@
 package io.kay.internal.door;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,10 @@ class SharedBlocksTest {
 
     private static final int CALLS = 10;
 
+    enum Party {
+        SINGLE, COUPLE
+    }
+
     @ActorType
     static class Turnstile {
 
@@ -34,6 +39,10 @@ class SharedBlocksTest {
 
         public int pass() {
             return ++passed;
+        }
+
+        public void passAs(Party party) {
+            passed += party == Party.COUPLE ? 2 : 1;
         }
     }
 
@@ -60,6 +69,18 @@ class SharedBlocksTest {
         assertThat(queuedBlocks()).isOne();
         system.start();
         assertThat(turnstiles.existing(7L).pass()).isEqualTo(CALLS + 1);
+    }
+
+    @Test
+    void aCallThatCannotBeWrittenLeavesNoBirthInTheBlock() {
+        turnstiles.send(1L, Turnstile::pass);
+        assertThatIllegalArgumentException().isThrownBy(() -> turnstiles.send(2L, it -> it.passAs(null)));
+        turnstiles.send(3L, it -> it.passAs(Party.COUPLE));
+
+        system.start();
+        assertThat(turnstiles.existing(1L).pass()).isEqualTo(2);
+        assertThat(turnstiles.existing(3L).pass()).isEqualTo(3);
+        assertThat(turnstiles.find(2L).join()).isEmpty();
     }
 
     @Test

@@ -111,17 +111,17 @@ public final class PlainType<A> {
 
     /** The message or birth of the one call that a lambda makes. */
     public Object record(@Nullable Object to, Consumer<? super A> lambda) {
-        Recorder recorder = new Recorder(LambdaCheck.of(lambda.getClass(), false));
-        lambda.accept(reference(to, recorder::add));
+        Recorder recorder = new Recorder(to, LambdaCheck.of(lambda.getClass(), false));
+        lambda.accept(reference(recorder));
         return recorder.only();
     }
 
     @SuppressWarnings("unchecked") // the lambda has returned the result of its call
     public <R> Question<A, R> question(Function<? super A, R> lambda) {
-        Recorder recorder = new Recorder(LambdaCheck.of(lambda.getClass(), true));
+        Recorder recorder = new Recorder(null, LambdaCheck.of(lambda.getClass(), true));
         R result;
         try {
-            result = lambda.apply(reference(null, recorder::add));
+            result = lambda.apply(reference(recorder));
         } catch (NullPointerException e) {
             throw recorder.message == null ? e
                     : standIn.misused("unboxes the result of " + name(recorder.only().getClass()), e);
@@ -308,7 +308,7 @@ public final class PlainType<A> {
         }
     }
 
-    private final class Recorder {
+    private final class Recorder extends Addressed {
 
         private final LambdaCheck check;
         private @Nullable Object message;
@@ -316,12 +316,13 @@ public final class PlainType<A> {
         /** It counts even if the lambda catches it. */
         private @Nullable IllegalArgumentException refusal;
 
-        Recorder(LambdaCheck check) {
+        Recorder(@Nullable Object to, LambdaCheck check) {
+            super(to);
             this.check = check;
         }
 
-        @Nullable
-        Object add(Object called, @Nullable Object result) {
+        @Override
+        public @Nullable Object call(Object called, @Nullable Object result) {
             if (refusal == null) {
                 refusal = message != null ? twoCalls(message.getClass(), called.getClass())
                         : check.refusal(standIn, called.getClass(), PlainType.class);

@@ -305,7 +305,7 @@ final class TailStore extends Tails implements IndexMarks {
 
     /** An instance dies: frees its tails and abandons its companions. */
     void remove(MemorySegment chunk, long row) {
-        for (StateField field : layout().growing()) {
+        for (StateField field : growing) {
             int ref = field.hasTail() ? tailOf(chunk, row, field.offset()) : 0;
             if (ref != 0) {
                 free(ref);

@@ -273,7 +273,11 @@ public final class KeyFormat {
 
     /** Writes a key into the row of an instance that is being born. */
     public void write(byte[] key, MemorySegment chunk, long row, Tails tails) {
-        forEachPart(key, (field, part) -> write(field, part, chunk, row, tails));
+        if (only != null) {
+            write(only, key, chunk, row, tails);
+        } else {
+            forEachPart(key, (field, part) -> write(field, part, chunk, row, tails));
+        }
     }
 
     private void write(StateField field, byte[] part, MemorySegment chunk, long row, Tails tails) {

@@ -16,7 +16,8 @@ public abstract class TailCalls extends TailMemory {
     final Companions companions;
     /** Whether an undo may have grown large since {@link #dropLargeUndos}. */
     boolean hasLargeUndo;
-    private final StateField[] growing;
+    /** The fields of {@link StateLayout#growing}. */
+    protected final StateField[] growing;
     private final @Nullable TailUndo[] undos;
     /** Number of the current handler call, 0 if none is running. */
     private long call;

@@ -59,7 +59,11 @@ public record StateLayout(List<StateField> fields, int stride, boolean columnar)
 
     /** A copy of a row in a chunk. */
     public byte[] copy(MemorySegment chunk, long row) {
-        byte[] bytes = new byte[stride];
+        return copy(chunk, row, new byte[stride]);
+    }
+
+    /** Copies a row into an array of its size, and returns that. */
+    public byte[] copy(MemorySegment chunk, long row, byte[] bytes) {
         if (columnar) {
             Columns.read(chunk, row, 0, bytes, 0, stride);
         } else {

@@ -54,6 +54,10 @@ public final class TurnState {
     private final InstanceStore store;
     /** Whether all state of an instance lies in one piece. */
     private final boolean isFlat;
+    /** These take copies of a row that no method keeps. The segment shows the first array. */
+    private final byte[] earlierRow;
+    private final MemorySegment earlierSegment;
+    private final byte[] presentRow;
     private final InboxReader user;
     private final InboxReader essential;
     private final DeferredMessages deferred;
@@ -98,6 +102,9 @@ public final class TurnState {
         this.counters = mailbox.counters();
         this.store = store;
         this.isFlat = !store.layout().columnar() && store.layout().growing().isEmpty();
+        this.earlierRow = new byte[store.layout().stride()];
+        this.earlierSegment = MemorySegment.ofArray(earlierRow);
+        this.presentRow = new byte[earlierRow.length];
         this.run = new HandlerRun(this, routing);
         this.alarms = new Alarms(type.definition(), store, paused, clock);
         this.user = new InboxReader(mailbox.user(), false);
@@ -299,7 +306,7 @@ public final class TurnState {
         MemorySegment chunk = store.chunk(handled);
         long offset = store.offset(handled);
         return store.tails().isAnyChanged(chunk, offset)
-                || !Arrays.equals(rowBefore(handled), store.layout().copy(chunk, offset));
+                || !Arrays.equals(peekBefore(handled), store.layout().copy(chunk, offset, presentRow));
     }
 
     /** Null unless a parked message of this partition waits for an automatic retry. */
@@ -423,6 +430,13 @@ public final class TurnState {
         return was;
     }
 
+    /** The same without garbage, in an array that the next call of this method overwrites. */
+    private byte[] peekBefore(int changed) {
+        byte[] was = store.layout().copy(store.chunk(changed), store.offset(changed), earlierRow);
+        dispatcher().before(earlierSegment);
+        return was;
+    }
+
     /** The state of the instance in a row before the current or last handler call, which must be on this row. */
     public RowView viewBefore(int changed) {
         return RowView.before(store.layout(), rowBefore(changed), store.chunk(changed), store.offset(changed),
@@ -447,7 +461,7 @@ public final class TurnState {
         if (changed != InstanceStore.NONE && changed < store.count()) {
             Tails tails = store.tails();
             if (!tails.isAnyChanged(store.chunk(changed), store.offset(changed))) {
-                restoreRow(changed, rowBefore(changed));
+                restoreRow(changed, peekBefore(changed));
                 return;
             }
             StateBefore before = keepBefore(changed);

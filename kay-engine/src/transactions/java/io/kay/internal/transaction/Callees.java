@@ -1,6 +1,5 @@
 package io.kay.internal.transaction;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -143,7 +142,7 @@ public final class Callees {
         private final boolean readOnly;
         private final boolean ofHandler;
         private final CalleeWorld world;
-        private final List<UniqueValues.Change> uniqueChanges = new ArrayList<>(0);
+        private List<UniqueValues.Change> uniqueChanges = List.of();
         private int row = InstanceStore.NONE;
         /** The state to which the row must return; null if undoing the last handler call is enough. */
         private @Nullable StateBefore stored;
@@ -313,7 +312,9 @@ public final class Callees {
             if (store.tails().hasChangedCompanions()) {
                 throw world.cannot("a new External");
             }
-            uniqueChanges.addAll(unique.changes(row, born, dies));
+            for (UniqueValues.Change change : unique.changes(row, born, dies)) {
+                uniqueChanges = RareLists.with(uniqueChanges, change);
+            }
         }
 
         private void requireNotSuspended() {

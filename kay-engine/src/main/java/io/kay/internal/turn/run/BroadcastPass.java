@@ -68,6 +68,8 @@ public final class BroadcastPass {
     private int queued;
     private boolean passed;
     private boolean hasFailed;
+    /** The message with an envelope; null until an instance has to wait at its lock. */
+    private @Nullable Block letter;
 
     /** Receives the answers. */
     public interface Answers extends Consumer<@Nullable Object> {
@@ -387,8 +389,13 @@ public final class BroadcastPass {
         return true;
     }
 
+    /** The letter is valid until the next one is made. A lock copies it. */
     private Block letterTo(long id) {
-        return EncodedMessage.open(message.letter(Envelope.MESSAGE, id));
+        if (letter == null) {
+            letter = EncodedMessage.open(message.letter(Envelope.MESSAGE, id));
+        }
+        Envelope.write(letter, 0, letter.capacity(), message.type().tag(), Envelope.MESSAGE, id, 0, 0);
+        return letter;
     }
 
     /** One instance of a collect that was locked, or whose handler calls. */

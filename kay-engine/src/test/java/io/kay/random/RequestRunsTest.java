@@ -40,8 +40,8 @@ class RequestRunsTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource({"a refusal is not kept, turn.request.Requests#rememberRefusal, remember, ONE_OUTCOME",
-            "a kept refusal undoes nothing, turn.request.Requests, undo, ONE_EFFECT",
+    @CsvSource({"a refusal is not kept, internal.turn.request.Requests#rememberRefusal, remember, ONE_OUTCOME",
+            "a kept refusal undoes nothing, internal.turn.request.Requests, undo, ONE_EFFECT",
             "each start numbers its asks from zero, engine.Past, ofStart, OWN_ANSWER"})
     @FromTier(Tier.SOAK)
     void aPlantedFaultIsFound(String fault, String caller, String omitted, Invariant broken) throws Exception {

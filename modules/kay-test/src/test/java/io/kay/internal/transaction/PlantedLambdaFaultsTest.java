@@ -28,10 +28,10 @@ class PlantedLambdaFaultsTest {
     @CsvSource(textBlock = """
             a handler sends at once,         engine.Engine#openFor,            isInUndoableHandler, never
             a lambda spawns at once,         engine.Engine#workOf,                    belongsTo,    never
-            the coordinator drops letters,   turn.transaction.lambda.LambdaRoots$Root,       commitSends,
-            an answer precedes its commit,   turn.transaction.lambda.LambdaRoots$Root,       afterCommit,  atOnce
-            an answer is not kept,           turn.transaction.lambda.LambdaAttempt,          keepAnswer,
-            a refusal is not kept,           turn.transaction.lambda.LambdaTransactions,     keepRefusals,
+            the coordinator drops letters,   internal.transaction.lambda.LambdaRoots$Root,       commitSends,
+            an answer precedes its commit,   internal.transaction.lambda.LambdaRoots$Root,       afterCommit,  atOnce
+            an answer is not kept,           internal.transaction.lambda.LambdaAttempt,          keepAnswer,
+            a refusal is not kept,           internal.transaction.lambda.LambdaTransactions,     keepRefusals,
             """)
     void aFaultIsFound(String fault, String caller, String method, String replacement) throws Exception {
         FaultyClasses classes = new FaultyClasses("io.kay.", List.of(new Change(caller, method,

@@ -259,7 +259,8 @@ public final class Passes {
      * @param abandonments receives the actions that call user continuations; the caller runs them
      */
     void abandon(Throwable reason, List<Runnable> abandonments) {
-        Stream.concat(interrupted.stream(), suspended.stream()).forEach(pass -> abandonments.add(() -> pass.abandon(reason)));
+        Stream.concat(interrupted.stream(), suspended.stream())
+                .forEach(pass -> abandonments.add(() -> pass.abandon(reason)));
     }
 
     /** Number of broadcasts that have not reached all instances. Only after all workers have ended. */

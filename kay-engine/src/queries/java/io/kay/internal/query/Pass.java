@@ -258,7 +258,7 @@ final class Pass<S extends BatchSink, R> {
         private @Nullable RowSource source;
         /** Turns that it has waited for the indexes of this partition. */
         private int waits;
-        /** Whether the source has the {@link FirstRows} of this partition. */
+        /** Whether the source has the {@link FirstRows} or the {@link LowestIds} of this partition. */
         private boolean inOneTurn;
         private int batchRows = FIRST_BATCH;
         private long matches;
@@ -381,6 +381,13 @@ final class Pass<S extends BatchSink, R> {
             }
             if (candidates != null) {
                 return RowSource.Listed.inRows(store, candidates);
+            }
+            List<Long> lowest =
+                    unindexed.isEmpty() ? LowestIds.find(plan, store, filter, batch, found, host.time) : null;
+            if (lowest != null) {
+                matches += plan.scope().counts() ? store.count() - lowest.size() : 0;
+                inOneTurn = true;
+                return new RowSource.Listed(store, lowest);
             }
             if (rows.length < Batch.ROWS) {
                 batch.scratch = new long[Batch.ROWS];

@@ -1,7 +1,9 @@
 package io.kay.query;
 
 import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,6 +26,13 @@ record Getters(Class<?> type, Map<String, @Nullable Object> values) implements I
 
     private static final String SPRING_VALUE = "org.springframework.beans.factory.annotation.Value";
     private static final Pattern BEAN_PREFIX = Pattern.compile("^(?:get|is)(\\p{Lu})");
+    /** By interface, the default methods that were called. Each handle takes the proxy and an array of arguments. */
+    private static final ClassValue<Map<Method, MethodHandle>> DEFAULT_METHODS = new ClassValue<>() {
+        @Override
+        protected Map<Method, MethodHandle> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
 
     /** Whether a class is an interface of the application, and no collection or other type of the JDK. */
     static boolean isResult(Class<?> type) {
@@ -45,7 +55,7 @@ record Getters(Class<?> type, Map<String, @Nullable Object> values) implements I
         return getters;
     }
 
-    static void refuseExpressions(Class<?> type) {
+    private static void refuseExpressions(Class<?> type) {
         Stream.of(type.getMethods())
                 .filter(method -> Modifier.isAbstract(method.getModifiers()))
                 .flatMap(getter -> declarations(type, getter.getName()))
@@ -83,16 +93,27 @@ record Getters(Class<?> type, Map<String, @Nullable Object> values) implements I
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this);
     }
 
+    /** {@code InvocationHandler.invokeDefault} would refuse an interface that is not public. */
+    private static MethodHandle handleOf(Method method) throws IllegalAccessException {
+        Class<?> declaring = method.getDeclaringClass();
+        MethodHandle handle = DEFAULT_METHODS.get(declaring).get(method);
+        if (handle == null) {
+            Getters.class.getModule().addReads(declaring.getModule());
+            handle = MethodHandles.privateLookupIn(declaring, MethodHandles.lookup())
+                    .unreflectSpecial(method, declaring)
+                    .asFixedArity()
+                    .asSpreader(Object[].class, method.getParameterCount())
+                    .asType(MethodType.methodType(Object.class, Object.class, Object[].class));
+            DEFAULT_METHODS.get(declaring).put(method, handle);
+        }
+        return handle;
+    }
+
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) throws Throwable {
         Object[] arguments = given == null ? new Object[0] : given;
-        if (method.isDefault()) { // InvocationHandler.invokeDefault would refuse an interface that is not public
-            Class<?> declaring = method.getDeclaringClass();
-            Getters.class.getModule().addReads(declaring.getModule());
-            return MethodHandles.privateLookupIn(declaring, MethodHandles.lookup())
-                    .unreflectSpecial(method, declaring)
-                    .bindTo(proxy)
-                    .invokeWithArguments(arguments);
+        if (method.isDefault()) {
+            return (Object) handleOf(method).invokeExact(proxy, arguments);
         }
         return switch (method.getName()) {
             case "equals" -> arguments[0] instanceof Proxy other && equals(Proxy.getInvocationHandler(other));

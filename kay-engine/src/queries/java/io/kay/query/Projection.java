@@ -98,16 +98,6 @@ public final class Projection<R> {
         return new Projection<>(schema, name, type, List.of());
     }
 
-    /**
-     * Checks an interface that the caller implements by itself.
-     *
-     * @param result the interface
-     * @throws InvalidQueryException if a getter has Spring's {@code @Value}
-     */
-    public static void refuseExpressions(Class<?> result) {
-        Getters.refuseExpressions(result);
-    }
-
     /** {@return the fields that a query must select} */
     public List<String> fields() {
         return selected;

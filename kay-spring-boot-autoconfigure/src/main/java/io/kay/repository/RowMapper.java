@@ -1,22 +1,11 @@
 package io.kay.repository;
 
-import java.beans.PropertyDescriptor;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-
-import org.springframework.data.projection.ProjectionInformation;
-import org.springframework.data.projection.SpelAwareProxyProjectionFactory;
 
 import io.kay.Id;
-import io.kay.internal.row.form.ValueTypes;
 import io.kay.query.Projection;
 import io.kay.query.Query;
 import io.kay.query.QueryCursor;
@@ -43,40 +32,11 @@ record RowMapper(List<String> fields, Collection<String> shown, Reader reader) {
         } else if (type == Row.class) {
             return new RowMapper(schema.stored(), schema.stored(),
                     (_, rows) -> CompletableFuture.completedFuture(rows));
-        } else if (type.isRecord() || (!type.isInterface() && Projection.canMake(type))) {
+        } else if (type.isRecord() || Projection.canMake(type)) {
             Projection<?> projection = Projection.of(schema, type);
             return new RowMapper(projection.fields(), projection.shown(), projection::readAll);
-        } else if (type.isInterface()) {
-            return ofGetters(schema, type);
         }
         throw unsupported(schema, type);
-    }
-
-    private static RowMapper ofGetters(QuerySchema schema, Class<?> type) {
-        Projection.refuseExpressions(type);
-        SpelAwareProxyProjectionFactory proxies = new SpelAwareProxyProjectionFactory();
-        proxies.setBeanClassLoader(type.getClassLoader());
-        ProjectionInformation projection = proxies.getProjectionInformation(type);
-        List<PropertyDescriptor> getters = projection.getInputProperties();
-        if (!projection.isClosed() || getters.size() < Stream.of(type.getMethods())
-                .filter(method -> Modifier.isAbstract(method.getModifiers()))
-                .count()) {
-            throw unsupported(schema, type);
-        }
-        Map<String, Projection<Object>> parts = new LinkedHashMap<>();
-        getters.forEach(getter -> parts.put(getter.getName(),
-                Projection.of(schema, getter.getName(), ValueTypes.ofResult(getter.getReadMethod(), type))));
-        return new RowMapper(parts.values().stream().flatMap(part -> part.fields().stream()).toList(),
-                parts.values().stream().flatMap(part -> part.shown().stream()).toList(), (query, rows) -> {
-                    Map<String, CompletableFuture<List<Object>>> columns = new HashMap<>();
-                    parts.forEach((name, part) -> columns.put(name, part.readAll(query, rows)));
-                    return CompletableFuture.allOf(columns.values().toArray(CompletableFuture<?>[]::new))
-                            .thenApply(_ -> IntStream.range(0, rows.size()).mapToObj(row -> {
-                                Map<String, Object> values = new HashMap<>();
-                                columns.forEach((name, column) -> values.put(name, column.resultNow().get(row)));
-                                return proxies.createProjection(type, values);
-                            }).toList());
-                });
     }
 
     private static IllegalArgumentException unsupported(QuerySchema schema, Class<?> type) {

@@ -23,7 +23,6 @@ public record SlowBroadcast(String message, String reason, String remedy) {
     public static List<SlowBroadcast> of(RegisteredType<?> registered) {
         ActorTypeDefinition<?> type = registered.definition();
         boolean calls = registered.undoes() && CallingTypes.calls(type);
-        Optional<String> allCall = CallingTypes.whyAllCall(type);
         List<SlowBroadcast> found = new ArrayList<>();
         for (int handler = 0; handler < type.handled().size(); handler++) {
             MessageCodec<?> codec = type.handled().get(handler);
@@ -36,12 +35,11 @@ public record SlowBroadcast(String message, String reason, String remedy) {
                 found.add(new SlowBroadcast(message, "Each instance runs alone, as it remembers the request id.",
                         "Broadcast a message without @RequestId."));
             }
-            if (calls) {
-                allCall.map(why -> new SlowBroadcast(message, "Each instance runs alone, as " + why + ".",
-                        "Keep the state that broadcasts change in a type without that."))
-                        .ifPresent(found::add);
-            }
-            if (calls && allCall.isEmpty()) {
+            Optional<String> byKay = calls ? CallingTypes.whyKayCalls(type, handler) : Optional.empty();
+            byKay.map(why -> new SlowBroadcast(message, "Each instance runs alone, as " + why + ".",
+                    "Keep the state that broadcasts change in a type without that."))
+                    .ifPresent(found::add);
+            if (calls && byKay.isEmpty()) {
                 HandlerScan.whyCalling(type, handler)
                         .map(why -> new SlowBroadcast(message,
                                 "Each instance runs alone, as it may call another one: " + why + ".",

@@ -3,6 +3,7 @@ package io.kay.internal.transaction;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -27,7 +28,7 @@ public final class CallingTypes {
     private CallingTypes() {}
 
     public static boolean calls(ActorTypeDefinition<?> type) {
-        return CALLS.get(type.type()) || whyAllCall(type).isPresent();
+        return CALLS.get(type.type()) || !UniqueRule.of(type).isEmpty() || !OnlineMigration.of(type).isEmpty();
     }
 
     private static boolean namesCall(ClassModel file) {
@@ -40,12 +41,17 @@ public final class CallingTypes {
         return false;
     }
 
-    /** Why all handlers of a type count as calling, as a clause for users. Empty if that depends on the handler. */
-    public static Optional<String> whyAllCall(ActorTypeDefinition<?> type) {
-        if (!UniqueRule.of(type).isEmpty()) {
-            return Optional.of(type.name() + " has @Unique values");
+    /**
+     * Why a handler counts as calling whatever it does with its {@code World}, as a clause for users. kay calls in its place
+     * to claim and free unique values, and for an online migration.
+     */
+    public static Optional<String> whyKayCalls(ActorTypeDefinition<?> type, int handler) {
+        if (!OnlineMigration.of(type).isEmpty()) {
+            return Optional.of(type.name() + " has an online migration");
         }
-        return OnlineMigration.of(type).isEmpty() ? Optional.empty()
-                : Optional.of(type.name() + " has an online migration");
+        List<String> unique = UniqueRule.of(type).stream().flatMap(rule -> rule.members().stream()).toList();
+        return unique.isEmpty() ? Optional.empty()
+                : HandlerScan.whyChanging(type, handler, unique)
+                        .map(why -> type.name() + " has @Unique values, and " + why);
     }
 }

@@ -147,7 +147,7 @@ public final class RunningRoot implements TransactionHooks {
         Boolean calls = callers[handler];
         if (calls == null) {
             ActorTypeDefinition<?> type = turn.type().definition();
-            calls = CallingTypes.whyAllCall(type).or(() -> HandlerScan.whyCalling(type, handler)).isPresent();
+            calls = CallingTypes.whyKayCalls(type, handler).or(() -> HandlerScan.whyCalling(type, handler)).isPresent();
             callers[handler] = calls;
         }
         return calls;

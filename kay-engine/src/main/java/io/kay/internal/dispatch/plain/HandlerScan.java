@@ -3,12 +3,14 @@ package io.kay.internal.dispatch.plain;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
+import io.kay.Fate;
 import io.kay.internal.dispatch.ActorTypeDefinition;
 import io.kay.internal.guard.ActorClasses;
 import io.kay.sim.SeededRandom;
@@ -51,6 +53,31 @@ public final class HandlerScan {
         HandlerScan scan = OF_ACTORS.get(type.type());
         return scan.calls.computeIfAbsent(type.handled().get(handler).type(),
                 message -> scan.run(finder -> new CallScan(finder).requireNoCall(message)));
+    }
+
+    /** Why a handler may change one of some fields, or end its instance. Empty only if it provably does neither. */
+    public static Optional<String> whyChanging(ActorTypeDefinition<?> type, int handler, List<String> fields) {
+        Class<?> message = type.handled().get(handler).type();
+        List<Method> methods = Arrays.stream(type.type().getMethods())
+                .filter(method -> method.getName().equalsIgnoreCase(message.getSimpleName()))
+                .toList();
+        if (methods.isEmpty() || !new MethodFinder(type.type()).isCall(message)) {
+            return Optional.of("its message is a record");
+        }
+        return Agents.whyCodeMayDiffer()
+                .or(() -> methods.stream()
+                        .flatMap(method -> whyChanging(type.type(), method, fields).stream())
+                        .findFirst());
+    }
+
+    private static Optional<String> whyChanging(Class<?> actor, Method method, List<String> fields) {
+        if (method.getReturnType().isAssignableFrom(Fate.class)) {
+            return Optional.of(method.getName() + " may end its instance");
+        }
+        return fields.stream()
+                .filter(field -> ClassScan.of(actor).mayChange(method.getName(), field))
+                .findFirst()
+                .map(field -> method.getName() + " may change " + field);
     }
 
     /** Why a public method of a plain class gets all fields, and not only those that it uses. */

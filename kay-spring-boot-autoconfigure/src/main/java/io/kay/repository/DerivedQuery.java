@@ -27,10 +27,12 @@ import org.springframework.util.ClassUtils;
 
 import io.kay.Actors;
 import io.kay.Id;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.dispatch.KeyDefinition;
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.internal.engine.SystemTransactions;
 import io.kay.internal.row.FieldKind;
+import io.kay.internal.row.IndexedType;
 import io.kay.query.Condition;
 import io.kay.query.FieldPath;
 import io.kay.query.InvalidQueryException;
@@ -45,6 +47,9 @@ final class DerivedQuery<A> {
 
     private static final List<Class<?>> SPECIAL =
             List.of(Pageable.class, ScrollPosition.class, Sort.class, Limit.class, Class.class);
+
+    private static final Set<Part.Type> RANGES = Set.of(Part.Type.LESS_THAN, Part.Type.LESS_THAN_EQUAL,
+            Part.Type.GREATER_THAN, Part.Type.GREATER_THAN_EQUAL, Part.Type.BEFORE, Part.Type.AFTER, Part.Type.BETWEEN);
 
     /** Keys that are looked up at once. More could fill the inboxes. */
     private static final int LOOKUPS = 256;
@@ -77,7 +82,8 @@ final class DerivedQuery<A> {
         this.names = names;
         this.tree = names.parse(isFindAllById(method) ? "findAllByIdIn" : method.getName());
         this.parameters = List.of(method.getParameterTypes());
-        this.ordered = sorted(Query.from(actors).calledBy(repository.getSimpleName() + "." + name), tree.getSort());
+        this.ordered = sorted(Query.from(actors).calledBy(repository.getSimpleName() + "." + name),
+                tree.isExistsProjection() ? alongIndex() : tree.getSort());
         this.declaredStaleness = KayRepositories.staleness(method, repository);
         if (tree.isDistinct()) {
             throw new IllegalArgumentException("Distinct is not supported, and no instance comes twice; remove it, or"
@@ -107,6 +113,24 @@ final class DerivedQuery<A> {
                 takesNull[valuePositions[value++]] = criterion.takesNull();
             }
         }
+    }
+
+    /** Any match shows that one exists, and an ordered index finds the first of a range without reading the others. */
+    private Sort alongIndex() {
+        if (tree.stream().count() != 1 || !(ActorTypeDefinitions.of(actors.type()) instanceof IndexedType indexed)) {
+            return Sort.unsorted();
+        }
+        return tree.getParts()
+                .stream()
+                .filter(part -> RANGES.contains(part.getType()) && hasOwnOrder(indexed, field(part)))
+                .findFirst()
+                .map(part -> Sort.by(part.getProperty().toDotPath()))
+                .orElse(Sort.unsorted());
+    }
+
+    private static boolean hasOwnOrder(IndexedType indexed, String field) {
+        int index = indexed.indexedFields().indexOf(field);
+        return index >= 0 && !indexed.indexOrders().isEmpty() && indexed.indexOrders().get(index).equals(field);
     }
 
     private boolean isValue(int parameter) {

@@ -183,7 +183,7 @@ final class RepositoryMethod<A> {
 
         private CompletableFuture<Object> run(Query<A> query) {
             if (derived.tree().isExistsProjection()) {
-                return query.count().thenApply(count -> count > 0);
+                return query.limit(1).ids().thenApply(found -> !found.isEmpty());
             } else if (derived.tree().isCountProjection()) {
                 return query.count().thenApply(count -> result == Long.class ? count : (Object) Math.toIntExact(count));
             } else if (result == Window.class) {

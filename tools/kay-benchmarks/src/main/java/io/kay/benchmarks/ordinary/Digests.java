@@ -37,7 +37,7 @@ final class Digests {
     static LongSupplier ofCounts(Map<State, Long> counts) {
         return () -> counts.entrySet()
                 .stream()
-                .mapToLong(group -> of(group.getKey().ordinal(), group.getValue()))
+                .mapToLong(group -> of(group.getKey().code(), group.getValue()))
                 .sum();
     }
 }

@@ -29,7 +29,7 @@ final class DuckStore implements Store {
     @Override
     public LongSupplier run(Operation operation, int run) throws SQLException {
         return switch (operation) {
-            case COUNT -> count("stock < " + LOW_STOCK + " and state = " + State.LISTED.ordinal());
+            case COUNT -> count("stock < " + LOW_STOCK + " and state = " + State.LISTED.code());
             case TEXT_COUNT -> count("name = '" + WANTED + "'");
             case THREE_GROUPS -> sum("select state, count(*) from product group by state",
                     row -> Digests.of(row.getLong(1), row.getLong(2)));

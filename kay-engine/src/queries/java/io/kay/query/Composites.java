@@ -6,7 +6,6 @@ import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -53,16 +52,16 @@ final class Composites {
         if (!isStored) {
             refuseExpressions(composite, constructor);
         }
-        List<Conversion> each = constructor == null || result.isRecord()
-                ? composite.components().stream().map(part -> parts.named(part.name(), part.type())).toList()
+        Stream<Conversion> named = constructor == null || result.isRecord()
+                ? composite.components().stream().map(part -> parts.named(part.name(), part.type()))
                 : Stream.of(constructor.getParameters())
-                        .map(part -> parts.named(part.getName(), DeclaredTypes.of(part.getParameterizedType())))
-                        .toList();
+                        .map(part -> parts.named(part.getName(), DeclaredTypes.of(part.getParameterizedType())));
+        Conversion[] each = named.toArray(Conversion[]::new);
         return from -> {
             @Nullable
-            Object[] values = new Object[each.size()];
+            Object[] values = new Object[each.length];
             for (int i = 0; i < values.length; i++) {
-                values[i] = each.get(i).of(from);
+                values[i] = each[i].of(from);
             }
             try {
                 return constructor == null ? composite.create(Arrays.asList(values)) : constructor.newInstance(values);

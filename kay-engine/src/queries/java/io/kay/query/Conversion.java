@@ -16,6 +16,8 @@ import io.kay.internal.row.form.ValueType;
 /** Makes a part of a result of a row, or of a value in it. */
 interface Conversion {
 
+    Conversion SAME = value -> value;
+
     @Nullable
     Object of(@Nullable Object value);
 

@@ -1,6 +1,8 @@
 package io.kay.query;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,6 +46,8 @@ public final class Projection<R> {
 
     /** The records that a result takes as they are stored. One that refuses its zeros makes the outermost null. */
     private final Set<String> readBack = new HashSet<>();
+    /** The names whose values the conversion reads of a row, each by its index here. */
+    private final List<String> inputs = new ArrayList<>();
     private final Conversion conversion;
     private final List<String> selected;
     /** By the name under which {@link #readAll} adds their results to a row. */
@@ -112,7 +116,7 @@ public final class Projection<R> {
      * {@return the projections of some rows, with what they refer to}
      *
      * @param query the one that has found them
-     * @param rows with all {@link #fields}
+     * @param rows of one query, with all {@link #fields}
      */
     public CompletableFuture<List<R>> readAll(Query<?> query, List<? extends Row<?>> rows) {
         return readAll(query, rows, query.newSizeCheck());
@@ -131,23 +135,34 @@ public final class Projection<R> {
 
     private static List<Row<?>> with(List<? extends Row<?>> rows, String field, List<@Nullable Object> values) {
         List<Row<?>> longer = new ArrayList<>();
+        List<String> names = new ArrayList<>(rows.isEmpty() ? List.of() : rows.getFirst().fields());
+        names.add(field);
         for (Row<?> row : rows) {
-            Row<?> copy =
-                    new Row<>(row.id(), new ArrayList<>(row.fields()), new ArrayList<@Nullable Object>(row.values()));
-            copy.fields().add(field);
+            Row<?> copy = new Row<>(row.id(), names, new ArrayList<@Nullable Object>(row.values()));
             copy.values().add(values.get(longer.size()));
             longer.add(copy);
         }
         return longer;
     }
 
-    private List<R> readEach(List<? extends Row<?>> rows) {
-        return rows.stream().map(this::read).toList();
+    /** The projections of rows that have the same fields, without what they refer to. */
+    @SuppressWarnings("unchecked") // the conversion makes an R
+    List<R> readEach(List<? extends Row<?>> rows) {
+        @Nullable
+        Object[] results = new Object[rows.size()];
+        RowInputs row = new RowInputs(rows, inputs);
+        for (int i = 0; i < results.length; i++) {
+            row.moveTo(i);
+            results[i] = conversion.of(row);
+        }
+        return Collections.unmodifiableList((List<R>) Arrays.asList(results));
     }
 
-    @SuppressWarnings({"unchecked", "NullAway"}) // a record is never null
-    R read(Row<?> row) {
-        return (R) conversion.of(row);
+    /** Reads the value with a name from {@link RowInputs}. */
+    private Conversion input(String name) {
+        int index = inputs.size();
+        inputs.add(name);
+        return row -> ((RowInputs) Objects.requireNonNull(row)).get(index);
     }
 
     /** Null unless the field has addresses, and the result has records, classes or interfaces in their place. */
@@ -178,7 +193,7 @@ public final class Projection<R> {
         referents.put(added, new Referent<>(target, byKey, addresses,
                 new Projection<>(target, "", result,
                         Stream.concat(enclosing.stream(), Stream.of(result.type())).toList())));
-        Conversion fetched = row -> ((Row<?>) Objects.requireNonNull(row)).get(added);
+        Conversion fetched = input(added);
         return type instanceof ValueType.Sequence list ? fetched.then(Conversion.toSequence(list,
                 each -> list.element() instanceof ValueType.Option option ? option.wrap(each) : each)::of) : fetched;
     }
@@ -222,7 +237,8 @@ public final class Projection<R> {
         fields.addAll(schema.selected(field.name()));
         shown.addAll(schema.selected(field.name()));
         Conversion value = field.part() == FieldPath.Part.COLLECTION ? collection(field, type) : value(field, type);
-        return row -> value.of(((Row<?>) Objects.requireNonNull(row)).get(field.name()));
+        Conversion input = input(field.name());
+        return value.equals(Conversion.SAME) ? input : row -> value.of(input.of(row));
     }
 
     private FieldPath named(String name) {
@@ -275,7 +291,8 @@ public final class Projection<R> {
         } else if (whole != null) {
             String flag = QuerySchema.presenceOf(name);
             fields.add(flag);
-            return Conversion.ofPresent(row -> ((Row<?>) row).get(flag) == null ? null : made.of(row));
+            Conversion presence = input(flag);
+            return Conversion.ofPresent(row -> presence.of(row) == null ? null : made.of(row));
         } else if (!mayRefuseZeros) {
             return made;
         }
@@ -284,7 +301,7 @@ public final class Projection<R> {
             try {
                 return made.of(row);
             } catch (Composites.ConstructorFailure e) {
-                if (unset.isIn((Row<?>) row)) {
+                if (unset.isIn(((RowInputs) row).row())) {
                     return null;
                 }
                 throw e;
@@ -335,7 +352,7 @@ public final class Projection<R> {
         Class<?> boxed = Conversion.boxed(type);
         boolean small = Set.<Class<?>>of(Byte.class, Short.class, Integer.class).contains(field.type());
         if (boxed.isAssignableFrom(field.type())) {
-            return value -> value;
+            return Conversion.SAME;
         } else if (boxed == Integer.class && small) {
             return Conversion.ofPresent(value -> ((Number) value).intValue());
         } else if (boxed == Long.class && small) {

@@ -108,8 +108,9 @@ import io.kay.stale.StaleReads;
  *     that does not fit even alone is logged.
  * <li>Of the rows that {@link #skip} leaves out, only the sort keys are read. If those do not fit, the query takes up
  *     to 100 shorter passes.
- * <li>One pass returns up to 100,000 rows, and fewer if the heap is small. Another pass continues after the last row.
- *     An instance whose place in the order changes between passes may repeat or be missed.
+ * <li>One pass returns up to 2,000,000 rows, or 100,000 if it asks another process, and fewer if the heap is small.
+ *     Another pass continues after the last row. An instance whose place in the order changes between passes may repeat
+ *     or be missed.
  * <li>A page of a cursor, stream or export ends at 1/64 of the budget, so a slow consumer holds little.
  * </ul>
  *

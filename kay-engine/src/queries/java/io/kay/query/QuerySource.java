@@ -173,6 +173,22 @@ public interface QuerySource {
      */
     record Page(List<Row<?>> rows, Explanation read, List<@Nullable Object> next) {}
 
+    /** What the rows of a {@link Page} may be too, so that their values can be read without making each {@link Row}. */
+    interface Cells {
+
+        /** {@return the names of the fields of all rows} */
+        List<String> fields();
+
+        /**
+         * {@return one value of a row}
+         *
+         * @param row its index in the page
+         * @param field an index in {@link #fields}
+         */
+        @Nullable
+        Object value(int row, int field);
+    }
+
     /** What the engine's {@code Actors} are too. */
     interface Provider {
 

@@ -45,7 +45,7 @@ final class Referent<R> {
     /** For each row what its field refers to: a result or null, or a list of those that exist. */
     CompletableFuture<List<@Nullable Object>> fetch(Query<?> referring, List<? extends Row<?>> rows,
             Consumer<List<? extends Row<?>>> sizeCheck) {
-        List<Object> values = rows.stream().map(addresses::read).toList();
+        List<Object> values = addresses.readEach(rows);
         List<Object> wanted = values.stream().flatMap(Referent::identities).distinct().toList();
         Query<Object> all = referring.ofType(target.type())
                 .select(Stream.concat(identity.fields().stream(), shown.fields().stream()).toList());
@@ -79,8 +79,9 @@ final class Referent<R> {
                 .thenCompose(rows -> {
                     sizeCheck.accept(rows);
                     return shown.readAll(all, rows, sizeCheck).thenAccept(results -> {
+                        List<Object> identities = identity.readEach(rows);
                         for (int i = 0; i < rows.size(); i++) {
-                            found.put(identity.read(rows.get(i)), results.get(i));
+                            found.put(identities.get(i), results.get(i));
                         }
                     });
                 });

@@ -28,7 +28,8 @@ public record Row<A>(Id<A> id, List<String> fields, List<@Nullable Object> value
      * @param field a selected one
      */
     public <V> V get(Field<A, V> field) {
-        return field.typed(get(field.name(), field.holdsIds()));
+        int index = fields.indexOf(field.name());
+        return field.typed(index >= 0 ? values.get(index) : unselected(field.name(), field.holdsIds()));
     }
 
     /**
@@ -37,16 +38,16 @@ public record Row<A>(Id<A> id, List<String> fields, List<@Nullable Object> value
      * @param field a selected one
      */
     public @Nullable Object get(String field) {
-        return get(field, true);
+        int index = fields.indexOf(field);
+        return index >= 0 ? values.get(index) : unselected(field, true);
     }
 
     /** A row has its id without selecting it, but not a key or a field that is called {@code id}. */
-    private @Nullable Object get(String field, boolean mayMeanId) {
-        int index = fields.indexOf(field);
-        if (index < 0 && !(mayMeanId && field.equals(QuerySchema.ID.name()))) {
+    private Object unselected(String field, boolean mayMeanId) {
+        if (!mayMeanId || !field.equals(QuerySchema.ID.name())) {
             throw new InvalidQueryException(field + " is not selected; select it, or read one of " + fields, field);
         }
-        return index < 0 ? id : values.get(index);
+        return id;
     }
 
     /** {@return the values by name, records as nested maps} As in SQL, each part of an absent record is null. */

@@ -17,13 +17,13 @@ import io.kay.Id;
 public final class HeapSize {
 
     /** A boxed number, an id or a time, and the reference to it. */
-    private static final int SMALL = 28;
+    static final int SMALL = 28;
     private static final int ARRAY = 24;
     private static final int MAP_ENTRY = 48;
     private static final int LONG_DIGITS = 18;
     /** In a small heap, G1 gives whole regions of this size to an array of half that size or more. */
     private static final int REGION = 1 << 20;
-    private static final int SHORT_TEXT = 8;
+    private static final int SHORT_TEXT = 64;
     private static final Class<?> NARROW_CHARS = classOfChars("a");
     private static final Class<?> WIDE_CHARS = classOfChars("€");
 
@@ -44,7 +44,6 @@ public final class HeapSize {
             case UUID _ -> SMALL + Long.BYTES;
             case byte[] bytes -> array(bytes.length);
             case Excerpt excerpt -> SMALL + of(excerpt.first());
-            case Tuple tuple -> tuple.bytes();
             case List<?> list -> {
                 long bytes = SMALL + ARRAY;
                 for (int i = 0; i < list.size(); i++) {
@@ -69,12 +68,20 @@ public final class HeapSize {
         return whole < REGION / 2 ? whole : Math.ceilDiv(whole, REGION) * REGION;
     }
 
+    static long ints(int count) {
+        return array((long) count * Integer.BYTES);
+    }
+
+    static long longs(int count) {
+        return array((long) count * Long.BYTES);
+    }
+
     private static Class<?> classOfChars(String text) {
         return text.chars().spliterator().getClass();
     }
 
     /**
-     * A look at each char costs more than reading the text from its row. The JDK has one spliterator for each of its two
+     * A look at each char of a long text costs more than reading it from its row. The JDK has one spliterator for each of its two
      * encodings, which tells the same at once. The loop remains for a JDK that has not.
      */
     private static boolean isLatin1(String text) {

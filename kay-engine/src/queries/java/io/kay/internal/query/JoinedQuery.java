@@ -139,7 +139,7 @@ final class JoinedQuery {
         }
         for (Condition<?> owners : unclaimed) {
             committed(scope.matching(owners),
-                    (which, passes) -> new OrderedRead(passes, queries.host().budget,
+                    (which, passes) -> new OrderedRead(passes, queries.host().budget, OrderedRead.WINDOW,
                             new OrderedRead.Range(which, List.of(), List.of(), List.of(), 0, Long.MAX_VALUE, true)),
                     "list fewer values").join()
                     .rows()

@@ -1,14 +1,13 @@
 package io.kay.internal.query;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.Id;
 import io.kay.index.Explanation;
 import io.kay.query.Condition;
 import io.kay.query.Condition.Comparison;
@@ -27,14 +26,14 @@ import io.kay.query.Row;
  */
 final class OrderedRead implements QueryRun.Work<Page> {
 
-    /** The most rows of one pass. Each worker keeps that many. */
-    private static final int WINDOW = 100_000;
+    /** The most rows of one pass that asks other processes, whose responses have a limit. Each worker keeps that many. */
+    static final int WINDOW = 100_000;
+    /** The same for a pass within this process, unless the heap turns out to be too small. */
+    static final int LOCAL_WINDOW = 2_000_000;
     private static final int MOST_BY_ID = 1000;
     private static final int SHRINK_FACTOR = 4;
     /** Each pass reads all instances, so short ones must not go on without end. */
     private static final int MOST_SHORT_PASSES = 100;
-    /** A row and the view of its values. */
-    private static final int ROW_BYTES = 72;
 
     /** Runs a plan on all its domains. */
     interface Passes {
@@ -56,21 +55,18 @@ final class OrderedRead implements QueryRun.Work<Page> {
     private final Range range;
 
     // Each pass begins after the one before it has ended, which orders the accesses.
-    private int keysWindow = WINDOW;
-    private int rowsWindow = WINDOW;
+    private int keysWindow;
+    private int rowsWindow;
     private @Nullable Plan latest;
     private long keptBytes;
     private int passesSoFar;
 
-    OrderedRead(Passes passes, HeapBudget budget, Range range) {
+    OrderedRead(Passes passes, HeapBudget budget, int window, Range range) {
         this.passes = passes;
         this.budget = budget;
         this.range = range;
-    }
-
-    static Row<?> row(List<String> fields, int keys, List<@Nullable Object> tuple) {
-        return new Row<>((Id<?>) Objects.requireNonNull(tuple.get(keys)), fields,
-                tuple.subList(keys + 1, tuple.size()));
+        this.keysWindow = window;
+        this.rowsWindow = window;
     }
 
     @Override
@@ -83,8 +79,9 @@ final class OrderedRead implements QueryRun.Work<Page> {
     @Override
     public boolean shrink() {
         Plan failed = Objects.requireNonNull(latest);
-        int shorter = failed.limit() / SHRINK_FACTOR;
-        if (failed.limit() <= 1 || keptBytes > budget.forOneQuery() / 2 || hasTooManyPasses()) {
+        int shorter = Math.min(failed.limit() / SHRINK_FACTOR, WINDOW);
+        boolean resultIsTooLarge = failed.limit() <= WINDOW && keptBytes > budget.forOneQuery() / 2;
+        if (failed.limit() <= 1 || resultIsTooLarge || hasTooManyPasses()) {
             return false;
         }
         if (failed.fields().isEmpty()) {
@@ -103,6 +100,8 @@ final class OrderedRead implements QueryRun.Work<Page> {
 
         private final Attempt attempt;
         private final HeapAccount kept;
+        /** Counts the table of the latest pass, until the next one begins. */
+        private final HeapAccount table;
         private final List<Row<?>> rows = new ArrayList<>();
         private List<@Nullable Object> after = range.after;
         private long skip = range.limit == 0 ? 0 : range.skip;
@@ -111,6 +110,7 @@ final class OrderedRead implements QueryRun.Work<Page> {
         Progress(Attempt attempt) {
             this.attempt = attempt;
             this.kept = attempt.account();
+            this.table = attempt.account();
         }
 
         CompletableFuture<Page> next() {
@@ -122,12 +122,13 @@ final class OrderedRead implements QueryRun.Work<Page> {
             int count = (int) Math.min(rowsWindow, range.limit - rows.size());
             return pass(range.scope, range.fields, count).thenCompose(part -> {
                 note(part);
-                List<List<@Nullable Object>> tuples = tuples(part);
-                return keep(tuples, count == 0 || tuples.size() < count);
+                FoundRows found = rowsOf(part);
+                return keep(found, 0, count == 0 || found.size() < count);
             });
         }
 
         private CompletableFuture<Partial> pass(Scope scope, List<String> fields, int count) {
+            table.clear();
             passesSoFar++;
             if (hasTooManyPasses()) {
                 throw Shortage.tooLarge("within the heap that it may use (-D" + HeapBudget.PROPERTY
@@ -143,42 +144,39 @@ final class OrderedRead implements QueryRun.Work<Page> {
                     part.total());
         }
 
-        /** They count again once they are kept. */
-        private List<List<@Nullable Object>> tuples(Partial part) {
-            List<List<@Nullable Object>> tuples = new ArrayList<>(part.found().size());
-            part.found().drain(tuples::add);
-            return tuples;
+        /** Their objects count again once they are kept. */
+        private FoundRows rowsOf(Partial part) {
+            FoundRows found = ((TopSink) part.found()).rows();
+            table.takeOver(part.found().heap);
+            return found;
         }
 
         private CompletableFuture<Page> skipped(Partial part, int asked) {
             note(part);
-            List<List<@Nullable Object>> keys = tuples(part);
-            boolean last = keys.size() < asked;
+            FoundRows found = rowsOf(part);
+            boolean last = found.size() < asked;
             if (((range.scope.counts() || asked > FirstRows.HIGHEST_LIMIT) && range.skip >= read.matches())
-                    || (last && keys.size() <= skip)) {
-                return end(List.of());
+                    || (last && found.size() <= skip)) {
+                return end(rows, List.of());
             }
-            int skipped = (int) Math.min(skip, keys.size());
+            int skipped = (int) Math.min(skip, found.size());
             skip -= skipped;
-            after = keys.get(skipped - 1);
-            List<List<@Nullable Object>> page = List.copyOf(keys.subList(skipped, keys.size()));
-            if (page.isEmpty()) {
+            after = found.keys(skipped - 1);
+            if (skipped == found.size()) {
                 return next();
             }
-            return range.fields.isEmpty() ? keep(page, last) : fetch(page, last);
+            return range.fields.isEmpty() ? keep(found, skipped, last) : fetch(keysOf(found, skipped), last);
         }
 
         /** If one of the rows has changed its place meanwhile, a whole pass finds the page. */
         private CompletableFuture<Page> fetch(List<List<@Nullable Object>> keys, boolean last) {
             kept.take(HeapSize.of(keys));
-
             List<Object> ids = keys.stream().<Object>map(key -> Objects.requireNonNull(key.getLast())).toList();
-            Scope listed =
-                    range.scope.matching(among(ids, range.scope.where()));
+            Scope listed = range.scope.matching(among(ids, range.scope.where()));
             return pass(listed, range.fields, keys.size()).thenCompose(part -> {
                 kept.clear();
-                List<List<@Nullable Object>> tuples = tuples(part);
-                return tuples.stream().map(this::keysOf).toList().equals(keys) ? keep(tuples, last) : next();
+                FoundRows found = rowsOf(part);
+                return keysOf(found, 0).equals(keys) ? keep(found, 0, last) : next();
             });
         }
 
@@ -186,27 +184,32 @@ final class OrderedRead implements QueryRun.Work<Page> {
             return new Comparison<A>(QuerySchema.INSTANCE_ID, Operator.IN, ids).and(where);
         }
 
-        private List<@Nullable Object> keysOf(List<@Nullable Object> tuple) {
-            return tuple.subList(0, range.order.size() + 1);
+        private static List<List<@Nullable Object>> keysOf(FoundRows found, int from) {
+            return IntStream.range(from, found.size()).mapToObj(found::keys).toList();
         }
 
-        private CompletableFuture<Page> keep(List<List<@Nullable Object>> tuples, boolean last) {
+        private CompletableFuture<Page> keep(FoundRows found, int from, boolean last) {
+            if (range.whole && rows.isEmpty() && from == 0 && (last || found.size() == range.limit)) {
+                kept.take(found.bytesAsRows()); // the caller may make all of them
+                return end(found, last ? List.of() : found.keys(found.size() - 1));
+            }
             long most = range.whole ? Long.MAX_VALUE : budget.pageBytes();
-            int count = 0;
-            for (; count < tuples.size() && kept.used() < most; count++) {
-                kept.take(ROW_BYTES + HeapSize.of(tuples.get(count)));
+            int end = from;
+            for (; end < found.size() && kept.used() < most; end++) {
+                Row<?> row = found.get(end);
+                kept.take(FoundRows.ROW_BYTES + HeapSize.of(row.values()));
                 keptBytes = kept.used();
-                rows.add(row(range.fields, range.order.size(), tuples.get(count)));
+                rows.add(row);
             }
-            if (last && count == tuples.size()) {
-                return end(List.of());
+            if (last && end == found.size()) {
+                return end(rows, List.of());
             }
-            after = new ArrayList<>(keysOf(tuples.get(count - 1)));
-            return range.whole && rows.size() < range.limit ? next() : end(after);
+            after = found.keys(end - 1);
+            return range.whole && rows.size() < range.limit ? next() : end(rows, after);
         }
 
-        private CompletableFuture<Page> end(List<@Nullable Object> next) {
-            return CompletableFuture.completedFuture(new Page(Collections.unmodifiableList(rows), read, next));
+        private CompletableFuture<Page> end(List<Row<?>> page, List<@Nullable Object> next) {
+            return CompletableFuture.completedFuture(new Page(page, read, next));
         }
     }
 }

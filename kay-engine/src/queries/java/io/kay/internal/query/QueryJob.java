@@ -32,8 +32,10 @@ record QueryJob(QueryHost host, RegisteredType<?> type, Filters filters, Plan pl
 
     @Override
     public Partial merge(List<Sink> sinks, long matches, SlotCursor next) {
-        Sink all = Sink.of(filters, plan, attempt.account());
-        sinks.forEach(all::absorb);
+        Sink all = sinks.isEmpty() ? Sink.of(filters, plan, attempt.account()) : sinks.getFirst();
+        for (int i = 1; i < sinks.size(); i++) {
+            all.absorb(sinks.get(i));
+        }
         attempt.lease.free((long) sinks.size() * READER_BYTES);
         return new Partial(matches, all, next.encoded());
     }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.internal.memory.ValueOrder;
 import io.kay.internal.row.FieldAccess;
+import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.RowAlarm;
 import io.kay.query.FieldPath;
@@ -29,6 +30,12 @@ record Ranks(FieldPath field, long distance) {
             case BOOLEAN, BYTE, SHORT, CHAR, INT, LONG, FLOAT, DOUBLE, ENUM, ID, LOCAL_DATE, ALARM -> true;
             default -> false;
         };
+    }
+
+    /** Whether the stored bits alone tell each value of a field, as a result has it. */
+    static boolean tellValuesOf(FieldPath field) {
+        return existFor(field) && field.isSingle() && field.kind() != FieldKind.ALARM && !field.mayBeAbsent()
+                && !field.stored().mayBeAbsent() && field.stored().form() == null;
     }
 
     static long of(double value) {
@@ -55,8 +62,48 @@ record Ranks(FieldPath field, long distance) {
         };
     }
 
-    /** The ranks of some rows, in the batch's scratch. Each loop is a method, so that the JIT inlines its reads. */
+    /** The value with some stored bits. The field is one whose bits {@linkplain #tellValuesOf tell its values}. */
+    Object valueOf(long bits) {
+        return switch (field.kind()) {
+            case BOOLEAN -> (Object) (bits != 0);
+            case BYTE -> (Object) (byte) bits;
+            case SHORT -> (Object) (short) bits;
+            case CHAR -> (Object) (char) bits;
+            case INT -> (Object) (int) bits;
+            case LONG -> (Object) bits;
+            case FLOAT -> (Object) Float.intBitsToFloat((int) bits);
+            case DOUBLE -> (Object) Double.longBitsToDouble(bits);
+            case ENUM -> field.value().constants().get((int) bits);
+            case LOCAL_DATE -> LocalDate.ofEpochDay(bits);
+            default -> new Id<>(bits);
+        };
+    }
+
+    /** The inverse of {@link #valueOf}. */
+    long bitsOf(Object value) {
+        return switch (field.kind()) {
+            case FLOAT -> Float.floatToRawIntBits((Float) value);
+            case DOUBLE -> Double.doubleToRawLongBits((Double) value);
+            default -> ValueOrder.abbreviation(field.value(), value);
+        };
+    }
+
+    /** The rank of the same bits. */
+    long rankOf(long bits) {
+        FieldKind kind = field.kind();
+        return kind == FieldKind.DOUBLE ? of(Double.longBitsToDouble(bits))
+                : kind == FieldKind.FLOAT ? of(Float.intBitsToFloat((int) bits)) : bits;
+    }
+
+    /** The ranks of some rows, in the batch's scratch. */
     long[] load(Batch batch, int[] rows, int count) {
+        long[] ranks = loadBits(batch, rows, count);
+        rank(ranks, count);
+        return ranks;
+    }
+
+    /** The stored bits of some rows, in the batch's scratch. Each loop is a method, so that the JIT inlines its reads. */
+    long[] loadBits(Batch batch, int[] rows, int count) {
         long[] ranks = batch.scratch;
         if (field.part() == FieldPath.Part.SIZE) {
             for (int i = 0; i < count; i++) {
@@ -71,7 +118,6 @@ record Ranks(FieldPath field, long distance) {
             case INT, FLOAT -> ints(batch.chunk, rows, count, ranks);
             default -> longs(batch.chunk, rows, count, ranks);
         }
-        rank(ranks, count);
         return ranks;
     }
 

@@ -40,6 +40,6 @@ abstract class Sink extends BatchSink {
     /** The number of tuples that {@link #drain} will give. */
     abstract int size();
 
-    /** Gives all tuples away, and forgets each at once. */
+    /** Gives all tuples away. */
     abstract void drain(Target target);
 }

@@ -43,12 +43,10 @@ record SortKeys(List<FieldPath> fields, List<Boolean> descending) implements Com
         return fields.size();
     }
 
-    /** The {@linkplain ValueOrder#abbreviation abbreviation} of a stored value of the first key. */
-    long abbreviation(@Nullable Object firstKey) {
-        return ValueOrder.abbreviation(fields.getFirst().value(), firstKey);
-    }
-
-    /** Turns an abbreviation into a number that never falls along this order. Different keys may share one. */
+    /**
+     * Turns the {@linkplain ValueOrder#abbreviation abbreviation} of a first key into a number that never falls along this
+     * order. Different keys may share one.
+     */
     long rank(long abbreviation) {
         return descending.getFirst() ? ~abbreviation : abbreviation;
     }

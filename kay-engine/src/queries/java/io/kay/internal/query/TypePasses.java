@@ -59,6 +59,16 @@ final class TypePasses {
         return Collections.unmodifiableList(domains);
     }
 
+    /** Whether all domains of a scope run in this process. */
+    boolean areHere(int which) {
+        for (int domain : domains(which)) {
+            if (domain != rows.number() && calls.serviceHere(domain, QueryProtocol.SERVICE) == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     boolean isInForce(UniqueRule rule) {
         return claims != null && claims.isInForce(rule);
     }

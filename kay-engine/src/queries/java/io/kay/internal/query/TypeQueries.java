@@ -1,7 +1,6 @@
 package io.kay.internal.query;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -98,7 +97,10 @@ final class TypeQueries implements QuerySource {
     @Override
     public CompletableFuture<Page> range(Scope scope, List<String> fields, List<Ordering<?>> order,
             List<@Nullable Object> after, long skip, long limit, boolean whole) {
-        Reading<Page> read = (which, passes) -> new OrderedRead(passes, host.budget,
+        int window = Math.max(skip, limit) > OrderedRead.WINDOW / 2 && passes.areHere(scope.domain())
+                ? OrderedRead.LOCAL_WINDOW
+                : OrderedRead.WINDOW;
+        Reading<Page> read = (which, passes) -> new OrderedRead(passes, host.budget, window,
                 new OrderedRead.Range(which, fields, order, after, skip, limit, whole));
         return start(scope, true, read, whole ? "select fewer fields or rows, or read them by a cursor, Stream or Flux"
                 : "select fewer fields, or leave out the order");
@@ -108,12 +110,10 @@ final class TypeQueries implements QuerySource {
     public CompletableFuture<Page> walk(Scope scope, List<String> fields, List<@Nullable Object> after) {
         // A walk that has begun without locks goes on so, as a locking one would repeat its rows.
         return start(scope, after.isEmpty(), inOnePass(
-                which -> new Plan(Plan.Kind.WALK, which, List.of(), fields, after, Integer.MAX_VALUE), part -> {
-                    List<Row<?>> found = new ArrayList<>(part.found().size());
-                    part.found().drain(tuple -> found.add(OrderedRead.row(fields, 0, tuple)));
-                    return new Page(found, part.explanation(),
-                            part.next() == AnswerPage.END ? List.of() : List.of(part.next()));
-                }), "select fewer fields");
+                which -> new Plan(Plan.Kind.WALK, which, List.of(), fields, after, Integer.MAX_VALUE),
+                part -> new Page(((TopSink) part.found()).rows(), part.explanation(),
+                        part.next() == AnswerPage.END ? List.of() : List.of(part.next()))),
+                "select fewer fields");
     }
 
     @Override

@@ -243,7 +243,7 @@ class QueryHeapTest {
             Lease other = largeQuery(kit.machine(busy).system());
             CompletableFuture<?> hasty = all.within(Duration.ofSeconds(1)).countBy(RANK);
             CompletableFuture<?> cancelled = all.countBy(RANK);
-            CompletableFuture<List<Id<Article>>> patient = all.ids();
+            CompletableFuture<List<Row<Article>>> patient = all.list();
             kit.advance(Duration.ofSeconds(2));
 
             assertThatThrownBy(hasty::join).cause()

@@ -11,52 +11,50 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.kay.query.FieldPath;
 import io.kay.query.Group;
 import io.kay.query.InvalidQueryException;
+import io.kay.query.Summary;
 
-/** Adds rows up by group. A tuple is the key, the count, and the state of each {@link Measure}. */
+/**
+ * Adds rows up by group. It first finds the number of the group of each row of a batch, and then adds one field after the
+ * other to arrays by that number. A tuple is the key, the count, and the state of each {@link Measure}.
+ */
 final class GroupSink extends Sink {
 
     private static final int MAX_GROUPS = 100_000;
-    private static final int CACHED = 1024;
-    /** An entry of the map with its key and totals, without the values of the key. */
+    /** An entry of the map with its key and its places in the arrays, without the values of the key. */
     private static final int GROUP_BYTES = 120;
     /** A measure with its sum, and with extremes of a fixed size. */
     private static final int MEASURE_BYTES = 240;
 
-    private final SortKeys keys;
+    private final SortKeys order;
     /** The key that puts a row into a group for each of its elements, if there is one. */
     private final @Nullable FieldPath elements;
-    private final List<FieldPath> measured;
-    private final List<Ranks> measuredRanks;
-    private Map<Key, Totals> groups = new HashMap<>();
-    private final Totals[] ofRow = new Totals[Batch.ROWS];
+    private final List<Ranks> measured;
+    /** Null unless all keys have ranks, and once it reads no more. */
+    private @Nullable GroupCache cache;
+    private Map<Key, Key> known = new HashMap<>();
 
-    /** With one key that has ranks, a row finds its group in the cache, without an object. */
-    private final @Nullable Ranks keyRanks;
-    private final @Nullable Totals[] cache;
+    // By the number of the group.
+    private final List<@Nullable Key> keys = new ArrayList<>();
+    private long[] counts = {};
+    /** One array for each measured field. */
+    private final Measure[][] measures;
 
-    /** An absent key has the rank of zero, so its group is cached apart. */
-    private @Nullable Totals ofAbsent;
-
-    private final class Totals {
-
-        final Measure[] measures = measured.stream().map(Measure::new).toArray(Measure[]::new);
-        long count;
-        long rank;
-        /** What is counted for values without a fixed size, in each measure. */
-        long longest;
-    }
+    /** The group of each row of a batch. */
+    private int[] ofRow = new int[1];
 
     /** It is comparable, so that the map stays fast if many keys have one hash code. */
     private final class Key implements Comparable<Key> {
 
         final List<@Nullable Object> values;
+        int group;
+        /** What is counted for values without a fixed size, in each measure. */
+        long longest;
 
         Key(List<@Nullable Object> values) {
             this.values = values;
@@ -64,7 +62,7 @@ final class GroupSink extends Sink {
 
         @Override
         public int compareTo(Key other) {
-            return keys.compare(values, other.values);
+            return order.compare(values, other.values);
         }
 
         @Override
@@ -80,16 +78,13 @@ final class GroupSink extends Sink {
 
     GroupSink(Filters filters, Plan plan, HeapAccount heap) {
         super(heap);
-        keys = SortKeys.of(filters.schema(), plan.keys());
-        measured = plan.fields().stream().map(filters.schema()::single).toList();
-        measuredRanks = measured.stream().map(filters::ranks).toList();
-        elements = keys.fields().stream().filter(FieldPath::isOfElements).findFirst().orElse(null);
-        keyRanks = keys.size() == 1 && elements == null && Ranks.existFor(keys.fields().getFirst())
-                ? filters.ranks(keys.fields().getFirst())
-                : null;
-        cache = new Totals[keyRanks == null ? 0 : CACHED];
-        if (keys.size() == 0) {
-            Arrays.fill(ofRow, group(List.of()));
+        order = SortKeys.of(filters.schema(), plan.keys());
+        measured = plan.fields().stream().map(name -> filters.ranks(filters.schema().single(name))).toList();
+        measures = new Measure[measured.size()][0];
+        elements = order.fields().stream().filter(FieldPath::isOfElements).findFirst().orElse(null);
+        cache = GroupCache.suits(order.fields()) ? new GroupCache(filters, order.fields(), heap) : null;
+        if (order.size() == 0) {
+            var _ = group(List.of());
         }
     }
 
@@ -101,10 +96,14 @@ final class GroupSink extends Sink {
             }
             return;
         }
-        if (keys.size() == 0) {
-            ofRow[0].count += count;
+        if (ofRow.length < count && order.size() + measured.size() > 0) {
+            ofRow = new int[rows.length];
+        }
+        if (order.size() == 0) {
+            counts[0] += count;
         } else {
             assign(batch, rows, count);
+            count(count);
         }
         measure(batch, rows, count);
     }
@@ -115,46 +114,76 @@ final class GroupSink extends Sink {
         Collection<?> all =
                 whole instanceof Map<?, ?> map ? (field.part() == FieldPath.Part.KEYS ? map.keySet() : map.values())
                         : (List<?>) whole;
-        Set<Totals> counted = new HashSet<>();
+        Set<Integer> counted = new HashSet<>();
         for (Object element : all) {
-            List<@Nullable Object> key = new ArrayList<>(keys.size());
-            keys.fields()
-                    .forEach(each -> key
-                            .add(Values.canonical(each.isSingle() ? batch.value(each, row) : field.partOf(element))));
+            List<@Nullable Object> key = new ArrayList<>(order.size());
+            for (FieldPath each : order.fields()) {
+                key.add(Values.canonical(each.isSingle() ? batch.value(each, row) : field.partOf(element)));
+            }
             ofRow[0] = group(key);
             if (counted.add(ofRow[0])) {
-                ofRow[0].count++;
+                count(1);
                 measure(batch, new int[] {row}, 1);
             }
         }
     }
 
-    private void measure(Batch batch, int[] rows, int count) {
-        for (int m = 0; m < measured.size(); m++) {
-            FieldPath field = measured.get(m);
-            long[] ranks = Ranks.existFor(field) ? measuredRanks.get(m).load(batch, rows, count) : null;
-            if (field.mayBeAbsent()) {
-                for (int i = 0; i < count; i++) {
-                    if (!batch.isAbsent(field, rows[i])) {
-                        measure(m, batch, rows, ranks, i, i + 1);
-                    }
+    private void assign(Batch batch, int[] rows, int count) {
+        if (cache == null) {
+            for (int i = 0; i < count; i++) {
+                ofRow[i] = group(batch, rows[i]);
+            }
+        } else if (!cache.findAll(batch, rows, count, ofRow)) {
+            for (int i = 0; i < count; i++) {
+                if (ofRow[i] == GroupCache.UNKNOWN) {
+                    ofRow[i] = learn(cache, batch, rows[i], i);
                 }
-            } else {
-                measure(m, batch, rows, ranks, 0, count);
             }
         }
     }
 
-    /** Adds a range of rows to one measure. The loop has no test for absence, which would slow down all other sums. */
-    private void measure(int m, Batch batch, int[] rows, long @Nullable [] ranks, int from, int to) {
-        for (int i = from; i < to; i++) {
-            if (ranks == null) {
-                Object built = ofRow[i].measures[m].add(batch, rows[i]);
-                if (built != null) {
-                    allow(ofRow[i], bytesToMeasure(built));
+    /** An earlier row of the batch may have entered the same group. */
+    private int learn(GroupCache into, Batch batch, int row, int index) {
+        int group = into.find(index);
+        if (group == GroupCache.UNKNOWN) {
+            group = group(batch, row);
+            into.put(index, group);
+        }
+        return group;
+    }
+
+    private void count(int rows) {
+        for (int i = 0; i < rows; i++) {
+            counts[ofRow[i]]++;
+        }
+    }
+
+    private void measure(Batch batch, int[] rows, int count) {
+        for (int m = 0; m < measures.length; m++) {
+            FieldPath field = measured.get(m).field();
+            long[] ranks = Ranks.existFor(field) ? measured.get(m).load(batch, rows, count) : null;
+            if (field.mayBeAbsent()) {
+                for (int i = 0; i < count; i++) {
+                    if (!batch.isAbsent(field, rows[i])) {
+                        measure(measures[m], batch, rows, ranks, i, i + 1);
+                    }
                 }
             } else {
-                ofRow[i].measures[m].add(batch, rows[i], ranks[i]);
+                measure(measures[m], batch, rows, ranks, 0, count);
+            }
+        }
+    }
+
+    /** Adds a range of rows to one field. The loop has no test for absence, which would slow down all other sums. */
+    private void measure(Measure[] ofGroup, Batch batch, int[] rows, long @Nullable [] ranks, int from, int to) {
+        if (ranks != null) {
+            Measure.addRanks(ofGroup, ofRow, batch, rows, ranks, from, to);
+            return;
+        }
+        for (int i = from; i < to; i++) {
+            Object built = ofGroup[ofRow[i]].add(batch, rows[i]);
+            if (built != null) {
+                allow(ofRow[i], bytesToMeasure(built));
             }
         }
     }
@@ -168,120 +197,127 @@ final class GroupSink extends Sink {
         };
     }
 
-    private void allow(Totals group, long bytes) {
-        if (bytes > group.longest) {
-            heap.take((bytes - group.longest) * measured.size());
-            group.longest = bytes;
+    private void allow(int group, long bytes) {
+        Key key = Objects.requireNonNull(keys.get(group));
+        if (bytes > key.longest) {
+            heap.take((bytes - key.longest) * measures.length);
+            key.longest = bytes;
         }
     }
 
-    private long bytes(Key key, Totals group) {
-        return GROUP_BYTES + HeapSize.of(key.values) + (MEASURE_BYTES + group.longest) * measured.size();
+    private long bytes(Key key) {
+        return GROUP_BYTES + HeapSize.of(key.values) + (MEASURE_BYTES + key.longest) * measures.length;
     }
 
-    private void assign(Batch batch, int[] rows, int count) {
-        long[] ranks = keyRanks == null ? null : keyRanks.load(batch, rows, count);
-        FieldPath first = keys.fields().getFirst();
-        if (ranks != null && first.mayBeAbsent()) {
-            for (int i = 0; i < count; i++) {
-                ofRow[i] = batch.isAbsent(first, rows[i]) ? ofAbsent(batch, rows[i]) : cached(batch, rows[i], ranks[i]);
-                ofRow[i].count++;
-            }
-            return;
+    private int group(Batch batch, int row) {
+        List<@Nullable Object> key = new ArrayList<>(order.size());
+        for (int i = 0; i < order.size(); i++) {
+            key.add(Values.canonical(batch.value(order.fields().get(i), row)));
         }
-        for (int i = 0; i < count; i++) {
-            ofRow[i] = ranks == null ? group(batch, rows[i]) : cached(batch, rows[i], ranks[i]);
-            ofRow[i].count++;
-        }
-    }
-
-    private Totals ofAbsent(Batch batch, int row) {
-        if (ofAbsent == null) {
-            ofAbsent = group(batch, row);
-        }
-        return ofAbsent;
-    }
-
-    private Totals cached(Batch batch, int row, long rank) {
-        int place = (int) rank & (CACHED - 1);
-        Totals group = cache[place];
-        if (group == null || group.rank != rank) {
-            group = group(batch, row);
-            group.rank = rank;
-            cache[place] = group;
-        }
-        return group;
-    }
-
-    private Totals group(Batch batch, int row) {
-        List<@Nullable Object> key = new ArrayList<>(keys.size());
-        keys.fields().forEach(field -> key.add(Values.canonical(batch.value(field, row))));
         return group(key);
     }
 
-    private Totals group(List<@Nullable Object> values) {
+    private int group(List<@Nullable Object> values) {
         Key key = new Key(values);
-        Totals group = groups.get(key);
-        if (group == null) {
-            group = new Totals();
-            heap.take(bytes(key, group));
-            put(key, group);
+        Key same = known.get(key);
+        if (same != null) {
+            return same.group;
         }
-        return group;
+        heap.take(bytes(key));
+        enter(key);
+        for (int m = 0; m < measures.length; m++) {
+            measures[m][key.group] = new Measure(measured.get(m));
+        }
+        return key.group;
     }
 
-    private void put(Key key, Totals group) {
-        groups.put(key, group);
-        if (groups.size() > MAX_GROUPS) {
-            List<String> names = keys.fields().stream().map(FieldPath::name).toList();
+    /** Gives a key the next number. */
+    private void enter(Key key) {
+        if (keys.size() == MAX_GROUPS) {
+            List<String> names = order.fields().stream().map(FieldPath::name).toList();
             throw new InvalidQueryException("There are more than " + MAX_GROUPS + " groups by "
                     + String.join(", ", names) + "; add a condition, or group by a field with fewer values",
                     names.getFirst());
+        }
+        key.group = keys.size();
+        keys.add(key);
+        known.put(key, key);
+        if (key.group == counts.length) {
+            counts = Arrays.copyOf(counts, 2 * key.group + 1);
+            for (int m = 0; m < measures.length; m++) {
+                measures[m] = Arrays.copyOf(measures[m], counts.length);
+            }
         }
     }
 
     @Override
     void absorbTuples(Sink other) {
         GroupSink from = (GroupSink) other;
+        dropCache();
+        from.dropIndexes();
         heap.takeOver(from.heap);
-        for (List<Map.Entry<Key, Totals>> left = from.removeAll(); !left.isEmpty();) {
-            Map.Entry<Key, Totals> found = left.removeLast();
-            Totals more = found.getValue();
-            Totals group = groups.get(found.getKey());
-            if (group == null) {
-                put(found.getKey(), more);
+        for (int theirs = 0; theirs < from.keys.size(); theirs++) {
+            Key key = from.takeKey(theirs);
+            Key same = known.get(key);
+            if (same == null) {
+                enter(key);
             } else {
-                heap.free(bytes(found.getKey(), more));
-                allow(group, more.longest);
-                group.count += more.count;
-                for (int m = 0; m < measured.size(); m++) {
-                    group.measures[m].merge(more.measures[m].state());
+                heap.free(bytes(key));
+                allow(same.group, key.longest);
+            }
+            int group = same == null ? key.group : same.group;
+            counts[group] += from.counts[theirs];
+            for (int m = 0; m < measures.length; m++) {
+                Measure more = from.takeMeasure(m, theirs);
+                if (same == null) {
+                    measures[m][group] = more;
+                } else {
+                    measures[m][group].merge(more.state());
                 }
             }
         }
     }
 
-    /** The caller removes each group from the list as it reads it, so that the group's next form has room. */
-    private List<Map.Entry<Key, Totals>> removeAll() {
-        List<Map.Entry<Key, Totals>> all = new ArrayList<>(groups.size());
-        groups.forEach((key, group) -> all.add(Map.entry(key, group)));
-        groups = new HashMap<>();
-        return all;
+    private void dropCache() {
+        if (cache != null) {
+            heap.free(cache.bytes());
+            cache = null;
+        }
+    }
+
+    /** Precedes giving the groups away. The caller takes each out as it reads it, so that its next form has room. */
+    private void dropIndexes() {
+        dropCache();
+        known = new HashMap<>();
+    }
+
+    private Key takeKey(int group) {
+        return Objects.requireNonNull(keys.set(group, null));
+    }
+
+    @SuppressWarnings("NullAway") // nobody reads the place again
+    private Measure takeMeasure(int field, int group) {
+        Measure measure = measures[field][group];
+        measures[field][group] = null;
+        return measure;
     }
 
     @Override
     int size() {
-        return groups.size();
+        return known.size();
     }
 
     @Override
     void drain(Target target) {
-        for (List<Map.Entry<Key, Totals>> left = removeAll(); !left.isEmpty();) {
-            Map.Entry<Key, Totals> group = left.removeLast();
-            List<@Nullable Object> tuple = new ArrayList<>(group.getKey().values);
-            tuple.add(group.getValue().count);
-            Stream.of(group.getValue().measures).forEach(measure -> tuple.add(measure.state()));
-            heap.free(bytes(group.getKey(), group.getValue()));
+        dropIndexes();
+        for (int group = 0; group < keys.size(); group++) {
+            Key key = takeKey(group);
+            List<@Nullable Object> tuple = new ArrayList<>(key.values);
+            tuple.add(counts[group]);
+            for (int m = 0; m < measures.length; m++) {
+                tuple.add(takeMeasure(m, group).state());
+            }
+            heap.free(bytes(key));
             target.add(tuple);
         }
         heap.clear();
@@ -289,26 +325,27 @@ final class GroupSink extends Sink {
 
     /** The result for users. It takes the place of the totals, which are about as large. */
     List<Group> groups() {
-        List<Map.Entry<Key, Totals>> sorted = removeAll();
-        sorted.sort(Map.Entry.<Key, Totals>comparingByKey().reversed());
-        List<Group> result = new ArrayList<>(sorted.size());
-        while (!sorted.isEmpty()) {
-            Map.Entry<Key, Totals> group = sorted.removeLast();
-            long rows = group.getValue().count;
-            result.add(new Group(group.getKey().values, rows,
-                    Stream.of(group.getValue().measures).map(measure -> measure.summary(rows)).toList()));
+        dropIndexes();
+        List<Group> result = new ArrayList<>(keys.size());
+        for (int group = 0; group < keys.size(); group++) {
+            List<Summary<Object, Object>> summaries = new ArrayList<>(measures.length);
+            for (int m = 0; m < measures.length; m++) {
+                summaries.add(takeMeasure(m, group).summary(counts[group]));
+            }
+            result.add(new Group(takeKey(group).values, counts[group], List.copyOf(summaries)));
         }
+        result.sort((one, other) -> order.compare(one.key(), other.key()));
         return Collections.unmodifiableList(result);
     }
 
     @Override
     void add(List<@Nullable Object> tuple) {
-        Totals group = group(new ArrayList<>(tuple.subList(0, keys.size())));
-        group.count += (Long) Objects.requireNonNull(tuple.get(keys.size()));
-        for (int m = 0; m < measured.size(); m++) {
-            List<?> state = (List<?>) Objects.requireNonNull(tuple.get(keys.size() + 1 + m));
+        int group = group(new ArrayList<>(tuple.subList(0, order.size())));
+        counts[group] += (Long) Objects.requireNonNull(tuple.get(order.size()));
+        for (int m = 0; m < measures.length; m++) {
+            List<?> state = (List<?>) Objects.requireNonNull(tuple.get(order.size() + 1 + m));
             allow(group, HeapSize.of(state) - MEASURE_BYTES);
-            group.measures[m].merge(state);
+            measures[m][group].merge(state);
         }
     }
 }

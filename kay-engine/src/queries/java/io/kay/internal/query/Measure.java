@@ -23,12 +23,16 @@ final class Measure {
     /** No message brings a larger one. */
     private static final int MAX_EXPONENT = 32_768;
 
+    private final Ranks ranks;
     private final FieldPath field;
     private long count;
     private @Nullable Object min;
     private @Nullable Object max;
 
-    /** The extremes of the ranks, or of the unscaled values since the scale last changed. */
+    /**
+     * The extremes of the ranks, or of the unscaled values since the scale last changed. They become objects at the end,
+     * unless only the row tells how its value is shown.
+     */
     private long lowest = Long.MAX_VALUE;
     private long highest = Long.MIN_VALUE;
 
@@ -40,27 +44,105 @@ final class Measure {
     private int scale;
     private final DoubleSummaryStatistics real = new DoubleSummaryStatistics();
 
-    Measure(FieldPath field) {
-        this.field = field;
+    Measure(Ranks ranks) {
+        this.ranks = ranks;
+        this.field = ranks.field();
     }
 
-    /** Adds a row by its rank. */
-    void add(Batch batch, int row, long rank) {
-        switch (field.kind()) {
-            case BYTE, SHORT, INT, LONG, DECIMAL -> addExact(rank);
-            case FLOAT, DOUBLE -> real.accept(Ranks.toDouble(rank));
-            default -> {
-                if (rank == RowAlarm.NEVER && field.kind() == FieldKind.ALARM) {
-                    return;
-                }
-            }
+    /**
+     * Adds a range of rows by their ranks.
+     *
+     * @param measures those of one field, by the number of the group
+     * @param groups that number for each row
+     */
+    static void addRanks(Measure[] measures, int[] groups, Batch batch, int[] rows, long[] ranks, int from, int to) {
+        if (from == to) {
+            return;
         }
-        count++;
-        if (rank < lowest || rank > highest) {
-            lowest = Math.min(lowest, rank);
-            highest = Math.max(highest, rank);
+        Measure any = measures[groups[from]];
+        if (any.needsRows()) {
+            for (int i = from; i < to; i++) {
+                measures[groups[i]].addShown(batch, rows[i], ranks[i]);
+            }
+        } else if (any.isReal()) {
+            for (int i = from; i < to; i++) {
+                measures[groups[i]].addReal(batch, rows[i], ranks[i]);
+            }
+        } else {
+            addWhole(measures, groups, ranks, from, to);
+        }
+    }
+
+    private boolean needsRows() {
+        return field.stored().form() != null || field.kind() == FieldKind.ALARM;
+    }
+
+    private boolean isReal() {
+        return field.kind() == FieldKind.DOUBLE || field.kind() == FieldKind.FLOAT;
+    }
+
+    /** The ranks of a date, an id or a constant are summed too, although no summary shows that sum. */
+    private static void addWhole(Measure[] measures, int[] groups, long[] ranks, int from, int to) {
+        for (int i = from; i < to; i++) {
+            measures[groups[i]].addWhole(ranks[i]);
+        }
+    }
+
+    private void addWhole(long value) {
+        addExact(value);
+        note(value);
+    }
+
+    /** Both zeros have the rank 0, so only the row tells which of them is an extreme. */
+    private void addReal(Batch batch, int row, long rank) {
+        real.accept(Ranks.toDouble(rank));
+        if (rank == 0 && isExtreme(rank)) {
             include(batch.value(field, row));
         }
+        note(rank);
+    }
+
+    private void addShown(Batch batch, int row, long rank) {
+        if (isReal()) {
+            real.accept(Ranks.toDouble(rank));
+        } else if (field.kind() != FieldKind.ALARM) {
+            addExact(rank);
+        } else if (rank == RowAlarm.NEVER) {
+            return;
+        }
+        if (isExtreme(rank)) {
+            include(batch.value(field, row));
+        }
+        note(rank);
+    }
+
+    private boolean isExtreme(long rank) {
+        return rank < lowest || rank > highest;
+    }
+
+    private void note(long rank) {
+        count++;
+        lowest = Math.min(lowest, rank);
+        highest = Math.max(highest, rank);
+    }
+
+    /** Of values that compare as equal, such as 1.0 and 1.00, the first stays. So this precedes any later value. */
+    private void includeNoted() {
+        if (lowest <= highest && !needsRows()) {
+            include(valueOf(lowest));
+            include(valueOf(highest));
+        }
+        lowest = Long.MAX_VALUE;
+        highest = Long.MIN_VALUE;
+    }
+
+    private Object valueOf(long rank) {
+        return switch (field.kind()) {
+            case DECIMAL -> BigDecimal.valueOf(rank, scale);
+            case DOUBLE -> (Object) Ranks.toDouble(rank);
+            case FLOAT -> (Object) (float) Ranks.toDouble(rank);
+            default -> ranks.valueOf(rank);
+        };
     }
 
     /** Adds a row whose field has no rank, and returns its value unless that is a packed decimal. */
@@ -72,13 +154,17 @@ final class Measure {
         if (DecimalWords.isPacked(word)) {
             if (DecimalWords.scale(word) != scale) {
                 carry();
+                includeNoted();
                 scale = DecimalWords.scale(word);
-                lowest = Long.MAX_VALUE;
-                highest = Long.MIN_VALUE;
             }
-            add(batch, row, DecimalWords.unscaled(word));
+            if (needsRows()) {
+                addShown(batch, row, DecimalWords.unscaled(word));
+            } else {
+                addWhole(DecimalWords.unscaled(word));
+            }
             return null;
         }
+        includeNoted();
         Object value = batch.value(field, row);
         count++;
         include(value);
@@ -110,6 +196,7 @@ final class Measure {
     }
 
     private void settle() {
+        includeNoted();
         carry();
         exact = far == null ? exact : exact.add(far);
         far = null;
@@ -148,6 +235,7 @@ final class Measure {
     }
 
     void merge(List<?> state) {
+        includeNoted();
         count += (Long) state.get(0);
         exact = exact.add((BigDecimal) state.get(1));
         real.accept((Double) state.get(2));
@@ -157,17 +245,20 @@ final class Measure {
 
     /** As in SQL, rows whose values are all absent have no sum. Nor has a time that is stored as a number. */
     Summary<Object, Object> summary(long rows) {
+        settle();
         if ((count == 0 && rows > 0) || field.isShownAsItself()) {
             return summary(null, null);
         }
-        settle();
-        BigDecimal mean = exact.divide(BigDecimal.valueOf(Math.max(1, count)), MathContext.DECIMAL128);
         return switch (field.kind()) {
-            case BYTE, SHORT, INT, LONG, DECIMAL -> summary(exact, mean);
+            case BYTE, SHORT, INT, LONG, DECIMAL -> summary(exact, mean());
             case FLOAT, DOUBLE -> summary(real.getSum(), real.getSum() / count);
-            case DURATION -> summary(duration(exact), duration(mean));
+            case DURATION -> summary(duration(exact), duration(mean()));
             default -> summary(null, null);
         };
+    }
+
+    private BigDecimal mean() {
+        return exact.divide(BigDecimal.valueOf(Math.max(1, count)), MathContext.DECIMAL128);
     }
 
     private Summary<Object, Object> summary(@Nullable Object sum, @Nullable Object mean) {

@@ -181,6 +181,14 @@ final class Pass<S extends BatchSink, R> {
         }
     }
 
+    /** The thread that waits for the query has to be woken anyway, so it saves waking another. */
+    private void finishOffWorker() {
+        Runnable finish = this::finish;
+        if (!attempt.joiner.offer(finish)) {
+            host.callbacks.run(finish);
+        }
+    }
+
     /** Not on a worker: sorting may take long, and so may the continuations. */
     private void finish() {
         List<S> sinks = readers.stream().map(reader -> reader.sink).filter(Objects::nonNull).toList();
@@ -467,7 +475,7 @@ final class Pass<S extends BatchSink, R> {
                 commit.accumulateAndGet(partition.turn().watermark().commit(), Math::max);
                 if (finished.incrementAndGet() == partitions.size()) {
                     try {
-                        host.callbacks.run(Pass.this::finish);
+                        finishOffWorker();
                     } catch (OutOfMemoryError e) {
                         fail(e);
                     }

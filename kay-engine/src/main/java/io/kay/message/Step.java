@@ -1,7 +1,5 @@
 package io.kay.message;
 
-import java.util.concurrent.Executor;
-
 import io.kay.PanickedException;
 import io.kay.api.Internal;
 
@@ -13,13 +11,19 @@ import io.kay.api.Internal;
 @Internal
 public interface Step {
 
+    /** Runs an action when its caller has left its turn, and holds no lock. */
+    interface Later {
+
+        void afterTurn(Runnable action);
+    }
+
     /** Keeps the step from ending until {@link #release}. */
     void hold();
 
     void release();
 
     /** The same in a turn. If the step can go on, the worker may see to that after the turn, which spares waking a thread. */
-    void release(Executor afterTurn);
+    void release(Later afterTurn);
 
     /** Whether it has ended or failed. What is left of its work is ordinary traffic then. */
     boolean isOver();

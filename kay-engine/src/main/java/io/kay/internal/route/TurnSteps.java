@@ -3,7 +3,6 @@ package io.kay.internal.route;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -122,7 +121,7 @@ public final class TurnSteps {
     }
 
     /** Publishes what steps have sent, and releases those of which nothing waits here. */
-    public void endTurn(Executor afterTurn) {
+    public void endTurn(Step.Later afterTurn) {
         if (held.isEmpty()) {
             return;
         }

@@ -3,7 +3,6 @@ package io.kay.internal.step;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,7 +38,7 @@ final class DomainStep implements Step {
 
     private final StepHost host;
     private final Registry registry;
-    private final Executor callbacks;
+    private final Later callbacks;
     private final Announce announcement;
     private final EncodedMessage message;
     private final TraceContext mark;
@@ -150,10 +149,10 @@ final class DomainStep implements Step {
     }
 
     /** The response is not made at once, as the caller may be in a turn or hold the lock of an outbox. */
-    private void respond(boolean anyway, Executor later) {
+    private void respond(boolean anyway, Later later) {
         OpenPoll open = poll.get();
         if (open != null && (anyway || isDue(open)) && poll.compareAndSet(open, null)) {
-            later.execute(() -> open.response.complete(report()));
+            later.afterTurn(() -> open.response.complete(report()));
         }
     }
 
@@ -238,7 +237,7 @@ final class DomainStep implements Step {
 
     /** In a cluster, the response may have to wait for a link, which a worker must not. */
     @Override
-    public void release(Executor afterTurn) {
+    public void release(Later afterTurn) {
         int open = (int) holds.decrementAndGet();
         assert open >= 0 : Invariants.broken("a step is released only by those who hold it");
         if (open == 0) {

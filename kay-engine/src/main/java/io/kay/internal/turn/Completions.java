@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 import io.kay.internal.guard.UserCode;
 import io.kay.internal.reply.AskFuture;
 import io.kay.internal.reply.PendingAsks;
+import io.kay.message.Step;
 
 /**
  * What a worker does after a turn, once the messages of the turn are published: it answers external askers, and runs
  * actions. Both may call user code, but never a handler. The worker's thread only.
  */
-public final class Completions implements Executor {
+public final class Completions implements Step.Later {
 
     /** For an outcome that may follow from any instance of its partition, or from the lack of one. */
     static final long ANY_ROW = Long.MAX_VALUE;
@@ -96,13 +97,9 @@ public final class Completions implements Executor {
     }
 
     /** Runs an action after the turn: code that it notifies may rely on the turn's messages. */
+    @Override
     public void afterTurn(Runnable action) {
         actions.add(action);
-    }
-
-    @Override
-    public void execute(Runnable action) {
-        afterTurn(action);
     }
 
     /** As {@link #afterTurn}, for a result of inspection, which waits for no commit. */

@@ -19,9 +19,11 @@ import io.kay.Id;
 import io.kay.JournalException;
 import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
+import io.kay.commits.CommitException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Pod;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Tier;
 import io.kay.internal.storage.file.Copies;
@@ -129,9 +131,13 @@ class DiskFaultsTest {
             }
         }
 
+        /** A commit for which nobody waits can fail too. The snapshot that ends its refusal may then still be under way. */
         private void requireAlive(Engine system) {
             assertThat(system.isPanicked()).isFalse();
-            system.collect(system.all(Account.class), new Account.Tell(), Collectors.counting()).join();
+            Pod.EVENTUALLY.ignoreException(CommitException.class)
+                    .untilAsserted(() -> assertThat(
+                            system.collect(system.all(Account.class), new Account.Tell(), Collectors.counting()).join())
+                            .isGreaterThanOrEqualTo(accounts.size()));
         }
 
         /** In its order, and nothing twice. */

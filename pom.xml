@@ -48,6 +48,7 @@
         <module>modules/kay-events</module>
         <module>modules/kay-bookings</module>
         <module>modules/kay-import</module>
+        <module>modules/kay-simulations</module>
         <module>modules/kay-spring-boot-inspector</module>
         <module>kay-spring-boot-starter</module>
         <!-- Its long tests run in one process, so they start first, and the other applications are built beside them. -->
@@ -165,6 +166,11 @@
             <dependency>
                 <groupId>io.kay</groupId>
                 <artifactId>kay-bookings</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.kay</groupId>
+                <artifactId>kay-simulations</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

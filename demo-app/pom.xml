@@ -27,6 +27,10 @@
     <dependencies>
         <dependency>
             <groupId>io.kay</groupId>
+            <artifactId>kay-simulations</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
             <artifactId>kay-spring-boot-starter</artifactId>
         </dependency>
         <dependency>

@@ -74,6 +74,11 @@
                 </dependency>
                 <dependency>
                     <groupId>io.kay</groupId>
+                    <artifactId>kay-simulations</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
                     <artifactId>kay-import</artifactId>
                     <scope>test</scope>
                 </dependency>

@@ -60,6 +60,11 @@
             </dependency>
             <dependency>
                 <groupId>io.kay</groupId>
+                <artifactId>kay-simulations</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.kay</groupId>
                 <artifactId>kay-import</artifactId>
                 <version>${project.version}</version>
             </dependency>

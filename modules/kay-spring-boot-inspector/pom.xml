@@ -152,6 +152,11 @@
                 </dependency>
                 <dependency>
                     <groupId>io.kay</groupId>
+                    <artifactId>kay-simulations</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.kay</groupId>
                     <artifactId>kay-cluster</artifactId>
                     <scope>test</scope>
                 </dependency>

@@ -79,6 +79,10 @@
         </dependency>
         <dependency>
             <groupId>io.kay</groupId>
+            <artifactId>kay-simulations</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.kay</groupId>
             <artifactId>kay-spring-boot-starter</artifactId>
         </dependency>
         <dependency>

@@ -90,5 +90,6 @@ module io.kay.engine {
     exports io.kay.internal.turn.run to io.kay.test;
     exports io.kay.internal.worker to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
 
+    uses io.kay.engine.DomainExtension;
     uses io.kay.internal.dispatch.plain.CallChecks.Provider;
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -157,6 +158,9 @@ final class Assembly {
     /** Present if guests can join. */
     final @Nullable GuestHost guests;
     final Steps steps;
+    private final StepHost stepHost;
+    /** Null until the extensions are installed. Guarded by the lock of this object. */
+    private @Nullable DomainParts shared;
     final Scans scans;
     final Queries queries;
     final Inspection inspection;
@@ -280,8 +284,9 @@ final class Assembly {
                         pendingAsks, expiry, callbacks, subscriberBudget)
                 : null;
 
-        steps = new Steps(new StepHost(ingress, partitions, panics, results, callbacks, timers, lifeCycle, calls,
-                domain -> Objects.requireNonNull(streams).confirmation(domain), sending.askTimeout()), firstAsk);
+        stepHost = new StepHost(ingress, partitions, panics, results, callbacks, timers, lifeCycle, calls,
+                domain -> Objects.requireNonNull(streams).confirmation(domain), sending.askTimeout());
+        steps = new Steps(stepHost, firstAsk);
 
         // Workers, the stored state, and those who look at it
         hire();
@@ -340,6 +345,17 @@ final class Assembly {
             transactions = made;
         }
         return made;
+    }
+
+    /** What other modules may use. The first call installs their extensions. */
+    synchronized DomainParts shared() {
+        if (shared == null) {
+            DomainParts made = new DomainParts(stepHost, parking.messages());
+            ServiceLoader.load(DomainExtension.class, DomainExtension.class.getClassLoader())
+                    .forEach(extension -> extension.install(made));
+            shared = made;
+        }
+        return shared;
     }
 
     private Durability durability(@Nullable Persistence persistence) {

@@ -293,6 +293,11 @@ final class DeferredEngine extends Engine {
     }
 
     @Override
+    public DomainParts domainParts() {
+        return claimed().domainParts();
+    }
+
+    @Override
     public ParkedMessages parked() {
         return new DeferredParkedMessages(() -> claimed().parked());
     }

@@ -86,7 +86,8 @@ import io.kay.transaction.Transactions;
  * them once {@link #start} has been called.
  */
 public class Engine
-        implements ActorSystem, Watchable, Transactions.Provider, Subscriptions.Provider, SystemTransactions.Backend {
+        implements ActorSystem, Watchable, Transactions.Provider, Subscriptions.Provider, SystemTransactions.Backend,
+        DomainParts.Provider {
 
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
@@ -110,6 +111,9 @@ public class Engine
             var _ = parts.execution.prepare();
         }
         parts.stored.open();
+        if (parts.endpoint != null) {
+            var _ = parts.shared(); // other domains may call the extensions at any time
+        }
     }
 
     /**
@@ -664,6 +668,12 @@ public class Engine
     /** {@return what shows the state of this system} */
     public Inspector inspector() {
         return new Inspector(parts.inspection);
+    }
+
+    @Internal
+    @Override
+    public DomainParts domainParts() {
+        return parts.shared();
     }
 
     /** The parts of this system. */

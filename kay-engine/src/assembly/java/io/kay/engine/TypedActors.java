@@ -19,7 +19,7 @@ import io.kay.internal.route.RegisteredType;
 import io.kay.query.QuerySource;
 
 /** The actors of one type, for users. Any thread. */
-final class TypedActors<A> extends CallingActors<A> implements QuerySource.Provider {
+final class TypedActors<A> extends CallingActors<A> implements QuerySource.Provider, DomainParts.Provider {
 
     private final ActorSystem system;
     private final Supplier<List<Assembly>> shown;
@@ -43,6 +43,11 @@ final class TypedActors<A> extends CallingActors<A> implements QuerySource.Provi
     @Override
     public Actors<A> callingThrough(ActorSystem way, Consumer<Object> check) {
         return new TypedActors<>(system, shown, registered, queries, way, check);
+    }
+
+    @Override
+    public DomainParts domainParts() {
+        return ((DomainParts.Provider) system).domainParts();
     }
 
     @Override

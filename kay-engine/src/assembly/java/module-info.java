@@ -82,6 +82,7 @@ module io.kay.engine {
     exports io.kay.internal.storage.remote to io.kay.cluster, io.kay.jdbc;
     exports io.kay.internal.storage.save to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.storage.start to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
+    exports io.kay.internal.tick to io.kay.cluster, io.kay.simulations, io.kay.spring.boot.autoconfigure;
     exports io.kay.internal.timer to io.kay.test;
     exports io.kay.internal.transaction to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.transaction.lambda to io.kay.spring.boot.autoconfigure;

@@ -612,6 +612,9 @@ public interface ActorSystem extends AutoCloseable {
      * snapshot directory and takes snapshots on shutdown. Then it stops the workers and frees all memory. Messages from outside are refused from the start of the call. Unanswered
      * asks fail with {@link ActorSystemStoppedException}. If a step fails, the remaining steps still run.
      *
+     * <p>Before all that, a {@code StepTimer} that drives this system ends its running tick, while the system still takes
+     * messages. That may take a minute, or the given time if it is longer.
+     *
      * <p>Any thread may call it, including a continuation, a listener, offloaded work and a shutdown hook. An
      * interrupted thread may too, and stays interrupted. A handler may not, as stopping waits for it to return. A
      * worker that calls it, or {@link System#exit}, is replaced by another one. If a handler called

@@ -50,6 +50,7 @@ import io.kay.internal.route.Registry;
 import io.kay.internal.route.WatchedQuestion;
 import io.kay.internal.storage.parking.ParkingLot;
 import io.kay.internal.storage.save.Snapshots;
+import io.kay.internal.tick.Tickers;
 import io.kay.internal.transaction.DomainTransactions;
 import io.kay.internal.transaction.migration.MigrationProgress;
 import io.kay.parking.ParkedMessages;
@@ -531,6 +532,11 @@ final class DeferredEngine extends Engine {
     @Override
     public <A> CompletableFuture<Void> step(Id<A> all, Message<? super A> message, Duration limit) {
         return claimed().step(all, message, limit);
+    }
+
+    @Override
+    public Tickers tickers() {
+        return claimed().tickers();
     }
 
     @Override

@@ -63,6 +63,7 @@ import io.kay.internal.route.Watchable;
 import io.kay.internal.route.WatchedQuestion;
 import io.kay.internal.storage.parking.ParkingLot;
 import io.kay.internal.storage.save.Snapshots;
+import io.kay.internal.tick.Tickers;
 import io.kay.internal.timer.JoiningTimers;
 import io.kay.internal.timer.Repeat;
 import io.kay.internal.timer.TimerSetter;
@@ -85,9 +86,8 @@ import io.kay.transaction.Transactions;
  * An actor system in this process, built by {@link ActorSystemBuilder}. It accepts messages immediately, and handles
  * them once {@link #start} has been called.
  */
-public class Engine
-        implements ActorSystem, Watchable, Transactions.Provider, Subscriptions.Provider, SystemTransactions.Backend,
-        DomainParts.Provider {
+public class Engine implements ActorSystem, Watchable, Transactions.Provider, Subscriptions.Provider, Tickers.Provider,
+        SystemTransactions.Backend, DomainParts.Provider {
 
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
@@ -153,18 +153,22 @@ public class Engine
         parts.stored.start(this::startWorkers);
         if (parts.lifeCycle.run(parts.execution.now())) {
             parts.execution.started(domain(), name());
-            if (parts.settings.readOnly()) {
-                return;
+            if (!parts.settings.readOnly()) {
+                startOwnWork();
             }
-            parts.stored.replayed();
-            parts.timers.start();
-            parts.parking.start(parts.panics, parts.resolver);
-            if (parts.guests != null) {
-                parts.guests.forgetEarlier();
-            }
-            parts.stored.running();
-            var _ = parts.execution.prepare(); // concurrently with the first messages
+            parts.lifeCycle.tickers().systemRuns();
         }
+    }
+
+    private void startOwnWork() {
+        parts.stored.replayed();
+        parts.timers.start();
+        parts.parking.start(parts.panics, parts.resolver);
+        if (parts.guests != null) {
+            parts.guests.forgetEarlier();
+        }
+        parts.stored.running();
+        var _ = parts.execution.prepare(); // concurrently with the first messages
     }
 
     private void startWorkers() {
@@ -544,7 +548,14 @@ public class Engine
                     + " for it nor undo it. Send an ordinary broadcast, or begin the step outside");
         }
         requireOutside("A step");
+        parts.lifeCycle.tickers().meetCaller();
         return parts.steps.begin(all, limits.checked(message), limit);
+    }
+
+    @Internal
+    @Override
+    public Tickers tickers() {
+        return parts.lifeCycle.tickers();
     }
 
     @Override

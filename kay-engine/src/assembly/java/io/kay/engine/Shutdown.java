@@ -2,9 +2,12 @@ package io.kay.engine;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,6 +20,9 @@ import io.kay.internal.guard.Durations;
 import io.kay.internal.lifecycle.LifeCycle.Phase;
 import io.kay.internal.link.endpoint.LocalEndpoint;
 import io.kay.internal.link.guest.GuestHost;
+import io.kay.internal.tick.Ticker;
+import io.kay.internal.tick.Tickers;
+import io.kay.internal.turn.failure.ExitDetector;
 import io.kay.internal.turn.run.Partition;
 import io.kay.internal.worker.Worker;
 
@@ -24,10 +30,10 @@ import io.kay.internal.worker.Worker;
  * Shuts one system down on a dedicated thread, so that files are written and closed whatever the state of the calling
  * thread. If a step throws, the remaining steps still run. Any thread.
  *
- * <p>First the system refuses everything new from outside, and drains. Then a last snapshot is taken. User messages
- * that are still queued at its cut are left to the system that resumes from it, or they would be handled twice. The
- * workers end, unread messages are counted, companions are closed, and all off-heap memory is returned. The
- * directory is closed. Last, the pending futures fail.
+ * <p>First the running ticks of simulations end. Then the system refuses everything new from outside, and drains. Then a
+ * last snapshot is taken. User messages that are still queued at its cut are left to the system that resumes from it, or
+ * they would be handled twice. The workers end, unread messages are counted, companions are closed, and all off-heap
+ * memory is returned. The directory is closed. Last, the pending futures fail.
  */
 final class Shutdown {
 
@@ -35,6 +41,8 @@ final class Shutdown {
 
     private static final Duration WORKERS_PATIENCE = Duration.ofSeconds(1);
     private static final long USERS_PATIENCE_NANOS = 1_000_000_000;
+    /** The least time for a running tick. Without draining, a stop would otherwise cut each tick short. */
+    private static final Duration TICK_PATIENCE = Duration.ofMinutes(1);
 
     private final Assembly parts;
     private final Runnable awaitStart;
@@ -42,6 +50,10 @@ final class Shutdown {
     private final CompletableFuture<Long> ended = new CompletableFuture<>();
     /** The thread that stops the system, written by it before anything else. Read by callers of stop. */
     private volatile @Nullable Thread thread;
+    /** The threads that wait for the stop. */
+    private final Set<Thread> callers = ConcurrentHashMap.newKeySet();
+    /** Volatile: written under the lock of this object, read by handlers that call stop. */
+    private volatile boolean begun;
 
     /**
      * The shutdown of one system.
@@ -66,7 +78,7 @@ final class Shutdown {
         }
         Worker worker = parts.workers.current();
         if (worker != null && !worker.standAside()) {
-            if (!parts.lifeCycle.accepting()) {
+            if (begun) {
                 return 0; // it is being stopped, which waits for this handler
             }
             throw new IllegalStateException(
@@ -75,6 +87,7 @@ final class Shutdown {
         }
         parts.offloaded.excuse(Thread.currentThread());
         parts.callbacks.excuse(Thread.currentThread());
+        callers.add(Thread.currentThread());
         boolean first = begin(nanos);
         try {
             long unread = ended.join();
@@ -96,9 +109,13 @@ final class Shutdown {
     }
 
     private boolean begin(long drainNanos) {
-        Phase before = parts.lifeCycle.refuse();
-        if (before == Phase.STOPPING || before == Phase.STOPPED) {
-            return false;
+        Phase before;
+        synchronized (this) {
+            if (begun) {
+                return false;
+            }
+            begun = true;
+            before = parts.lifeCycle.tickers().close() ? null : parts.lifeCycle.refuse();
         }
         parts.execution.stopping(parts.settings.name(), () -> run(before, drainNanos));
         return true;
@@ -124,13 +141,15 @@ final class Shutdown {
         }
     }
 
-    private void run(Phase before, long drainNanos) {
+    /** The phase before the stop is null if the system still takes calls, which its tickers need. */
+    private void run(@Nullable Phase before, long drainNanos) {
         boolean interrupted = Thread.interrupted();
         thread = Thread.currentThread();
         Steps steps = new Steps();
         long unread = 0;
         try {
-            unread = run(before, drainNanos, steps);
+            steps.run("ending the ticks", () -> endTicks(drainNanos));
+            unread = run(before == null ? parts.lifeCycle.refuse() : before, drainNanos, steps);
         } catch (Throwable thrown) { // whatever it is, the callers that wait get it
             steps.failed("stopping", thrown);
         } finally {
@@ -187,6 +206,28 @@ final class Shutdown {
         steps.run("returning memory", parts.storage::close);
         steps.run("failing pending answers", () -> abandon(reason));
         return unread[0];
+    }
+
+    /** The state is saved even with half a tick, as all else that has changed since the last snapshot would be lost. */
+    private void endTicks(long drainNanos) {
+        Tickers tickers = parts.lifeCycle.tickers();
+        Duration patience = parts.execution.isVirtual() ? Duration.ZERO // nothing runs while the test's thread waits
+                : Collections.max(List.of(TICK_PATIENCE, Duration.ofNanos(drainNanos)));
+        for (Ticker late : tickers.finish(patience, this::waitsForStop, parts.drain()::relieve)) {
+            LOG.error("{} stops in the middle of a tick of {}, so a stored state may have only a part of that tick."
+                    + " Go back to a snapshot from between two ticks. A stop waits {} for a tick, or for a longer"
+                    + " kay.shutdown.drain-timeout", parts.settings.name(), late, TICK_PATIENCE);
+        }
+        if (parts.stored.snapshots().isPresent() || parts.settings.place().inCluster()) {
+            tickers.failedTick()
+                    .ifPresent(tick -> LOG.error("{} stops. {} has failed, so a stored state may have only a part of"
+                            + " that tick. Unless you have repaired it, go back to a snapshot from between two ticks",
+                            parts.settings.name(), tick));
+        }
+    }
+
+    private boolean waitsForStop(Thread other) {
+        return callers.contains(other) || ExitDetector.isIn(other);
     }
 
     /** Stops the threads that watch the workers. */

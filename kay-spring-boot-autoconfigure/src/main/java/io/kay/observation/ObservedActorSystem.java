@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collector;
 
+import io.kay.internal.tick.Tickers;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ import io.kay.transaction.Transactions;
  * Any thread may use it.
  */
 public final class ObservedActorSystem
-        implements ActorSystem, Watchable, Transactions.Provider, Subscriptions.Provider {
+        implements ActorSystem, Watchable, Transactions.Provider, Subscriptions.Provider, Tickers.Provider {
 
     private static final KayObservationConvention DEFAULT = new DefaultKayObservationConvention();
 
@@ -476,5 +477,11 @@ public final class ObservedActorSystem
     @Override
     public Transactions transactions() {
         return Transactions.of(system);
+    }
+
+    @Internal
+    @Override
+    public Tickers tickers() {
+        return Tickers.of(system);
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.internal.commit.Commits;
+import io.kay.internal.tick.Tickers;
 
 /** The phase that one system is in. Any thread. */
 public final class LifeCycle {
@@ -30,6 +31,7 @@ public final class LifeCycle {
 
     private final String system;
     private final Commits commits;
+    private final Tickers tickers = new Tickers();
     private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.NEW);
     /**
      * How many threads create something now. A thread is counted before it reads the phase, and the phase ends before
@@ -51,6 +53,11 @@ public final class LifeCycle {
     /** How far the state of the system is durable. */
     public Commits commits() {
         return commits;
+    }
+
+    /** What waits for the start, and what the stop waits for. */
+    public Tickers tickers() {
+        return tickers;
     }
 
     /** The name of the system. */

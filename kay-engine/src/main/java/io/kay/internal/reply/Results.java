@@ -189,6 +189,9 @@ public final class Results {
 
     void awaits(SystemFuture<?> result) {
         if (lifeCycle.phase() == LifeCycle.Phase.NEW) {
+            lifeCycle.tickers().meetCaller(); // the thread of a StepTimer waits here for the start
+        }
+        if (lifeCycle.phase() == LifeCycle.Phase.NEW) {
             throw new IllegalStateException("No instance can answer yet. " + result.about()
                     + ". Wait after start(), or use thenAccept");
         }

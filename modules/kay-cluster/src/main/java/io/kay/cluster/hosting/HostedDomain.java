@@ -175,6 +175,7 @@ final class HostedDomain implements DomainEngine {
     @Override
     public void isolate() {
         isolated = true;
+        engine.tickers().abandon();
         stop(false);
     }
 

@@ -154,7 +154,7 @@ public final class MachineHost implements Host {
         }
         started = true;
         try {
-            driver.start();
+            system.tickers().startWith(driver::start);
         } catch (RuntimeException | Error e) {
             endAfter(e);
             throw e;

@@ -145,14 +145,18 @@ public final class PodHost implements Host {
         }
         started = true;
         try {
-            runtime.front().start(); // on the application's thread, whose locks the constructors of actors may need
-            pod.start();
-            if (!awaitStart(table -> pod.whyNotServing(table).isEmpty() && table.isSettled() && !pod.isStarting())) {
-                LOG.info("{} goes on with its start, although domains still start or move", settings.machine());
-            }
+            runtime.front().tickers().startWith(this::startDomains);
         } catch (RuntimeException | Error e) {
             end();
             throw e;
+        }
+    }
+
+    private void startDomains() {
+        runtime.front().start(); // on the application's thread, whose locks the constructors of actors may need
+        pod.start();
+        if (!awaitStart(table -> pod.whyNotServing(table).isEmpty() && table.isSettled() && !pod.isStarting())) {
+            LOG.info("{} goes on with its start, although domains still start or move", settings.machine());
         }
     }
 
@@ -298,6 +302,7 @@ public final class PodHost implements Host {
         public void removed(String reason) {
             LOG.error("{}. Its actors stop now", reason);
             pod.isolate(reason);
+            system().tickers().abandon();
             var _ = system().stopInBackground(Duration.ZERO); // the number of its front may be another pod's
             news.release();
         }

@@ -4,16 +4,21 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 import jakarta.servlet.FilterChain;
+import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 import io.kay.api.Internal;
 
-/** The outermost filter. It turns away a client whose instance has died, and tells when all filters have returned. */
+/**
+ * The outermost filter. It turns away a client whose instance has died, keeps error pages out of streams of events, and
+ * tells when all filters have returned.
+ */
 @Internal
 public final class WebMvcStreamFilter extends OncePerRequestFilter implements Ordered {
 
@@ -43,8 +48,16 @@ public final class WebMvcStreamFilter extends OncePerRequestFilter implements Or
     }
 
     @Override
+    protected boolean shouldNotFilterErrorDispatch() {
+        return false;
+    }
+
+    @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
+        if (isErrorPageAmidEvents(request, response)) {
+            return;
+        }
         if (Events.END.equals(request.getHeader(Events.LAST_ID))) {
             response.setStatus(HttpServletResponse.SC_NO_CONTENT);
             response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
@@ -57,5 +70,14 @@ public final class WebMvcStreamFilter extends OncePerRequestFilter implements Or
         } finally {
             returned.complete(null);
         }
+    }
+
+    /**
+     * When a client has gone, Tomcat now and then asks for the error page before Spring has ended the stream. That page
+     * is no event, so the attempt to write it only leaves warnings in the log.
+     */
+    private static boolean isErrorPageAmidEvents(HttpServletRequest request, HttpServletResponse response) {
+        return request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) != null && response.isCommitted()
+                && String.valueOf(response.getContentType()).startsWith(MediaType.TEXT_EVENT_STREAM_VALUE);
     }
 }

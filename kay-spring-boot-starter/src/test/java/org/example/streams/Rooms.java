@@ -4,15 +4,20 @@ import static org.springframework.http.MediaType.APPLICATION_NDJSON_VALUE;
 import static org.springframework.http.MediaType.TEXT_EVENT_STREAM;
 import static org.springframework.http.MediaType.TEXT_EVENT_STREAM_VALUE;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.web.error.ErrorAttributeOptions;
+import org.springframework.boot.webmvc.error.DefaultErrorAttributes;
+import org.springframework.boot.webmvc.error.ErrorAttributes;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.codec.ServerSentEvent;
@@ -20,8 +25,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.context.request.WebRequest;
 import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.kay.Actors;
 import io.kay.Fate;
@@ -39,6 +46,9 @@ public class Rooms {
 
     /** Counts the lines that controllers have passed on. */
     static final AtomicInteger PASSED = new AtomicInteger();
+
+    /** Counts the error pages of Spring MVC. */
+    static final AtomicInteger ERROR_PAGES = new AtomicInteger();
 
     public record Line(int number, String text) {}
 
@@ -85,6 +95,18 @@ public class Rooms {
     @Bean
     EventStreams streams() {
         return new EventStreams(Duration.ofDays(1));
+    }
+
+    @Bean
+    ErrorAttributes countedErrorPages() {
+        return new DefaultErrorAttributes() {
+
+            @Override
+            public Map<String, Object> getErrorAttributes(WebRequest request, ErrorAttributeOptions options) {
+                ERROR_PAGES.incrementAndGet();
+                return super.getErrorAttributes(request, options);
+            }
+        };
     }
 
     @RestController
@@ -151,6 +173,11 @@ public class Rooms {
         @GetMapping(path = "/bytes", produces = TEXT_EVENT_STREAM_VALUE)
         Flux<byte[]> bytes() {
             return Flux.just("raw".getBytes(StandardCharsets.UTF_8));
+        }
+
+        @GetMapping(path = "/broken", produces = TEXT_EVENT_STREAM_VALUE)
+        Flux<String> broken() {
+            return Flux.just("one").concatWith(Mono.error(new IOException("The source has failed")));
         }
 
         @GetMapping("/list")

@@ -1,7 +1,9 @@
 package org.example.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -249,6 +251,16 @@ class StreamsOverHttpTests {
     }
 
     /** Returns once the header has come. */
+    @Test
+    void aStreamThatBreaksGetsNoErrorPage() {
+        assumeTrue(server != Server.WEBFLUX, "only a servlet container adds a page to a response that has begun");
+        int before = Rooms.ERROR_PAGES.get();
+
+        assertThatIOException().isThrownBy(() -> http.send(request("/broken").build(), BodyHandlers.discarding()));
+
+        assertThat(Rooms.ERROR_PAGES).hasValue(before);
+    }
+
     private BufferedReader open(String path) throws IOException, InterruptedException {
         HttpResponse<InputStream> response =
                 http.send(request(path).header("Accept", "text/event-stream").build(), BodyHandlers.ofInputStream());

@@ -20,8 +20,7 @@ public final class RemoteAnswers {
      * another answer then, so a commit must record that it was handled. A page that is connected to this process does not
      * repeat its questions, but a front repeats those of its pages.
      */
-    public static boolean mayComeAgain(Block block, int offset, Registry registry) {
-        byte kind = Envelope.kind(block, offset);
+    public static boolean mayComeAgain(byte kind, Block block, int offset, Registry registry) {
         return (kind == Envelope.QUESTION || Envelope.isAboutInstance(kind))
                 && Envelope.isAway(Envelope.asker(block, offset)) && !Envelope.isTransient(block, offset)
                 && !(Envelope.isFromGuest(block, offset) && registry.isAlone());

@@ -125,13 +125,18 @@ public final class PendingReplies {
         return (int) number & (1 << SLOT_BITS) - 1;
     }
 
+    private @Nullable PendingReply<Object> waiting(long number) {
+        PendingReply<Object> reply = slot(number) < asked.size() ? asked.get(slot(number)) : null;
+        return reply != null && reply.number() == number ? reply : null;
+    }
+
     /** The reply with this number, null if it is too late. Process it before the next {@link #add}. */
     private @Nullable PendingReply<Object> take(long number) {
-        int slot = slot(number);
-        PendingReply<Object> reply = slot < asked.size() ? asked.get(slot) : null;
-        if (reply == null || reply.number() != number) {
+        PendingReply<Object> reply = waiting(number);
+        if (reply == null) {
             return null;
         }
+        int slot = slot(number);
         ended(reply);
         asked.set(slot, null);
         free[freed++] = slot;
@@ -274,6 +279,14 @@ public final class PendingReplies {
             cancel(reply);
         } else if (delivered.remove(reply.delivery) != null) {
             ended(reply);
+        }
+    }
+
+    /** The same for the reply with a number, unless it has ended. */
+    void abandon(long number) {
+        PendingReply<Object> reply = waiting(number);
+        if (reply != null) {
+            abandon(reply);
         }
     }
 

@@ -12,6 +12,9 @@ import io.kay.Id;
 import io.kay.internal.dispatch.Dispatcher;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.route.HeldMessages;
+import io.kay.internal.reply.OpenQuestions;
+import io.kay.internal.reply.PendingReplies;
+import io.kay.internal.reply.PendingReply;
 import io.kay.internal.route.Outbox;
 import io.kay.internal.route.OutboxSavepoint;
 import io.kay.internal.route.RegisteredType;
@@ -37,6 +40,7 @@ public final class UndoableCall implements RunningCalls.Call {
     private final ArrayDeque<Runnable> onSuccess = new ArrayDeque<>();
     private final ArrayDeque<Runnable> onFailure = new ArrayDeque<>();
     private final List<Pause> pauses = new ArrayList<>(0);
+    private final OpenQuestions questions = new OpenQuestions();
     /** What is to happen before the effects of the next call that succeeds. */
     private @Nullable Held earlier;
     /** Whether there is an action or a pause. */
@@ -127,6 +131,7 @@ public final class UndoableCall implements RunningCalls.Call {
             if (hasActions || outbox.isHolding()) {
                 endEarlier();
             }
+            questions.keep();
             outbox.nextSavepoint();
             position = now;
         }
@@ -162,6 +167,17 @@ public final class UndoableCall implements RunningCalls.Call {
         }
     }
 
+    /** Abandons a numbered reply if the open call fails. The caller has just called {@link #follow}. */
+    public void asks(PendingReplies replies, PendingReply<?> reply) {
+        questions.add(replies, reply);
+    }
+
+    private void turnQuestionsIntoAction() {
+        if (!questions.isEmpty()) {
+            onFailure.addFirst(questions.take());
+        }
+    }
+
     /** For an effect of the open call that a cut would store: how to hide it while it is held, and to show it again. */
     public void whileHeld(Runnable hide, Runnable show) {
         follow();
@@ -172,13 +188,14 @@ public final class UndoableCall implements RunningCalls.Call {
     /** Whether the open call has sent or arranged anything. */
     public boolean hasEffects() {
         follow();
-        return outbox.hasWritten() || !onSuccess.isEmpty()
+        return outbox.hasWritten() || !questions.isEmpty() || !onSuccess.isEmpty()
                 || onFailure.stream().anyMatch(action -> !(action instanceof Report));
     }
 
     /** Takes all effects out of the open call. {@link #putBack} or {@link #drop} must follow. */
     public Held hold() {
         follow();
+        turnQuestionsIntoAction();
         Held held = new Held(this);
         pauses.forEach(pause -> pause.begin.run());
         pauses.clear();
@@ -245,6 +262,7 @@ public final class UndoableCall implements RunningCalls.Call {
                 putFirst(earlier);
             }
             open = false;
+            questions.keep();
             outbox.endSavepoint();
             if (outbox.isHolding()) {
                 publishHeld();
@@ -272,6 +290,7 @@ public final class UndoableCall implements RunningCalls.Call {
             return false;
         }
         follow();
+        turnQuestionsIntoAction();
         open = false;
         onSuccess.clear();
         pauses.clear();

@@ -182,14 +182,16 @@ final class MessageLoop {
                     }
                     if (batch.decode(block, block.readOffset(), most) > 0) {
                         receive(from, block);
-                    } else if (Envelope.kind(block, block.readOffset()) == Envelope.TICK) {
-                        tick(block, block.readOffset());
-                    } else if (awaitsResume(from, block, block.readOffset()) || awaitsBirths(from, block)) {
+                        continue;
+                    }
+                    int offset = block.readOffset();
+                    long head = Envelope.head(block, offset);
+                    if (Envelope.kind(head) == Envelope.TICK) {
+                        tick(block, offset);
+                    } else if (awaitsResume(from, Envelope.kind(head)) || awaitsBirths(from, block)) {
                         waits = true;
                     } else {
-                        int offset = block.readOffset();
-                        reached(block, offset, offset + Envelope.length(block, offset), 1);
-                        handle(from, block, offset);
+                        handle(from, block, offset, head);
                     }
                 }
             } catch (Throwable thrown) { // everything: JVM errors are panics too
@@ -418,15 +420,17 @@ final class MessageLoop {
         return turn.paused().isEmpty() && turn.watches().isEmpty();
     }
 
-    private void handle(InboxReader from, Block block, int offset) {
-        byte kind = Envelope.kind(block, offset);
-        if (RemoteAnswers.mayComeAgain(block, offset, routing.registry())) {
+    /** Handles an entry that belongs to no batch. */
+    private void handle(InboxReader from, Block block, int offset, long head) {
+        reached(block, offset, offset + Envelope.length(head), 1);
+        byte kind = Envelope.kind(head);
+        if (RemoteAnswers.mayComeAgain(kind, block, offset, routing.registry())) {
             turn.watermark().raise();
         }
         switch (kind) {
             case Envelope.MESSAGE, Envelope.TIMED -> broadcast(from, block, offset);
             case Envelope.SPAWN, Envelope.TRY_SPAWN, Envelope.FIND_OR_SPAWN -> spawn(from, block, offset);
-            case Envelope.QUESTION -> ask(from, block, offset);
+            case Envelope.QUESTION -> ask(from, block, offset, messages.of(Envelope.tag(head)));
             case Envelope.FIND -> find(block, offset);
             case Envelope.ANSWER -> {
                 turn.watermark().raise();
@@ -622,13 +626,11 @@ final class MessageLoop {
         if (batch.decode(block, offset, 1) > 0) {
             receive(from, block);
         } else {
-            reached(block, offset, offset + Envelope.length(block, offset), 1);
-            handle(from, block, offset);
+            handle(from, block, offset, Envelope.head(block, offset));
         }
     }
 
-    private void ask(InboxReader from, Block block, int offset) {
-        MessageType asked = messages.of(Envelope.tag(block, offset));
+    private void ask(InboxReader from, Block block, int offset, MessageType asked) {
         int row = named.row(block, offset);
         if (row == InstanceStore.NONE) {
             if (isUndeliverable(from, block, offset)) {
@@ -726,8 +728,7 @@ final class MessageLoop {
      * Whether a find or a question to many must wait because instances are being resumed. Their deferred messages
      * come first: the resume is a task, and puts them before the question.
      */
-    private boolean awaitsResume(InboxReader from, Block block, int offset) {
-        byte kind = Envelope.kind(block, offset);
+    private boolean awaitsResume(InboxReader from, byte kind) {
         return !from.essential && (kind == Envelope.OPERATION || kind == Envelope.FIND)
                 && turn.paused().isAnyBeingResumed(panics);
     }

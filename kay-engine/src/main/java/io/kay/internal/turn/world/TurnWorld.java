@@ -364,7 +364,11 @@ public final class TurnWorld extends CallingWorld {
     private PendingReply<Object> awaitAnswer(Partition asker, long to, MessageType type, long nanos) {
         PendingReply<Object> reply = asker.replies().add(services.time.nanoTime() + nanos);
         reply.expect(asker.turn().dispatcher().id(), type.codec().type(), to, type.essential(), nanos);
-        abandonIfUndone(asker, reply);
+        if (call.isOpen() && !asker.turn().isEnlisted()) {
+            call.asks(asker.replies(), reply);
+        } else {
+            abandonIfUndone(asker, reply);
+        }
         services.expiry.begin();
         return reply;
     }

@@ -93,6 +93,25 @@ class UndoOnThreadsTest {
         }
     }
 
+    @Test
+    void aQuestionGetsItsReplyAlthoughALaterCallOfItsBroadcastIsUndone() {
+        try (Engine system = builder.start()) {
+            IntStream.range(0, 2000).forEach(_ -> system.spawn(new Doer.Begin(0)));
+            Id<Witness> witness = witness(system);
+            AtomicInteger calls = new AtomicInteger();
+            stage.does(1, world -> {
+                world.ask(witness, new Witness.Total()).thenSend(witness, _ -> new Witness.Count(1));
+                if (calls.getAndIncrement() % 5 == 0) {
+                    throw new RefusedException("no");
+                }
+            });
+
+            system.send(system.all(Doer.class), new Doer.Do(1));
+
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(total(system)).isEqualTo(1600));
+        }
+    }
+
     /** The message is made before, so the result does not depend on what the JIT has compiled. */
     @Test
     void aCallThatSendsOneMessageAllocatesNothing() {

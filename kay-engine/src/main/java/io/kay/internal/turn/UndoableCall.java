@@ -34,6 +34,8 @@ import io.kay.message.Block;
  */
 public final class UndoableCall implements RunningCalls.Call {
 
+    private static final long NOWHERE = Long.MIN_VALUE;
+
     private final Outbox outbox;
     private final Routing routing;
     private final Publisher publisher;
@@ -53,6 +55,9 @@ public final class UndoableCall implements RunningCalls.Call {
     private boolean byRow;
     private long position;
     private @Nullable Throwable lost;
+    /** The position of the last call with a {@linkplain #hasLastingEffect lasting effect}, and whom its failure concerns. */
+    private long lastingAt = NOWHERE;
+    private @Nullable Runnable lasting;
 
     private record Pause(Runnable begin, Runnable end) {}
 
@@ -106,6 +111,7 @@ public final class UndoableCall implements RunningCalls.Call {
         }
         byRow = onRows;
         position = position();
+        lastingAt = NOWHERE;
         outbox.beginSavepoint();
         open = true;
     }
@@ -175,6 +181,20 @@ public final class UndoableCall implements RunningCalls.Call {
     private void turnQuestionsIntoAction() {
         if (!questions.isEmpty()) {
             onFailure.addFirst(questions.take());
+        }
+    }
+
+    /**
+     * The open call has an effect that nothing can withdraw. If the call is undone, the last action given here runs.
+     * Unlike {@link #ifUndone}, this is cheap enough for each call of a loop.
+     */
+    @SuppressWarnings("ReferenceEquality") // storing a reference costs the barriers of the garbage collector
+    public void hasLastingEffect(Runnable ifUndone) {
+        if (open) {
+            lastingAt = position();
+            if (lasting != ifUndone) {
+                lasting = ifUndone;
+            }
         }
     }
 
@@ -291,6 +311,9 @@ public final class UndoableCall implements RunningCalls.Call {
         }
         follow();
         turnQuestionsIntoAction();
+        if (lasting != null && lastingAt == position) {
+            onFailure.add(lasting);
+        }
         open = false;
         onSuccess.clear();
         pauses.clear();

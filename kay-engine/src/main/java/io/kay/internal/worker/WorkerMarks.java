@@ -2,6 +2,8 @@ package io.kay.internal.worker;
 
 import java.lang.ref.WeakReference;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.internal.turn.Runner;
 
 /**
@@ -32,9 +34,15 @@ public final class WorkerMarks {
 
     /** Whether the calling thread runs a handler that may be undone, in any system of this process. */
     public static boolean isInUndoableHandler() {
+        Runner worker = current();
+        return worker != null && worker.call().isOpen();
+    }
+
+    /** The worker that the calling thread is, if it runs handlers that may be undone. */
+    public static @Nullable Runner current() {
         WeakReference<Runner> last = isMarked() ? LAST.get() : null;
         Runner worker = last == null ? null : last.get();
-        return worker != null && worker.isCurrentThread() && worker.call().isOpen();
+        return worker != null && worker.isCurrentThread() ? worker : null;
     }
 
     private static int index() {

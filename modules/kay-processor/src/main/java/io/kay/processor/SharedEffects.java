@@ -63,6 +63,8 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
             + "|jakarta\\.mail\\.Transport\\.send|com\\.stripe\\.model\\..*\\.create"
             + "|com\\.twilio\\.rest\\..*\\.(creat|updat|delet)[eo]r"
             + "|kong\\.unirest\\.(core\\.)?Unirest\\.(post|put|patch|delete)");
+    /** Only a put changes a space. One that this check does not see fails its phase. */
+    private static final Pattern SPACE = Pattern.compile("io\\.kay\\.space\\.Space");
     private static final String FACTORIES = "(java\\.net|org\\.springframework)\\..*";
     private static final Pattern EXECUTOR = Pattern.compile("java\\.util\\.concurrent\\.Executor");
     /** javac shows these as fields. */
@@ -83,6 +85,8 @@ record SharedEffects(Mirrors mirrors, SourceIndex source) {
         } else if (type.getKind() == TypeKind.DECLARED && isA(type, CONTAINERS)
                 && ACCUMULATES.matcher(invoked(use)).matches()) {
             return true;
+        } else if (isA(type, SPACE)) {
+            return invoked(use).endsWith(".put");
         } else if (isHarmless(type, new HashSet<>())) {
             // A record whose method returns nothing is a service, whatever its components are.
             return type.getKind() == TypeKind.DECLARED && mirrors.isRecord(mirrors.element(type)) && isInjected(field)

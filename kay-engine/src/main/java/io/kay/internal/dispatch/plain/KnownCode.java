@@ -27,7 +27,7 @@ final class KnownCode {
             Pattern.compile("(java\\.util\\.Arrays\\.(equals|hashCode|mismatch|compare|stream)|\\[]\\.clone)\\(.*");
     private static final Pattern CHEAP_VALUE = Pattern.compile(
             "(java\\.util\\.\\w+|io\\.kay\\.Id)\\.(<init>|of|empty\\w*|none)\\(\\).*|java\\.lang\\.\\w+\\.valueOf.*");
-    private static final Set<String> API = Set.of("io.kay", "io.kay.sim");
+    private static final Set<String> API = Set.of("io.kay", "io.kay.sim", "io.kay.space");
 
     /** The parts of the JDK that reach no file, socket, process or other thread. */
     private static final Pattern IN_PROCESS = Pattern.compile("java\\.(lang\\.(?!Process|Runtime\\.|Thread(Group)?\\."

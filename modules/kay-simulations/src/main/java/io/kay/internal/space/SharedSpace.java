@@ -29,10 +29,18 @@ public interface SharedSpace {
     /** Refuses further puts. A run also calls this after a failed phase. */
     void seal();
 
-    /** What was put in this process between {@link #open} and {@link #seal}. A single process need not ask. */
+    /**
+     * What was put in this process between {@link #open} and {@link #seal}. A single process need not ask.
+     *
+     * @throws IllegalStateException if a handler that has put something was undone
+     */
     byte[] puts();
 
-    /** Replaces the content by the puts of this process and those of the others, which may come in any order. */
+    /**
+     * Replaces the content by the puts of this process and those of the others, which may come in any order.
+     *
+     * @throws IllegalStateException if a handler that has put something was undone
+     */
     void show(List<byte[]> putsOfOthers);
 
     /** The shown content, for a checkpoint. It is the same in all processes, and has a version. */

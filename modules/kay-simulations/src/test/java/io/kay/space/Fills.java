@@ -1,0 +1,23 @@
+package io.kay.space;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Does to a space what a run does. */
+final class Fills {
+
+    private Fills() {}
+
+    static void fill(Space<?> space, Runnable phase) {
+        space.shared().open();
+        phase.run();
+        space.shared().seal();
+        space.shared().show(List.of());
+    }
+
+    static <N> List<N> list(Iterable<N> neighbors) {
+        List<N> all = new ArrayList<>();
+        neighbors.forEach(all::add);
+        return all;
+    }
+}

@@ -47,15 +47,10 @@ public abstract class Plane<T extends Record> extends Space<T> {
      * @param <T> the type of the record
      * @param dx its x, less the one that was asked for
      * @param dy its y, less the one that was asked for
+     * @param distance how far away it lies
      * @param value what was put
      */
-    public record Neighbor<T>(double dx, double dy, T value) {
-
-        /** {@return how far away the record lies} */
-        public double distance() {
-            return Math.sqrt(dx * dx + dy * dy);
-        }
-    }
+    public record Neighbor<T>(double dx, double dy, double distance, T value) {}
 
     Plane(Class<T> type, Geometry geometry, Layout layout) {
         super(type, geometry, layout);
@@ -195,7 +190,9 @@ public abstract class Plane<T extends Record> extends Space<T> {
 
     @Override
     final Object neighbor(long[] words, int at, double x, double y, T value) {
-        return new Neighbor<>(geometry.columns().offset(x, Geometry.x(words, at)),
-                geometry.rows().offset(y, Geometry.y(words, at)), value);
+        double dx = geometry.columns().offset(x, Geometry.x(words, at));
+        double dy = geometry.rows().offset(y, Geometry.y(words, at));
+        // The JIT drops an unused root. A method instead would need a real object wherever it is rarely called.
+        return new Neighbor<>(dx, dy, Math.sqrt(dx * dx + dy * dy), value);
     }
 }

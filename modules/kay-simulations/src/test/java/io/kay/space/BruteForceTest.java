@@ -2,6 +2,7 @@ package io.kay.space;
 
 import static io.kay.space.Fills.fill;
 import static io.kay.space.Fills.list;
+import static io.kay.space.Fills.neighbor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -127,7 +128,7 @@ class BruteForceTest {
         double radius = random.nextInt(10) == 0 ? Double.POSITIVE_INFINITY
                 : upTo(random, unit, unit * (1 << random.nextInt(8)));
         List<Plane.Neighbor<Mark>> near = puts.stream()
-                .map(it -> new Plane.Neighbor<>(offset(x, it.x, plane.width(), wraps),
+                .map(it -> neighbor(offset(x, it.x, plane.width(), wraps),
                         offset(y, it.y, plane.height(), wraps), it.mark))
                 .filter(it -> it.dx() * it.dx() + it.dy() * it.dy() <= radius * radius)
                 .toList();

@@ -15,6 +15,10 @@ final class Fills {
         space.shared().show(List.of());
     }
 
+    static <T> Plane.Neighbor<T> neighbor(double dx, double dy, T value) {
+        return new Plane.Neighbor<>(dx, dy, Math.sqrt(dx * dx + dy * dy), value);
+    }
+
     static <N> List<N> list(Iterable<N> neighbors) {
         List<N> all = new ArrayList<>();
         neighbors.forEach(all::add);

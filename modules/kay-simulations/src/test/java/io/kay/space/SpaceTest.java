@@ -2,6 +2,7 @@ package io.kay.space;
 
 import static io.kay.space.Fills.fill;
 import static io.kay.space.Fills.list;
+import static io.kay.space.Fills.neighbor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -76,8 +77,8 @@ class SpaceTest {
             torus.put(-1e-20, -0.0, new Dot(2));
         });
 
-        assertThat(torus.near(0.5, 9.75, 2)).containsExactly(new Plane.Neighbor<>(-0.5, 0.25, new Dot(2)),
-                new Plane.Neighbor<>(-1, 0.5, new Dot(1)));
+        assertThat(torus.near(0.5, 9.75, 2)).containsExactly(neighbor(-0.5, 0.25, new Dot(2)),
+                neighbor(-1, 0.5, new Dot(1)));
         assertThat(List.of(torus.wrapX(-1e-20), torus.wrapX(10), torus.wrapY(-2.5))).containsExactly(0.0, 0.0, 7.5);
     }
 
@@ -116,7 +117,7 @@ class SpaceTest {
             assertThatThrownBy(() -> marks.put(0, 0, null)).isInstanceOf(NullPointerException.class);
         });
 
-        assertThat(marks.near(0, 0, 2)).containsExactly(new Plane.Neighbor<>(1, 1, new Nothing()));
+        assertThat(marks.near(0, 0, 2)).containsExactly(neighbor(1, 1, new Nothing()));
     }
 
     @Test
@@ -247,7 +248,7 @@ class SpaceTest {
         storedGrid.shared().restore(stored("grid-1.bin"));
 
         assertThat(list(storedPlane.near(0, 0, 10))).isEqualTo(
-                IntStream.range(0, 4).mapToObj(i -> new Plane.Neighbor<>(i + 0.5, 2 * i, EXTREMES.get(i))).toList());
+                IntStream.range(0, 4).mapToObj(i -> neighbor(i + 0.5, 2 * i, EXTREMES.get(i))).toList());
         assertThat(list(storedGrid.near(0, 0, 10))).isEqualTo(
                 IntStream.range(0, 4).mapToObj(i -> new Grid.Neighbor<>(i, 2 * i, EXTREMES.get(i))).toList());
         assertThat(storedPlane.shared().content()).isEqualTo(stored("plane-1.bin"));

@@ -917,6 +917,7 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Su
     }
 
     /** {@return whether the caller is a handler of this system, which cannot stop it; see {@link #stopInBackground}} */
+    @Override
     public boolean isInHandler() {
         Worker worker = parts.workers.current();
         return worker != null && !worker.mayStandAside();

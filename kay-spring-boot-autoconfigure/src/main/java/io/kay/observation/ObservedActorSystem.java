@@ -484,4 +484,10 @@ public final class ObservedActorSystem
     public Tickers tickers() {
         return Tickers.of(system);
     }
+
+    @Internal
+    @Override
+    public boolean isInHandler() {
+        return system instanceof Tickers.Provider provider && provider.isInHandler();
+    }
 }

@@ -109,9 +109,14 @@ public final class DomainCalls {
 
     /** The service of a domain of this machine, which a caller may use without bytes. Null for any other domain. */
     public @Nullable Service serviceHere(int domain, String name) {
-        Locator domains = domains();
-        DomainCalls other = domains == null ? null : domains.callsHere(domain);
+        DomainCalls other = here(domain);
         return other == null ? null : other.services.get(name);
+    }
+
+    /** The calls of a domain of this machine, which are new at each start of that domain. Null for any other domain. */
+    public @Nullable DomainCalls here(int domain) {
+        Locator domains = domains();
+        return domains == null ? null : domains.callsHere(domain);
     }
 
     private @Nullable Locator domains() {

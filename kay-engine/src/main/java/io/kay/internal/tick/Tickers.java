@@ -35,6 +35,9 @@ public final class Tickers {
     public interface Provider {
 
         Tickers tickers();
+
+        /** Whether the caller is a handler, which a tick would wait for. */
+        boolean isInHandler();
     }
 
     /** Those of a system. If that has put off the claim of its state, it claims now. */

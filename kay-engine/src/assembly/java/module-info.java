@@ -49,46 +49,50 @@ module io.kay.engine {
 
     // For kay's other modules
     exports io.kay.internal.commit to io.kay.cluster, io.kay.test;
-    exports io.kay.internal.door to io.kay.cluster, io.kay.jdbc, io.kay.test;
+    exports io.kay.internal.door to io.kay.cluster, io.kay.jdbc, io.kay.runs, io.kay.test;
     exports io.kay.internal.emit to io.kay.gateway, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.engine to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.extension to io.kay.bookings, io.kay.events, io.kay.gateway, io.kay.imports,
             io.kay.spring.boot.autoconfigure, io.kay.spring.boot.starter.test, io.kay.test;
     exports io.kay.internal.guard to io.kay.bookings, io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.imports,
-            io.kay.jdbc, io.kay.spring.boot.autoconfigure, io.kay.test;
+            io.kay.jdbc, io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
     exports io.kay.internal.inspect to io.kay.events, io.kay.spring.boot.autoconfigure;
     exports io.kay.internal.inspect.diagnosis to io.kay.spring.boot.autoconfigure;
     exports io.kay.internal.lifecycle to io.kay.bookings, io.kay.cluster, io.kay.events, io.kay.imports, io.kay.jdbc,
-            io.kay.spring.boot.autoconfigure, io.kay.test;
-    exports io.kay.internal.link to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
+            io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.internal.link to io.kay.cluster, io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.link.endpoint to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.link.guest to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure;
     exports io.kay.internal.link.stream to io.kay.cluster, io.kay.test;
-    exports io.kay.internal.memory to io.kay.cluster, io.kay.test;
-    exports io.kay.internal.reply to io.kay.bookings, io.kay.imports, io.kay.spring.boot.autoconfigure, io.kay.test;
-    exports io.kay.internal.route to io.kay.bookings, io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure,
+    exports io.kay.internal.memory to io.kay.cluster, io.kay.runs, io.kay.test;
+    exports io.kay.internal.panic to io.kay.runs;
+    exports io.kay.internal.reply to io.kay.bookings, io.kay.imports, io.kay.runs, io.kay.spring.boot.autoconfigure,
             io.kay.test;
+    exports io.kay.internal.route to io.kay.bookings, io.kay.cluster, io.kay.gateway, io.kay.runs,
+            io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.row.redact to io.kay.bookings, io.kay.events, io.kay.imports, io.kay.jdbc,
             io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.sample to io.kay.spring.boot.autoconfigure;
+    exports io.kay.internal.step to io.kay.runs;
     exports io.kay.internal.storage.copy to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
-    exports io.kay.internal.storage.file to io.kay.cluster, io.kay.jdbc, io.kay.test;
+    exports io.kay.internal.storage.file to io.kay.cluster, io.kay.jdbc, io.kay.runs, io.kay.test;
     exports io.kay.internal.storage.image to io.kay.cluster;
     exports io.kay.internal.storage.migration to io.kay.cluster, io.kay.events, io.kay.spring.boot.autoconfigure,
             io.kay.test;
     exports io.kay.internal.storage.mode to io.kay.events, io.kay.spring.boot.autoconfigure;
-    exports io.kay.internal.storage.parking to io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.internal.storage.parking to io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.storage.remote to io.kay.cluster, io.kay.jdbc;
     exports io.kay.internal.storage.save to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.storage.start to io.kay.cluster, io.kay.jdbc, io.kay.spring.boot.autoconfigure;
-    exports io.kay.internal.tick to io.kay.cluster, io.kay.simulations, io.kay.spring.boot.autoconfigure;
-    exports io.kay.internal.timer to io.kay.test;
+    exports io.kay.internal.tick to io.kay.cluster, io.kay.runs, io.kay.spring.boot.autoconfigure;
+    exports io.kay.internal.timer to io.kay.runs, io.kay.test;
     exports io.kay.internal.transaction to io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.transaction.lambda to io.kay.spring.boot.autoconfigure;
     exports io.kay.internal.transaction.migration to io.kay.spring.boot.autoconfigure;
-    exports io.kay.internal.turn to io.kay.spring.boot.autoconfigure, io.kay.test;
-    exports io.kay.internal.turn.run to io.kay.test;
+    exports io.kay.internal.transaction.rule to io.kay.runs;
+    exports io.kay.internal.turn to io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.internal.turn.run to io.kay.runs, io.kay.test;
     exports io.kay.internal.worker to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
 
     uses io.kay.engine.DomainExtension;

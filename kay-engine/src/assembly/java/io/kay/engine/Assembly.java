@@ -348,9 +348,9 @@ final class Assembly {
     }
 
     /** What other modules may use. The first call installs their extensions. */
-    synchronized DomainParts shared() {
+    synchronized DomainParts shared(MessageLimits limits) {
         if (shared == null) {
-            DomainParts made = new DomainParts(stepHost, parking.messages());
+            DomainParts made = new DomainParts(stepHost, asks, limits, resolver, parking.messages(), streams);
             ServiceLoader.load(DomainExtension.class, DomainExtension.class.getClassLoader())
                     .forEach(extension -> extension.install(made));
             shared = made;

@@ -3,13 +3,22 @@ package io.kay.engine;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.ActorSystem;
+import io.kay.Id;
+import io.kay.KeyedSpawning;
 import io.kay.api.Internal;
+import io.kay.internal.door.outside.Asks;
 import io.kay.internal.link.DomainCalls;
+import io.kay.internal.link.stream.DomainStreams;
+import io.kay.internal.message.Envelope;
 import io.kay.internal.route.Registry;
 import io.kay.internal.step.StepHost;
+import io.kay.internal.turn.run.PanicResolver;
 import io.kay.parking.ParkedMessages;
 
 /** What another of kay's modules may use of one domain, or of a front. Any thread. */
@@ -19,7 +28,11 @@ public final class DomainParts {
 
     private final StepHost host;
     private final Registry registry;
+    private final Asks asks;
+    private final MessageLimits limits;
+    private final PanicResolver resolver;
     private final ParkedMessages parked;
+    private final @Nullable DomainStreams streams;
 
     /** A system of the engine, or one of its actor types. */
     public interface Provider {
@@ -27,10 +40,15 @@ public final class DomainParts {
         DomainParts domainParts();
     }
 
-    DomainParts(StepHost host, ParkedMessages parked) {
+    DomainParts(StepHost host, Asks asks, MessageLimits limits, PanicResolver resolver, ParkedMessages parked,
+            @Nullable DomainStreams streams) {
         this.host = host;
         this.registry = host.ingress().routing().registry();
+        this.asks = asks;
+        this.limits = limits;
+        this.resolver = resolver;
         this.parked = parked;
+        this.streams = streams;
     }
 
     /** The parts behind a system, also if that is wrapped. A system that has not claimed its state yet does so. */
@@ -68,6 +86,28 @@ public final class DomainParts {
     /** The door, the partitions and the other parts that steps use too. */
     public StepHost host() {
         return host;
+    }
+
+    /**
+     * As {@link ActorSystem#trySpawn}, with a timeout of the caller's choice.
+     *
+     * @param domain where an instance without a key is born; a key decides that itself
+     */
+    public <A> CompletableFuture<Id<A>> trySpawn(Object birth, int domain, Duration timeout) {
+        return birth instanceof KeyedSpawning ? asks.spawn(limits.checked(birth), Envelope.TRY_SPAWN, timeout)
+                : asks.spawnIn(domain, limits.checked(birth), timeout);
+    }
+
+    /** Tells from now on whether all other domains have received all messages that this one has sent so far. */
+    public BooleanSupplier arrival() {
+        List<BooleanSupplier> each = streams == null ? List.of()
+                : domains().stream().filter(other -> other != domain()).map(streams::confirmationOfAll).toList();
+        return () -> each.stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    /** Resolves the panics of this domain. */
+    public PanicResolver resolver() {
+        return resolver;
     }
 
     /** The parked messages of all domains. */

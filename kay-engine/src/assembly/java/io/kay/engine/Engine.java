@@ -112,7 +112,7 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Su
         }
         parts.stored.open();
         if (parts.endpoint != null) {
-            var _ = parts.shared(); // other domains may call the extensions at any time
+            var _ = parts.shared(limits); // other domains may call the extensions at any time
         }
     }
 
@@ -684,7 +684,7 @@ public class Engine implements ActorSystem, Watchable, Transactions.Provider, Su
     @Internal
     @Override
     public DomainParts domainParts() {
-        return parts.shared();
+        return parts.shared(limits);
     }
 
     /** The parts of this system. */

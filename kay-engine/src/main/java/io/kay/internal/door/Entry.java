@@ -132,6 +132,9 @@ public final class Entry implements AutoCloseable {
             return write(input, to, message, number, asker);
         }
         RegisteredType<?> born = registry.spawned(input.type());
+        if (born.keyFormat() == null && !registry.isHere(to)) {
+            return write(input, to, message, number, asker);
+        }
         SlotRange ids;
         if (message instanceof EncodedMessage encoded) {
             to = registry.birthplace(encoded); // the keys may have been shared while the sender waited

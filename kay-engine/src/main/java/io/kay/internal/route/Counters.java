@@ -33,6 +33,8 @@ public final class Counters {
     public long uncounted;
     /** Messages whose recipient was dead or unknown. */
     public long dead;
+    /** Messages by key that were passed on to a later domain. */
+    public long forwarded;
     /** Panics. */
     public long panics;
     /** Births refused by their handlers. */

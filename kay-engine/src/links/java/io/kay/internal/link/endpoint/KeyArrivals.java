@@ -98,7 +98,7 @@ final class KeyArrivals {
         return key;
     }
 
-    /** Whether a front asks this domain for an instance of a type without keys. */
+    /** Whether a front or another domain asks this domain for an instance of a type without keys. */
     static boolean isBirthWithoutKey(Block block, int offset) {
         return Envelope.kind(block, offset) == Envelope.TRY_SPAWN
                 && Id.slot(Envelope.recipient(block, offset)) == Id.ALL_SLOTS;

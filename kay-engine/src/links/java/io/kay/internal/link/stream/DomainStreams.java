@@ -92,6 +92,14 @@ public final class DomainStreams {
         return outgoing(new StreamId(domain(), to, Channel.USER)).confirmation();
     }
 
+    /** As {@link #confirmation}, for essential messages too. */
+    public BooleanSupplier confirmationOfAll(int to) {
+        BooleanSupplier user = confirmation(to);
+        Outgoing used = outgoingIfUsed(new StreamId(domain(), to, Channel.ESSENTIAL));
+        BooleanSupplier essential = used == null ? () -> true : used.confirmation();
+        return () -> user.getAsBoolean() && essential.getAsBoolean();
+    }
+
     /** The number of the domain. */
     public int domain() {
         return endpoint.domain();

@@ -41,6 +41,7 @@ final class KeyForwarder {
         if (next == KeyHomes.NONE) {
             return false;
         }
+        turn.counters().forwarded++;
         long to = turn.type().keyedIn(next, hash);
         EncodedMessage message = EncodedMessage.at(registry.messages().of(Envelope.tag(block, offset)), block, offset);
         Outbox outbox = turn.runner().outbox();

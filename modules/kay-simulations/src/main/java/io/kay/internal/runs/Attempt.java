@@ -169,11 +169,10 @@ final class Attempt {
         for (int i = 0; i < others.size(); i++) {
             replies.put(others.get(i), sent.get(i).join());
         }
-        for (Reply reply : replies.values()) {
-            if (reply instanceof Outcome outcome) {
-                seat.adopt(outcome);
-            }
-        }
+        replies.values().stream().filter(Outcome.class::isInstance).findFirst().ifPresent(outcome -> {
+            tellOthers(new Protocol.End((Outcome) outcome));
+            seat.adopt((Outcome) outcome);
+        });
         Map<String, R> results = new TreeMap<>();
         replies.forEach((machine, reply) -> results.put(machine, require(machine, reply, expected)));
         return results;

@@ -28,6 +28,7 @@ import io.kay.runs.RunStatus.State;
 final class Controls {
 
     private static final Logger LOG = LoggerFactory.getLogger(Run.class);
+    private static final String STARTING = "It is starting";
     private static final long STOP_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long FIRST_LOG_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long NEXT_LOG_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -57,7 +58,7 @@ final class Controls {
     /** Whether an attempt holds that has its instances. */
     private boolean ready;
     private boolean driverCloses;
-    private String waiting = "It is starting";
+    private String waiting = STARTING;
     private long logAt = System.nanoTime() + FIRST_LOG_NANOS;
     private String driver = "";
     private boolean drives;
@@ -75,12 +76,10 @@ final class Controls {
     // For the application
 
     synchronized void until(long target) {
-        if (target > tick || !started || wanted < 0) {
-            wanted = Math.max(wanted, target);
-            reached = started && tick >= wanted;
-            background = false;
-            change();
-        }
+        wanted = Math.max(wanted, target);
+        reached = started && tick >= wanted;
+        background = false;
+        change();
         try {
             awaitTick(target, () -> driverCloses);
         } catch (RuntimeException e) {
@@ -99,10 +98,8 @@ final class Controls {
                 throw copyOf(failure);
             } else if (closed && leaving.stops()) {
                 throw new ActorSystemStoppedException("The system has stopped at tick " + tick + " of the run " + name);
-            } else if (closed || outcome != null || orElse.getAsBoolean()) {
-                if (!leaving.stops()) {
-                    return;
-                }
+            } else if (!leaving.stops() && (isOver() || orElse.getAsBoolean())) {
+                return;
             }
             wakeAt = Math.min(wakeAt, target);
             awaitChange();
@@ -303,8 +300,9 @@ final class Controls {
         if (first) {
             waiting = "";
         }
-        if (first || tick >= wakeAt || (!reached && !background && wanted >= 0 && tick >= wanted)) {
-            reached |= !background && wanted >= 0 && tick >= wanted;
+        boolean reaches = !reached && !background && wanted >= 0 && tick >= wanted;
+        reached |= reaches;
+        if (first || reaches || tick >= wakeAt) {
             change();
         }
     }
@@ -324,6 +322,7 @@ final class Controls {
         boolean wakes = news.closing() != driverCloses || (news.failure() == null) != (failure == null);
         paused = news.paused();
         background = news.background();
+        reached &= !background;
         driverCloses = news.closing();
         failure = news.failure() == null ? null : new RunFailedException(news.failure(), null);
         arrive(news.tick(), news.readings());
@@ -345,9 +344,24 @@ final class Controls {
         waiting = reason;
     }
 
+    synchronized void keepWaiting() {
+        waitFor(waiting);
+    }
+
     /** No attempt holds. */
     synchronized void interrupt(String reason) {
         waitFor(reason);
+        suspend();
+    }
+
+    /** An attempt is about to begin, or makes its instances. */
+    synchronized void prepare() {
+        logAt = waiting.isEmpty() ? System.nanoTime() + FIRST_LOG_NANOS : logAt;
+        waiting = STARTING;
+        suspend();
+    }
+
+    private void suspend() {
         if (ready) {
             ready = false;
             change();

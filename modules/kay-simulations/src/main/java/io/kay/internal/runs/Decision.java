@@ -34,7 +34,7 @@ record Decision(Action action, String reason) {
         boolean ends = closes || (own.leaving().stops() && own.reached() && !catchesUp);
         List<String> staying = those(others, wish -> wish.leaving() == Leaving.NO);
         if ((others.isEmpty() && own.leaving() != Leaving.NO) || (ends && staying.isEmpty())
-                || (closes && own.background())) {
+                || (own.background() && (closes || !those(others, wish -> wish.leaving() == Leaving.CLOSE).isEmpty()))) {
             return new Decision(Action.END, "");
         } else if (own.leaving() == Leaving.STOP || (own.leaving().stops() && catchesUp)) {
             return new Decision(Action.DROP, "The driver stops; start it again");
@@ -56,7 +56,7 @@ record Decision(Action action, String reason) {
             return new Decision(Action.FAIL, "Machine " + closed.getFirst() + " has closed it early; see its log");
         } else if (own.stepTo() > tick) {
             return new Decision(Action.TICK, "");
-        } else if (own.held() || own.goal() <= tick) {
+        } else if ((own.held() && own.leaving() == Leaving.NO) || own.goal() <= tick) {
             return new Decision(Action.REST, "");
         }
         // The program on another machine may still be reading the state of this tick.

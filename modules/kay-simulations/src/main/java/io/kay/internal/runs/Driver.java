@@ -58,6 +58,7 @@ final class Driver {
     /** Returns when the run is over, this machine leaves, or another is to drive. */
     void drive(Roster first) throws IOException {
         seat.member().driving(true);
+        controls.prepare();
         try (progress) {
             Roster roster = first;
             do {
@@ -69,7 +70,7 @@ final class Driver {
                 if (controls.isOver() || controls.leavesNow()) {
                     return;
                 }
-                controls.waitFor(controls.status().reason());
+                controls.keepWaiting();
                 controls.rest(seen, LOOK_NANOS);
                 roster = seat.machines().roster();
             } while (seat.member().obstacle(roster).isPresent() || roster.driver().equals(seat.machines().name()));
@@ -81,24 +82,30 @@ final class Driver {
     private void attempt(Attempt attempt) {
         Throwable thrown = UserCode.attempt(() -> {
             begin(attempt);
-            while (goesOn(attempt)) {
+            while (!controls.isOver()) {
+                goOn(attempt);
                 Thread.interrupted(); // a phase may have left the flag set
             }
         });
-        if (thrown == null || controls.isOver()) {
-            return;
+        if (thrown != null && !controls.isOver()) {
+            String loss = lossBehind(thrown, attempt);
+            if (loss == null) {
+                fail(attempt, causeOf(thrown));
+            } else if (!controls.isOver()) {
+                giveUp(attempt, loss);
+            }
         }
-        String loss = lossBehind(thrown, attempt);
-        if (loss == null) {
-            fail(attempt, causeOf(thrown));
-            return;
+        Outcome outcome = controls.outcome();
+        if (outcome != null && outcome.failure() != null) {
+            removeWhenClosed(attempt);
         }
-        if (controls.isReady()) {
-            LOG.info("The run {} is interrupted after tick {}. {}", seat.model().name(), controls.tick(), loss);
-        }
-        boolean joined = seat.member().attempt() != Protocol.NO_ATTEMPT && controls.isReady();
+    }
+
+    private void giveUp(Attempt attempt, String loss) {
+        boolean wasReady = controls.isReady();
         seat.member().drop(seat.member().attempt(), loss);
-        if (joined) {
+        if (wasReady) {
+            LOG.info("The run {} is interrupted after tick {}. {}", seat.model().name(), controls.tick(), loss);
             attempt.tellOthers(new Drop(loss));
         }
     }
@@ -108,7 +115,7 @@ final class Driver {
         Collection<Joined> members = attempt.join();
         progress.open();
         if (seat.model().owns()) {
-            progress.rewind(attempt, members.stream().anyMatch(Joined::claimed));
+            progress.rewind(attempt, members);
             return;
         }
         progress.takeOver(attempt, members.stream().mapToLong(Joined::tick).max().orElse(0));
@@ -119,8 +126,8 @@ final class Driver {
         }
     }
 
-    /** Does one thing between ticks, or takes one. Returns false when the run has ended. */
-    private boolean goesOn(Attempt attempt) throws IOException {
+    /** Does one thing between ticks, or takes one. */
+    private void goOn(Attempt attempt) throws IOException {
         long seen = controls.changes();
         Map<String, Wish> others = announce(attempt);
         runJobs();
@@ -140,7 +147,6 @@ final class Driver {
             }
             case END -> end(attempt);
         }
-        return decision.action() != Decision.Action.END;
     }
 
     /** The others hear of a tick first, since this application may end as soon as it does. */
@@ -224,12 +230,15 @@ final class Driver {
         controls.fail(new RunFailedException(text, cause));
     }
 
-    /** Ends the run on all machines. Its instances stay until it is closed, so that one can look at them. */
     private void fail(Attempt attempt, Throwable cause) {
         Outcome outcome = seat.failed("has failed " + doing + ": " + textOf(cause));
         LOG.error("{}", outcome.failure(), cause);
         attempt.tellOthers(new End(outcome));
         controls.end(outcome, cause);
+    }
+
+    /** The instances of a failed run stay until it is closed, so that one can look at them. */
+    private void removeWhenClosed(Attempt attempt) {
         for (long seen = controls.changes(); controls.wish().leaving() == Leaving.NO; seen = controls.changes()) {
             runJobs();
             controls.rest(seen, Long.MAX_VALUE);

@@ -24,7 +24,7 @@ final class Feed {
     private final SequencedMap<String, List<Reading>> curves = new LinkedHashMap<>();
     private long first = -1;
     private long last = -1;
-    /** The curves have every so manyth tick. */
+    /** The number of ticks between two points of a curve. */
     private long stride = 1;
     private List<Reading> newest = List.of();
     private boolean ended;

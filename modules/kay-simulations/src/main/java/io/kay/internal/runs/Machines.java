@@ -106,7 +106,10 @@ final class Machines {
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof DomainCallException known ? known
                         : new DomainCallException(DomainCallException.Reason.FAILED, String.valueOf(e.getCause()));
-            } catch (TimeoutException | InterruptedException _) { // only kay's own threads wait here
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new DomainCallException(DomainCallException.Reason.FAILED, "the caller was interrupted");
+            } catch (TimeoutException _) {
                 if (giveUp.getAsBoolean()) {
                     response.cancel(false);
                     throw new DomainCallException(DomainCallException.Reason.FAILED, "it or this machine is leaving");

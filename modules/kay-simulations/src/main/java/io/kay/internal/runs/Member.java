@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.ActorSystem;
 import io.kay.internal.runs.Protocol.Announce;
 import io.kay.internal.runs.Protocol.Clear;
 import io.kay.internal.runs.Protocol.Done;
@@ -28,6 +29,7 @@ import io.kay.internal.space.SharedSpace;
  */
 final class Member {
 
+    private final ActorSystem system;
     private final Machines machines;
     private final Controls controls;
     private final List<SharedSpace> spaces;
@@ -42,7 +44,8 @@ final class Member {
     private boolean ran;
     private boolean left;
 
-    Member(Machines machines, Controls controls, List<SharedSpace> spaces) {
+    Member(ActorSystem system, Machines machines, Controls controls, List<SharedSpace> spaces) {
+        this.system = system;
         this.machines = machines;
         this.controls = controls;
         this.spaces = spaces;
@@ -104,9 +107,9 @@ final class Member {
         domains = machines.domainsHere();
         if (!driving) {
             controls.drivenBy(join.driver(), false);
-            controls.interrupt("The driver is making the instances");
         }
-        return new Joined(claimed, ran, controls.tick());
+        controls.prepare();
+        return new Joined(claimed, system.restored().isPresent(), ran, controls.tick());
     }
 
     private Reply serve(Request request) {

@@ -3,6 +3,7 @@ package io.kay.internal.runs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.kay.SnapshotException;
+import io.kay.internal.runs.Protocol.Joined;
 import io.kay.internal.runs.state.Instances;
 import io.kay.internal.space.SharedSpace;
 import io.kay.runs.Reading;
@@ -81,12 +83,8 @@ final class Progress implements AutoCloseable {
         }
     }
 
-    /**
-     * Replaces all instances by those of the last checkpoint, or by the populations. All refusals come before the removal.
-     *
-     * @param claimedBefore whether a machine remembers an earlier attempt that has made instances
-     */
-    void rewind(Attempt attempt, boolean claimedBefore) throws IOException {
+    /** Replaces all instances by those of the last checkpoint, or by the populations. All refusals come before that. */
+    void rewind(Attempt attempt, Collection<Joined> members) throws IOException {
         Instances instances = instances();
         if (directory != null) {
             instances.requireSavable();
@@ -96,7 +94,7 @@ final class Progress implements AutoCloseable {
         if (source != null) {
             instances.check(source.instances());
         }
-        boolean leftovers = claim(instances, claimedBefore);
+        boolean leftovers = claim(instances, members);
         rewindCsv(own);
         if (leftovers) {
             attempt.confirm();
@@ -152,9 +150,9 @@ final class Progress implements AutoCloseable {
     }
 
     /** Returns whether an earlier attempt may have left instances or messages. Refuses instances that it has not. */
-    private boolean claim(Instances instances, boolean claimedBefore) throws IOException {
-        boolean leftovers = claimed || claimedBefore
-                || (directory != null && directory.isClaimed() && seat.system().restored().isPresent());
+    private boolean claim(Instances instances, Collection<Joined> members) throws IOException {
+        boolean leftovers = claimed || members.stream().anyMatch(Joined::claimed)
+                || (directory != null && directory.isClaimed() && members.stream().anyMatch(Joined::restored));
         long found = leftovers ? 0 : instances.count();
         if (found > 0) {
             throw new IllegalStateException("It would remove " + found + " instances of "

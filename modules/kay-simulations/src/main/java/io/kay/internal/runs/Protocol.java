@@ -90,9 +90,10 @@ final class Protocol {
      * The machine is in the attempt.
      *
      * @param claimed whether an earlier attempt has taken the instances of the run's types for its own
+     * @param restored whether kay's storage has brought back a state when the machine started
      * @param ran whether an earlier attempt may have begun a tick
      */
-    record Joined(boolean claimed, boolean ran, long tick) implements Reply {}
+    record Joined(boolean claimed, boolean restored, boolean ran, long tick) implements Reply {}
 
     record Puts(byte[] bytes) implements Reply {}
 

@@ -27,7 +27,7 @@ record Roster(SortedMap<Integer, String> domains, boolean pods) {
 
     /** It depends only on names, so a machine that restarts drives again, and finds its files. */
     String driver() {
-        return machines().getFirst();
+        return machines().stream().findFirst().orElse("");
     }
 
     List<Integer> domainsOf(String machine) {
@@ -41,9 +41,6 @@ record Roster(SortedMap<Integer, String> domains, boolean pods) {
      * @param former the roster of the last attempt, if there was one
      */
     Optional<String> obstacle(@Nullable Roster former) {
-        if (domains.isEmpty()) {
-            return Optional.of("This machine has not joined the cluster");
-        }
         List<Integer> vacant = domainsOf("");
         if (former != null && !pods) {
             for (String machine : former.machines()) {

@@ -70,7 +70,7 @@ public final class SystemRuns {
         Feed feed = new Feed();
         Controls controls = new Controls(model.name(), feed);
         Seat seat = new Seat(system, model, past.size(), model.name() + " " + model.identity(), machines, controls,
-                new Member(machines, controls, model.spaces()));
+                new Member(system, machines, controls, model.spaces()));
         OpenRun run = new OpenRun(seat, feed, tickers, this);
         open.add(run);
         return run;

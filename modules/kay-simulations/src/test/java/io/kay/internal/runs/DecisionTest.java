@@ -47,6 +47,7 @@ class DecisionTest {
         assertThat(next(until(10, NO), until(10, CLOSE))).isEqualTo(Action.REST);
         assertThat(next(until(10, CLOSE), until(10, CLOSE))).isEqualTo(Action.END);
         assertThat(next(background(CLOSE), until(-1, NO))).isEqualTo(Action.END);
+        assertThat(next(background(NO), background(CLOSE))).isEqualTo(Action.END);
     }
 
     @Test

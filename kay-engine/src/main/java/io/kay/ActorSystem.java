@@ -407,12 +407,14 @@ public interface ActorSystem extends AutoCloseable {
     /**
      * Broadcasts a message, and tells when it is handled with all the messages, births, replies and calls that it has
      * caused, in all domains. With commits, their changes are durable then. An instance that is born in the step does
-     * not get the broadcast. The step does not wait for timers, alarms, offloaded work, listeners or other traffic.
+     * not get the broadcast. All that was sent before the step is handled first, whatever its type. The step does not wait
+     * for timers, alarms, offloaded work, listeners or later traffic.
      *
      * <p>If handlers of the step throw or are given up, and no caller or {@code orElseSend} takes the exception, the
      * rest of the step goes on. Then the future fails with an {@link io.kay.failure.HandlerFailedException}, which has
      * their number and the first cause; or with a {@link PanickedException} if one of the instances is paused. kay does
-     * not retry such a message by itself. A message to an instance that has died is no failure.
+     * not retry such a message by itself. A message to a key that nobody has is a failure too, unless a listener for dead
+     * letters takes it. One to the id of an instance that has died is not.
      *
      * <p>The future fails with an {@link AskTimeoutException} after the limit, as for an endless chain of messages;
      * with a {@link PanickedException} if the step meets a paused type; with a {@link DomainLostException} if a domain

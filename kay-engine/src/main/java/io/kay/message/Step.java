@@ -34,6 +34,12 @@ public interface Step {
     /** One of its messages was not handled. The step goes on, and fails at its end. The caller holds it. */
     void noteFailure(PanickedException failure);
 
+    /** One of its messages has found its instance dead, which fails no step. The caller holds it. */
+    void noteDeadRecipient(String type, Class<?> sent);
+
+    /** As {@link #noteFailure}, for a dead letter to a key that nobody has, or to an address that no instance can have. */
+    void noteNoRecipient(String type, long to, Class<?> sent, String why);
+
     /** One of its blocks is about to be put into the inbox of a lane. */
     void publishes(Block block, int lane);
 

@@ -4,7 +4,9 @@
  * <h2>The order of a step</h2>
  *
  * <ul>
- * <li>What you have sent before the step is handled before its broadcast.</li>
+ * <li>What you have sent before the step is handled before its broadcast, whatever its type and domain. So a backlog of
+ * any type delays the step, unless a panic has paused that type. The step does not wait for what those messages send in
+ * turn.</li>
  * <li>Each instance gets the broadcast before any message of the step. Only calls and {@code @Essential} messages can
  * come earlier.</li>
  * <li>An instance that is born in the step does not get its broadcast. A broadcast that a handler sends is an ordinary
@@ -12,7 +14,7 @@
  * <li>With commits, the future completes when all changes of the step are durable.</li>
  * </ul>
  *
- * <p>Other traffic goes on meanwhile, and the step does not wait for it. Several steps may run at once. A handler or a
+ * <p>Later traffic goes on meanwhile, and the step does not wait for it. Several steps may run at once. A handler or a
  * transaction cannot begin a step, and gets an {@code IllegalStateException}.
  *
  * <h2>What belongs to a step</h2>
@@ -46,15 +48,17 @@
  * memory.</td> <td>fails, and the message is parked</td></tr>
  * <tr><td>A transaction is given up, as when it has waited for a lock until the ask timeout.</td> <td>fails, and the
  * message is parked</td></tr>
- * <tr><td>A message goes to a key that nobody has.</td> <td>fails if the message is parked</td></tr>
+ * <tr><td>A message goes to a key that nobody has, or to an id that no instance can have, such as
+ * {@code Id.none()}.</td> <td>fails under each policy, unless the system has a listener for dead letters</td></tr>
  * <tr><td>A birth or a request that was only sent is refused, and dropped.</td> <td>fails</td></tr>
  * <tr><td>A question fails, is refused or times out, or the function of its {@code thenSend} throws.</td> <td>fails,
  * unless {@code orElseSend} takes the exception</td></tr>
  * <tr><td>A callee throws.</td> <td>fails, unless its caller catches the exception</td></tr>
  * <tr><td>A handler pauses its instance, as a birth does that throws, or a message meets a paused instance.</td>
  * <td>fails with a {@code PanickedException}, and the message waits until you resume the instance</td></tr>
- * <tr><td>A message or a question goes to an instance that has died, or is another kind of dead letter.</td>
- * <td>succeeds</td></tr>
+ * <tr><td>A message or a question goes to the id of an instance that has died.</td> <td>succeeds. Without a listener for
+ * dead letters, the log has their number for the first such step of a method, and for each with ten times as many. From a
+ * hundred on, that is a warning</td></tr>
  * </table>
  *
  * <p>kay does not retry a failed message of a step by itself, as the retry would fall into a later step. Retry or drop
@@ -69,15 +73,24 @@
  * what they sent last, or what the step waits for.</td></tr>
  * <tr><td>{@code PanickedException}</td> <td>A panic has paused a type that has work of the step, or the whole
  * system.</td></tr>
- * <tr><td>{@code DomainLostException}</td> <td>A domain has moved or stopped, or its pod was lost.</td></tr>
+ * <tr><td>{@code DomainLostException}</td> <td>A domain has moved, stopped or restarted, or the cluster has removed its
+ * machine. A step that has not begun waits for such a domain until the ask timeout.</td></tr>
  * <tr><td>{@code ActorSystemStoppedException}</td> <td>This system has stopped.</td></tr>
  * <tr><td>{@code UnknownMessageException}</td> <td>A pod has another version of the message. Nothing was
  * sent.</td></tr>
  * </table>
  *
+ * <p>A machine that stands still, or a link that breaks, only delays a step for as long as the cluster keeps the machine.
+ *
  * <p>A step is not a transaction. After one of these exceptions, the broadcast may have reached only some instances,
  * and what they have sent is handled as ordinary traffic. An endless chain goes on too. Nothing stores a step, so take
  * a snapshot between two steps.
+ *
+ * <h2>When the system stops</h2>
+ *
+ * <p>A stop first lets a {@link io.kay.sim.StepTimer} of its process end the running tick. It does not wait for the next
+ * step of a loop of your own, nor for a timer on another machine. It saves the state in any case. If a timer's tick has
+ * failed or cannot end in time, the stop logs an error, as that state may hold half a tick.
  */
 @NullMarked
 package io.kay.sim;

@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collector;
 
-import io.kay.internal.tick.Tickers;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +39,7 @@ import io.kay.internal.guard.UserCode;
 import io.kay.internal.route.Watchable;
 import io.kay.internal.route.WatchedQuestion;
 import io.kay.internal.row.redact.HiddenValues;
+import io.kay.internal.tick.Tickers;
 import io.kay.observation.KayObservationContext.Operation;
 import io.kay.subscription.SubscriptionStatistics;
 import io.kay.subscription.Subscriptions;

@@ -404,8 +404,13 @@ public final class Ingress {
 
     /** Sends an operation to a partition, in order with the messages. Abandons it if the system has stopped. */
     public void post(Mailbox to, Operation operation) {
+        post(to, false, operation);
+    }
+
+    /** The same in order with the user messages, or with the essential ones. */
+    public void post(Mailbox to, boolean essential, Operation operation) {
         try (Entry entry = admit(Policy.RESULT)) {
-            entry.outbox().operation(to, false, operation);
+            entry.outbox().operation(to, essential, operation);
         } catch (ActorSystemStoppedException e) {
             operation.abandon(e);
         }

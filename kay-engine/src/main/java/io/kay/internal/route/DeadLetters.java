@@ -20,7 +20,7 @@ import io.kay.message.Block;
 public final class DeadLetters {
 
     /** Replaces the name of the actor type, for ids that never belonged to an actor type of this system. */
-    private static final String NOBODY = "nobody";
+    static final String NOBODY = "nobody";
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetter.class);
 

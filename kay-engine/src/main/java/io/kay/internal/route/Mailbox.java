@@ -154,6 +154,14 @@ public final class Mailbox {
         return user.messages() == deferred.getOpaque() && pending.isEmpty(lane) && essential.messages() == 0;
     }
 
+    /**
+     * Whether all that was sent to it before this call is handled. It looks at the places in the order in which a message
+     * passes them, so it cannot miss one that moves on meanwhile.
+     */
+    public boolean hasHandledAll() {
+        return pending.isEmpty(lane) && !isScheduled() && messages() == 0;
+    }
+
     /** Number of queued messages. */
     public long messages() {
         return user.messages() + essential.messages();

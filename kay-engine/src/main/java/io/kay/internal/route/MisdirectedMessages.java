@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,6 +14,7 @@ import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.internal.lifecycle.LogLimit;
 import io.kay.internal.message.MessageType;
+import io.kay.message.Step;
 
 /**
  * Handles messages and questions with an impossible address: no instance has it, or its type has no handler for them.
@@ -65,6 +67,13 @@ public final class MisdirectedMessages {
         Object carrier = handles.mayBeIn(type.tag()) ? message.get() : null;
         if (carrier != null && carrier.getClass() == type.codec().type()) { // else its constructor has rejected it
             deadLetters.failHandles(to, EncodedMessage.onHeap(type, carrier));
+        }
+    }
+
+    /** Fails the step, if any, that has sent such a message. A page that is gone is no mistake. */
+    void tellStep(@Nullable Step step, long to, MessageType type) {
+        if (step != null && !deadLetters.hasListener() && reason(to) != Reason.GUEST) {
+            step.noteNoRecipient(DeadLetters.NOBODY, to, type.codec().type(), why(to, type));
         }
     }
 

@@ -489,7 +489,11 @@ public final class Outbox {
             MessageType type = registry.messages().of(Envelope.tag(block, 0));
             if (!reserve(to, type, length)) {
                 EncodedMessage message = EncodedMessage.at(type, block, 0);
-                publisher.report(() -> routing.unrouted().unrouted(to, type, () -> message.shown(routing.blocks())));
+                Step ofSender = step;
+                publisher.report(() -> {
+                    routing.unrouted().unrouted(to, type, () -> message.shown(routing.blocks()));
+                    routing.unrouted().tellStep(ofSender, to, type);
+                });
                 return;
             }
             for (int lane : registry.lanesAway(to, type)) {

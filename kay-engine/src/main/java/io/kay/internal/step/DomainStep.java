@@ -13,10 +13,13 @@ import org.jspecify.annotations.Nullable;
 import io.kay.AskTimeoutException;
 import io.kay.DomainLostException;
 import io.kay.KayException;
+import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
 import io.kay.internal.guard.Invariants;
+import io.kay.internal.guard.StoredName;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.message.MessageType;
+import io.kay.internal.reply.FailureSummary;
 import io.kay.internal.route.EncodedMessage;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.Operation;
@@ -43,6 +46,7 @@ final class DomainStep implements Step {
     private final EncodedMessage message;
     private final TraceContext mark;
     private final List<Partition> partitions;
+    private final Backlog backlog;
     private final long since;
 
     /**
@@ -58,6 +62,9 @@ final class DomainStep implements Step {
     private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
     /** Volatile updates, which only a holder makes. So they are complete when the step has ended. */
     private final AtomicReference<@Nullable Failures> failures = new AtomicReference<>();
+    /** The messages that have found their instance dead, and one of them. Volatile updates, like {@link #failures}. */
+    private final AtomicLong toDead = new AtomicLong();
+    private volatile String exampleToDead = "";
     /** Volatile: set by requests and failures, read by workers. */
     private volatile boolean over;
     private volatile boolean begun;
@@ -80,6 +87,7 @@ final class DomainStep implements Step {
         this.message = message;
         this.mark = RunningSteps.mark(announcement.step());
         this.partitions = host.partitions().of(registry.mailboxesOf(announcement.to()));
+        this.backlog = new Backlog(host, this);
         this.since = host.time().nanoTime();
         this.lastWork = since;
         this.sent = new AtomicLongArray(announcement.domains().size());
@@ -88,8 +96,9 @@ final class DomainStep implements Step {
 
     // For the leader
 
-    /** Tells each partition of the broadcast, behind all that any thread has sent to it. */
-    void announce() {
+    /** Tells each partition of the broadcast. The step cannot begin before those of the application have caught up. */
+    void announce(Mailbox[] ofApplication) {
+        backlog.await(ofApplication);
         for (Partition partition : partitions) {
             reached[partition.mailbox().lane()] = true;
             host.ingress().publish(partition.mailbox());
@@ -137,7 +146,10 @@ final class DomainStep implements Step {
     /** Responds when so many messages have come and nothing is left to do, or at the next {@link #review}. */
     CompletableFuture<Report> poll(long expected) {
         OpenPoll open = new OpenPoll(expected, new CompletableFuture<>());
-        poll.set(open);
+        OpenPoll repeated = poll.getAndSet(open);
+        if (repeated != null) { // its leader has asked again, and each request is owed a response
+            repeated.response.complete(report());
+        }
         if (isDue(open) && poll.compareAndSet(open, null)) {
             open.response.complete(report());
         }
@@ -167,6 +179,12 @@ final class DomainStep implements Step {
         return failures.get();
     }
 
+    void reportDeadRecipients(DeadRecipients log) {
+        if (toDead.get() > 0) {
+            log.report(StepRun.name(message.type()), registry.domain(), toDead.get(), exampleToDead);
+        }
+    }
+
     /** Returns why the step has failed here, if it has. */
     @Nullable
     RuntimeException end() {
@@ -194,6 +212,7 @@ final class DomainStep implements Step {
                 fail(KayException.inDoubt(paused));
             }
         }
+        backlog.skipPaused();
         if (!over && overdue(now) >= 0 && host.time().timesOut()) {
             timeOut(now, (int) state == 0);
         }
@@ -212,6 +231,10 @@ final class DomainStep implements Step {
         if (last != null && now - lastWork < announcement.limitNanos() / 4) {
             fail(new AskTimeoutException(late + "Its handlers keep sending, last a " + StepRun.name(last)
                     + ". Look for an endless chain of messages, or give the step a longer limit"));
+        } else if (!backlog.awaited().isEmpty()) {
+            fail(new AskTimeoutException(late + "In domain " + registry.domain()
+                    + " it waits for a handler of a message that was sent before it: "
+                    + host.results().diagnosis().of(backlog.awaited())));
         } else if (!idle) {
             fail(new AskTimeoutException(late + "In domain " + registry.domain()
                     + " it waits for a handler, a reply or a lock: "
@@ -262,6 +285,20 @@ final class DomainStep implements Step {
     public void noteFailure(PanickedException noted) {
         Failures one = new Failures(1, noted);
         failures.updateAndGet(earlier -> Failures.sum(earlier, one));
+    }
+
+    @Override
+    public void noteDeadRecipient(String type, Class<?> sent) {
+        if (toDead.getAndIncrement() == 0) {
+            exampleToDead = sent.getSimpleName() + " to a dead " + type;
+        }
+    }
+
+    @Override
+    public void noteNoRecipient(String type, long to, Class<?> sent, String why) {
+        noteFailure(FailureSummary.failure(sent.getSimpleName() + " has found nobody: " + why
+                + ". If such messages may be lost, take them with a DeadLetterListener bean (builder: deadLetters)",
+                host.time().now().toEpochMilli(), type, to, StoredName.of(sent), new NoSuchInstanceException(why)));
     }
 
     @Override

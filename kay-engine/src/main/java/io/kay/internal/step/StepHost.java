@@ -21,11 +21,11 @@ import io.kay.internal.turn.run.Partitions;
  * The parts of a system that steps use.
  *
  * @param arrival gives for another domain whether it has received all that this one has sent to it until now
- * @param callTimeout how long another domain may take to respond
+ * @param absence how long a step that has not begun waits for a domain that no machine runs
  */
 public record StepHost(Ingress ingress, Partitions partitions, Panics panics, Results results, Callbacks callbacks,
         Timers timers, LifeCycle lifeCycle, DomainCalls calls, IntFunction<BooleanSupplier> arrival,
-        Duration callTimeout) {
+        Duration absence) {
 
     Registry registry() {
         return ingress.routing().registry();

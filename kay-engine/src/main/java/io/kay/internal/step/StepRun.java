@@ -11,8 +11,13 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.kay.AskTimeoutException;
+import io.kay.internal.guard.Durations;
 import io.kay.internal.guard.UserCode;
+import io.kay.internal.link.DomainCallException;
+import io.kay.internal.link.DomainCallException.Reason;
 import io.kay.internal.message.MessageType;
 import io.kay.internal.reply.Joiner;
 import io.kay.internal.step.StepProtocol.Announce;
@@ -28,13 +33,20 @@ import io.kay.internal.step.StepProtocol.Request;
  *
  * <p>The domains report at different moments, so one round proves nothing. The step has ended if two rounds in a row find
  * all domains idle, with no work in between, and each has received what the others have sent. This is Mattern's double
- * counting. One thread at a time.
+ * counting.
+ *
+ * <p>A request without a response is repeated for as long as the cluster has the domain on some machine. So a pause or a
+ * broken link only delays the step. A domain that has moved or restarted answers that it does not know the step. One thread
+ * at a time leads, and any thread repeats.
  */
 final class StepRun {
 
     private static final Duration ARRIVAL_CHECK = Duration.ofMillis(1);
     /** The domains notice the limit first, as they can tell why it was exceeded. */
     private static final long GRACE_NANOS = 1_000_000_000;
+    /** After so long without a response, the leader looks whether the cluster still has the domain. */
+    private static final Duration ATTEMPT = Duration.ofSeconds(2);
+    private static final Duration REPEAT_PAUSE = Duration.ofMillis(50);
 
     final CompletableFuture<Void> result;
     private final StepHost host;
@@ -45,6 +57,8 @@ final class StepRun {
     private final String id;
     private final long since;
     private final Joiner joiner = new Joiner();
+    /** Why no request is worth repeating. Volatile: set by any response or failure, read before each repetition. */
+    private volatile @Nullable Throwable doom;
 
     StepRun(StepHost host, Function<Request, CompletableFuture<Report>> ownDomain, Announce announcement,
             MessageType message) {
@@ -70,15 +84,39 @@ final class StepRun {
 
     /** Requests do not travel with messages, so the first one waits until the caller's earlier messages have arrived. */
     void start() {
-        announceAfter(domains.stream().filter(domain -> !isOwn(domain)).map(host.arrival()::apply).toList());
+        announceAfter(domains.stream()
+                .<BooleanSupplier>map(domain -> isOwn(domain) ? () -> true : host.arrival().apply(domain))
+                .toList());
     }
 
     private void announceAfter(List<BooleanSupplier> arrivals) {
         if (arrivals.stream().allMatch(BooleanSupplier::getAsBoolean)) {
             round(_ -> announcement, this::beginIfAnnounced);
-        } else if (goesOn()) {
+        } else if (goesOn() && areAwaited(arrivals)) {
             host.timers().after(ARRIVAL_CHECK, () -> host.callbacks().run(() -> announceAfter(arrivals)));
         }
+    }
+
+    /** Ends the step if messages wait for a domain that stays away. */
+    private boolean areAwaited(List<BooleanSupplier> arrivals) {
+        if (elapsed() < Durations.nanos(host.absence()) || !host.time().timesOut()) {
+            return true;
+        }
+        for (int i = 0; i < domains.size(); i++) {
+            if (!arrivals.get(i).getAsBoolean() && isAway(domains.get(i))) {
+                fail(StepProtocol.lost(domains.get(i), "No machine runs it"));
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean isAway(int domain) {
+        return host.calls().machineOf(domain).isEmpty();
+    }
+
+    private long elapsed() {
+        return host.time().nanoTime() - since;
     }
 
     private void beginIfAnnounced(List<Report> reports) {
@@ -131,13 +169,20 @@ final class StepRun {
 
     /** Ends the step if its caller has cancelled it, or its time is over. */
     private boolean goesOn() {
-        boolean late = host.time().nanoTime() - since - GRACE_NANOS >= announcement.limitNanos();
-        if (result.isDone() || (late && host.time().timesOut())) {
-            fail(new AskTimeoutException(late(message, Duration.ofNanos(announcement.limitNanos()))
-                    + "Messages between domains have not arrived. Check the links and the commits of all machines"));
+        if (isOver()) {
+            fail(timeout("Messages between domains have not arrived"));
             return false;
         }
         return true;
+    }
+
+    private boolean isOver() {
+        return result.isDone() || (elapsed() - GRACE_NANOS >= announcement.limitNanos() && host.time().timesOut());
+    }
+
+    private AskTimeoutException timeout(String why) {
+        return new AskTimeoutException(late(message, Duration.ofNanos(announcement.limitNanos())) + why
+                + ". Check the links and the commits of all machines");
     }
 
     /** Sends each domain the request for its index, and goes on with the reports unless one tells of a failure. */
@@ -166,27 +211,62 @@ final class StepRun {
     private void runOrFail(Runnable action) {
         Throwable thrown = UserCode.attempt(action::run);
         if (thrown != null) {
-            fail(thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown);
+            fail(unwrapped(thrown));
         }
     }
 
     private CompletableFuture<Report> call(int domain, Request request) {
-        if (isOwn(domain)) {
+        if (host.registry().isAlone()) {
             return ownDomain.apply(request);
         }
-        return host.calls()
-                .call(domain, StepProtocol.SERVICE, StepProtocol.write(request), host.callTimeout())
-                .handle((response, failure) -> failure == null ? StepProtocol.readReport(domain, response)
-                        : Report.of(whyNoResponse(domain, failure)));
+        CompletableFuture<Report> response = isOwn(domain) ? ownDomain.apply(request) : callOther(domain, request);
+        return response.thenApply(report -> {
+            if (report.failure() != null) {
+                doom = report.failure();
+            }
+            return report;
+        });
     }
 
-    private RuntimeException whyNoResponse(int domain, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause()
-                : failure;
+    private CompletableFuture<Report> callOther(int domain, Request request) {
+        return host.calls()
+                .call(domain, StepProtocol.SERVICE, StepProtocol.write(request), patience(request))
+                .handle((response, failure) -> failure == null
+                        ? CompletableFuture.completedFuture(StepProtocol.readReport(domain, response))
+                        : repeat(domain, request, unwrapped(failure)))
+                .thenCompose(report -> report);
+    }
+
+    /** The links hold a request while its domain is away, and nothing has happened yet before the announcement. */
+    private Duration patience(Request request) {
+        long forAbsent = Math.min(Durations.nanos(host.absence()), announcement.limitNanos()) - elapsed();
+        return request instanceof Announce && forAbsent > ATTEMPT.toNanos() ? Duration.ofNanos(forAbsent) : ATTEMPT;
+    }
+
+    private CompletableFuture<Report> repeat(int domain, Request request, Throwable failure) {
+        RuntimeException reason = whyGiveUp(domain, failure);
+        if (reason != null) {
+            return CompletableFuture.completedFuture(Report.of(reason));
+        }
+        CompletableFuture<Boolean> paused = new CompletableFuture<>();
+        host.timers().after(REPEAT_PAUSE, () -> host.callbacks().complete(paused, true));
+        return paused.thenCompose(_ -> callOther(domain, request));
+    }
+
+    private @Nullable RuntimeException whyGiveUp(int domain, Throwable failure) {
         if (!host.lifeCycle().accepting()) {
             return host.stopped();
+        } else if (doom instanceof RuntimeException known) {
+            return known;
+        } else if (isAway(domain) || !(failure instanceof DomainCallException ofLink)
+                || ofLink.reason() == Reason.UNSUPPORTED) {
+            return StepProtocol.lost(domain, failure.getMessage());
         }
-        return StepProtocol.lost(domain, cause.getMessage());
+        return isOver() ? timeout("Domain " + domain + " does not respond") : null;
+    }
+
+    private static Throwable unwrapped(Throwable thrown) {
+        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
     }
 
     private boolean isOwn(int domain) {
@@ -195,6 +275,7 @@ final class StepRun {
 
     /** A domain that does not hear of the end forgets the step some time after its limit. */
     private void fail(Throwable reason) {
+        doom = reason;
         for (int domain : domains) {
             var _ = call(domain, new End(id, false));
         }

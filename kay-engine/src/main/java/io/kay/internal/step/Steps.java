@@ -2,13 +2,17 @@ package io.kay.internal.step;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.kay.DomainLostException;
 import io.kay.Id;
@@ -19,6 +23,7 @@ import io.kay.internal.guard.UserCode;
 import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.internal.message.MessageType;
 import io.kay.internal.route.EncodedMessage;
+import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.internal.step.StepProtocol.Announce;
@@ -34,14 +39,19 @@ public final class Steps {
     private static final Duration REVIEW_PERIOD = Duration.ofMillis(100);
     /** A share is kept for so long after the limit of its step, whose leader must be gone then. */
     private static final long ORPHAN_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final int KEPT_ENDS = 256;
 
     private final StepHost host;
     private final Registry registry;
+    private final Mailbox[] ofApplication;
+    private final DeadRecipients deadRecipients = new DeadRecipients();
     /** It guards no other data. */
     private final AtomicLong numbers;
     // Both by the id of the step, and sorted so that seeded runs repeat.
     private final Map<String, StepRun> runs = new ConcurrentSkipListMap<>();
     private final Map<String, DomainStep> shares = new ConcurrentSkipListMap<>();
+    /** The last responses to {@link End}, by the id of the step, for a leader that has not got one. Guarded by itself. */
+    private final SequencedMap<String, CompletableFuture<Report>> ends = new LinkedHashMap<>();
     /** Volatile: set after a share is added, and cleared by the review before it reads the shares. */
     private final AtomicBoolean reviewDue = new AtomicBoolean();
 
@@ -49,6 +59,7 @@ public final class Steps {
     public Steps(StepHost host, long firstNumber) {
         this.host = host;
         this.registry = host.registry();
+        this.ofApplication = Backlog.ofApplication(host);
         this.numbers = new AtomicLong(firstNumber);
         host.calls()
                 .serve(StepProtocol.SERVICE,
@@ -98,6 +109,7 @@ public final class Steps {
         host.ingress().durability().requireWritable();
     }
 
+    /** A leader repeats a request whose response has not come, so each may arrive several times, and late. */
     private CompletableFuture<Report> respond(Request request) {
         CompletableFuture<Report> report;
         try {
@@ -109,7 +121,7 @@ public final class Steps {
                     yield share.poll(0);
                 }
                 case Poll poll -> share(request).poll(poll.expected());
-                case End end -> end(end);
+                case End end -> registry.isAlone() ? end(end) : endOnce(end);
             };
         } catch (RuntimeException refused) {
             return CompletableFuture.completedFuture(Report.of(refused));
@@ -121,13 +133,21 @@ public final class Steps {
 
     private CompletableFuture<Report> announce(Announce announcement) {
         requireUsable();
+        if (!registry.isAlone() && endOf(announcement) != null) {
+            throw new IllegalStateException("The step has ended"); // nobody waits for this response
+        }
         DomainStep share =
                 new DomainStep(host, announcement,
                         EncodedMessage.checked(typeOf(announcement), announcement.payload()));
-        shares.put(announcement.step(), share);
+        share.hold(); // a repeated request must not find the step idle before it is announced
+        DomainStep known = shares.putIfAbsent(announcement.step(), share);
+        if (known != null) {
+            return known.poll(0);
+        }
         registry.steps().add(share);
         reviewLater();
-        share.announce();
+        share.announce(ofApplication);
+        share.release();
         return share.poll(0);
     }
 
@@ -151,10 +171,35 @@ public final class Steps {
         return share;
     }
 
+    private @Nullable CompletableFuture<Report> endOf(Request request) {
+        synchronized (ends) {
+            return ends.get(request.step());
+        }
+    }
+
+    private CompletableFuture<Report> endOnce(End end) {
+        CompletableFuture<Report> response = new CompletableFuture<>();
+        synchronized (ends) {
+            CompletableFuture<Report> earlier = ends.putIfAbsent(end.step(), response);
+            if (earlier != null) {
+                return earlier;
+            } else if (ends.size() > KEPT_ENDS) {
+                ends.pollFirstEntry();
+            }
+        }
+        try {
+            var _ = end(end).thenAccept(response::complete);
+        } catch (RuntimeException refused) {
+            response.complete(Report.of(refused));
+        }
+        return response;
+    }
+
     private CompletableFuture<Report> end(End end) {
         DomainStep share = share(end);
         forget(end.step(), share);
         RuntimeException failure = share.end();
+        share.reportDeadRecipients(deadRecipients);
         Report ended = Report.ended(share.failures());
         return !end.whole() ? CompletableFuture.completedFuture(ended)
                 : failure != null ? CompletableFuture.completedFuture(Report.of(failure)) : whenDurable(ended);

@@ -39,6 +39,8 @@ public final class LossyCalls implements StepSource {
     private double queryDelays;
     private double losses;
     private double delays;
+    private double lostResponses;
+    private boolean namesMachines;
     private long looks;
 
     public LossyCalls(Simulation simulation) {
@@ -48,6 +50,16 @@ public final class LossyCalls implements StepSource {
 
     public void lose(double probability) {
         losses = probability;
+    }
+
+    /** Lets some calls fail although their service has run. */
+    public void loseResponses(double probability) {
+        lostResponses = probability;
+    }
+
+    /** Lets each connected domain have a machine, so that a caller can tell a lost call from a lost domain. */
+    public void nameMachines() {
+        namesMachines = true;
     }
 
     /** Lets some calls arrive only when nothing else is left to do. */
@@ -116,7 +128,10 @@ public final class LossyCalls implements StepSource {
 
         @Override
         public String machineOf(int domain) {
-            return pod.containsKey(domain) ? "pod" : "";
+            if (pod.containsKey(domain)) {
+                return "pod";
+            }
+            return namesMachines && running.containsKey(domain) ? "machine " + domain : "";
         }
 
         @Override
@@ -159,7 +174,12 @@ public final class LossyCalls implements StepSource {
             UserCode.whenDone(machine.answer(to, service, request), (bytes, failure) -> {
                 assertThat(failure).isNull();
                 owed.remove(response);
-                response.complete(bytes);
+                if (lostResponses > 0 && decisions.happens(lostResponses)) {
+                    response.completeExceptionally(
+                            new DomainCallException(DomainCallException.Reason.FAILED, "The link broke"));
+                } else {
+                    response.complete(bytes);
+                }
             });
         }
     }

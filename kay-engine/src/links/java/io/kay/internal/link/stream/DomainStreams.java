@@ -87,9 +87,12 @@ public final class DomainStreams {
         return outgoing(new StreamId(domain(), to, channel)).awaitConfirmed(nanos);
     }
 
-    /** Tells from now on whether another domain has confirmed all user messages that were sent to it so far. */
+    /** Tells from now on whether another domain has confirmed all messages that were sent to it so far. */
     public BooleanSupplier confirmation(int to) {
-        return outgoing(new StreamId(domain(), to, Channel.USER)).confirmation();
+        BooleanSupplier user = outgoing(new StreamId(domain(), to, Channel.USER)).confirmation();
+        Outgoing ofEssential = outgoingIfUsed(new StreamId(domain(), to, Channel.ESSENTIAL));
+        BooleanSupplier essential = ofEssential == null ? () -> true : ofEssential.confirmation();
+        return () -> user.getAsBoolean() && essential.getAsBoolean();
     }
 
     /** As {@link #confirmation}, for essential messages too. */

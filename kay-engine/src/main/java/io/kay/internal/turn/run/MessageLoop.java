@@ -571,10 +571,25 @@ final class MessageLoop {
                 && !(mustBeKept(block, offset) && parking.parkUndelivered(turn, block, offset))) {
             counters.dead++;
             dead(block, offset);
+            tellStep(block, offset);
             requests.handles().dead(block, offset);
             if (Envelope.kind(block, offset) == Envelope.TIMED) {
                 timers.cancel(Envelope.number(block, offset));
             }
+        }
+    }
+
+    /** A dead letter of a step is reported, unless the application takes care of it. */
+    private void tellStep(Block block, int offset) {
+        Step step = turn.steps().current();
+        if (step == null || deadLetters.hasListener() || type.definition().isBuiltIn()) {
+            return;
+        }
+        Class<?> sent = messages.of(Envelope.tag(block, offset)).codec().type();
+        if (named.isByKey(block, offset)) {
+            step.noteNoRecipient(type.name(), Id.none().bits(), sent, "no " + type.name() + " has its key");
+        } else {
+            step.noteDeadRecipient(type.name(), sent);
         }
     }
 
@@ -635,6 +650,9 @@ final class MessageLoop {
         if (row == InstanceStore.NONE) {
             if (isUndeliverable(from, block, offset)) {
                 counters.dead++;
+                if (!named.isByKey(block, offset)) { // else the asker's side fails the step, unless it takes the failure
+                    tellStep(block, offset);
+                }
                 noInstance(asked, block, offset);
             }
             return;

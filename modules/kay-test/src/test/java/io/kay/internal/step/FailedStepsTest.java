@@ -56,7 +56,7 @@ class FailedStepsTest {
 
     public enum Deed {
         THROW, REFUSE, SEND, CALL, DIVERGE, SEND_TO_MISSING_KEY, ASK_MISSING_KEY, ASK, ASK_REFUSER, BAD_REPLY,
-        REFUSED_BIRTH, FAILED_BIRTH, CAUGHT_CALL, ASK_OR_ELSE, TO_THE_DEAD
+        SEND_TO_NONE, REFUSED_BIRTH, FAILED_BIRTH, CAUGHT_CALL, ASK_OR_ELSE, TO_THE_DEAD
     }
 
     @ActorType(partitions = 2)
@@ -91,6 +91,7 @@ class FailedStepsTest {
                 case CALL -> world.of(Agent.class, next).risk();
                 case DIVERGE -> world.of(Agent.class, next).add(bug.nextRun());
                 case SEND_TO_MISSING_KEY -> world.send(Egg.class, 77, Egg::hatch);
+                case SEND_TO_NONE -> world.send(Egg.class, Id.<Egg>none(), Egg::hatch);
                 case ASK_MISSING_KEY -> world.ask(Egg.class, 77, Egg::age).thenSend(id, _ -> counting());
                 case ASK -> world.ask(Agent.class, next, Agent::risk).thenSend(id, _ -> counting());
                 case ASK_REFUSER -> world.ask(Agent.class, next, Agent::refuse).thenSend(id, _ -> counting());
@@ -119,6 +120,16 @@ class FailedStepsTest {
 
         private static Message<Agent> counting() {
             return Calls.message(Agent.class, Agent::count);
+        }
+
+        public void haunt(int who, int times) {
+            if (number == who) {
+                Id<Spark> spark = world.create(Spark.class, born -> born.light(0));
+                world.send(Spark.class, spark, Spark::fade);
+                for (int i = 0; i < times; i++) {
+                    world.send(Spark.class, spark, Spark::glow);
+                }
+            }
         }
 
         public void failIf(int who) {
@@ -269,11 +280,36 @@ class FailedStepsTest {
         assertThat(done()).isEqualTo(AGENTS + DOERS);
     }
 
+    @ParameterizedTest
+    @CsvSource({"PANIC, SEND_TO_MISSING_KEY, no Egg has its key", "PANIC, SEND_TO_NONE, is the id of no instance",
+            "UNDO, SEND_TO_NONE, is the id of no instance"})
+    void aMessageToAnAddressThatNobodyHasFailsAStep(FailurePolicy policy, Deed deed, String why) throws IOException {
+        start(builder -> builder.failurePolicy(policy));
+
+        assertThat(failureOf(agents.step(agent -> agent.act(deed)))).isInstanceOf(HandlerFailedException.class)
+                .hasMessageContainingAll("with " + DOERS + " failures", "Hatch has found nobody", why);
+        assertThat(done()).isEqualTo(AGENTS);
+    }
+
     @Test
-    void aMessageThatAListenerOfDeadLettersTakesFailsNoStep() throws IOException {
+    void theLogTellsOfTheFirstStepThatSendsToTheDeadAndOfEachTenfoldOne() throws IOException {
+        start();
+        int who = agentIn(0);
+        try (CapturedLog log = new CapturedLog()) {
+            IntStream.of(2, 3, 19, 150, 200).forEach(times -> agents.step(agent -> agent.haunt(who, times)).join());
+
+            assertThat(log.lines("In the step of Haunt")).satisfiesExactly(
+                    first -> assertThat(first).contains("INFO", "2 messages", "Glow to a dead Spark"),
+                    second -> assertThat(second).contains("WARN", "150 messages"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SEND_TO_MISSING_KEY", "SEND_TO_NONE"})
+    void aMessageThatAListenerOfDeadLettersTakesFailsNoStep(Deed deed) throws IOException {
         start(builder -> builder.deadLetters(_ -> {}));
 
-        agents.step(agent -> agent.act(Deed.SEND_TO_MISSING_KEY)).join();
+        agents.step(agent -> agent.act(deed)).join();
 
         assertThat(done()).isEqualTo(AGENTS);
     }

@@ -34,7 +34,7 @@ class PlantedStepFaultsTest {
         LOCK_NOT_AWAITED(0, EARLY, "internal.transaction.Roots$Queued", "waits", "none"),
         CALLEE_NOT_AWAITED(0, "", "internal.transaction.Participant", "waits", "none"),
         BIRTH_NOT_AWAITED(3, EARLY, "internal.turn.GracePeriodMessages#born", "in", "unchanged"),
-        FRAMES_NOT_COUNTED(2, EARLY, "internal.step.DomainStep#publishes", "countSent", "uncounted"),
+        FRAMES_NOT_COUNTED(4, EARLY, "internal.step.DomainStep#publishes", "countSent", "uncounted"),
         MESSAGE_OVERTAKES_BROADCAST(7, NEWBORN, "internal.turn.run.MessageLoop#awaitsBroadcast", "begin", "never"),
         CALL_BEARS_BEFORE_BROADCAST(0, NEWBORN, "internal.transaction.Installer", "precedeBirth", ""),
         STEP_OVERTAKES_EARLIER_SENDS(1, MISSED, "internal.step.StepRun#announceAfter", "allMatch", ""),

@@ -64,6 +64,9 @@ final class SeededSteps implements Cell.Witness, AutoCloseable {
                         .failurePolicy(FailurePolicy.UNDO));
         calls = new LossyCalls(simulation);
         domains.all().forEach(domain -> calls.connect(domain.engine()));
+        if (seed % 4 == 3) { // then a step repeats a call that is lost
+            calls.nameMachines();
+        }
         calls.holdBack(chatting ? 0 : 0.3);
         simulation.faults().delay(0.1).reorder(0.1);
     }

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actors;
+import io.kay.AskTimeoutException;
+import io.kay.DomainLostException;
 import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.engine.Engine;
@@ -29,6 +34,7 @@ class SimulatedStepsTest {
 
     private final Outside outside = new Outside();
     private final Simulation simulation = Simulation.seeded(1);
+    private final LossyCalls calls = new LossyCalls(simulation);
 
     @Test
     void theTestKitRunsAStepWhileATestWaitsForIt() {
@@ -73,6 +79,80 @@ class SimulatedStepsTest {
         }
     }
 
+    @Test
+    void lostRequestsAndResponsesOnlyDelayAStep() throws IOException {
+        withTwoDomains(system -> {
+            calls.lose(0.3);
+            calls.loseResponses(0.4);
+            for (int round = 0; round < 20; round++) {
+                CompletableFuture<Void> step = system.actors(Node.class).step(Node::count);
+                passUntil(step);
+
+                assertThat(step).isCompleted();
+                assertThat(outside.handled.getAndSet(0)).isEqualTo(NODES);
+            }
+        });
+    }
+
+    @Test
+    void onlyItsLimitEndsAStepWhoseDomainIsSilent() throws IOException {
+        withTwoDomains(system -> {
+            calls.loseResponses(1);
+            CompletableFuture<Void> step = system.actors(Node.class).step(Node::count);
+
+            assertThat(passUntil(step)).isGreaterThanOrEqualTo(Duration.ofMinutes(1));
+            assertThat(step.exceptionNow()).isInstanceOf(AskTimeoutException.class).hasMessageContaining("PT1M");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDomainThatIsLostOrHasRestartedFailsAStepLongBeforeItsLimit(boolean restarts) throws IOException {
+        try (CrashingDomains domains = twoDomains()) {
+            CrashingDomains.Domain other = domains.all().getLast();
+            other.stallCommits();
+            CompletableFuture<Void> step = domains.all().getFirst().engine().actors(Node.class).step(Node::count);
+            rest();
+
+            calls.disconnect(1);
+            calls.failOwed(1);
+            other.crash();
+            if (restarts) {
+                other.resume(1);
+                calls.connect(other.engine());
+            }
+
+            assertThat(passUntil(step)).isLessThan(Duration.ofSeconds(10));
+            assertThat(step.exceptionNow()).isInstanceOf(DomainLostException.class);
+        }
+    }
+
+    @Test
+    void aStepBehindMessagesToALostDomainFailsLongBeforeItsLimit() throws IOException {
+        try (CrashingDomains domains = twoDomains()) {
+            Engine system = domains.all().getFirst().engine();
+            Actors<Node> nodes = system.actors(Node.class);
+            calls.disconnect(1);
+            domains.all().getLast().crash();
+            nodes.send(nodes.all(), Node::count);
+
+            CompletableFuture<Void> step = nodes.step(Node::count);
+
+            assertThat(passUntil(step)).isLessThan(Duration.ofSeconds(10));
+            assertThat(step.exceptionNow()).isInstanceOf(DomainLostException.class);
+        }
+    }
+
+    /** Returns the simulated time that has passed. */
+    private Duration passUntil(CompletableFuture<?> end) {
+        long begin = simulation.time();
+        for (rest(); !end.isDone(); rest()) {
+            calls.deliverLate();
+            assertThat(simulation.moveToTimer(begin + Duration.ofMinutes(2).toNanos())).isTrue();
+        }
+        return Duration.ofNanos(simulation.time() - begin);
+    }
+
     private void withTwoDomains(Consumer<Engine> test) throws IOException {
         try (CrashingDomains domains = twoDomains()) {
             test.accept(domains.all().getFirst().engine());
@@ -82,7 +162,7 @@ class SimulatedStepsTest {
     private CrashingDomains twoDomains() throws IOException {
         CrashingDomains domains = new CrashingDomains(simulation, 2,
                 builder -> new OneBean(outside).addTo(builder, Node.class).failurePolicy(FailurePolicy.PANIC));
-        LossyCalls calls = new LossyCalls(simulation);
+        calls.nameMachines();
         domains.all().forEach(domain -> calls.connect(domain.engine()));
         Actors<Node> nodes = domains.all().getFirst().engine().actors(Node.class);
         IntStream.range(0, NODES).forEach(number -> nodes.send(number, Node::count));

@@ -243,14 +243,54 @@ class StepsTest {
     }
 
     @Test
-    void aStepWaitsNeitherForTimersAndOffloadedWorkNorForAnotherType() {
+    void aStepWaitsNeitherForTimersNorForOffloadedWork() {
         start();
         nodes.step(Node::postpone).join();
+
+        nodes.step(node -> node.fail(-1)).join();
+
+        assertThat(outside.handled).hasValue(NODES);
+    }
+
+    @Test
+    void aStepThatWaitsForAnotherTypeNamesItAtItsLimit() {
+        start();
+        Actors<Buyer> buyers = system.actors(Buyer.class);
         nodes.send(0, Node::block);
         outside.blocked.join();
 
-        system.actors(Buyer.class).step(Buyer::open).join();
+        assertThatThrownBy(system.step(buyers.all(), buyers.message(Buyer::open), Duration.ofMillis(300))::join).cause()
+                .isInstanceOf(AskTimeoutException.class)
+                .hasMessageContainingAll("sent before it", "Node");
+    }
 
+    @Test
+    void aStepOfAnotherTypeEndsBesideEndlessTraffic() {
+        start();
+        Actors<Amoeba> amoebas = system.actors(Amoeba.class);
+        var _ = amoebas.create(Amoeba::begin);
+        nodes.send(nodes.all(), Node::chat);
+
+        IntStream.range(0, 5).forEach(_ -> amoebas.step(Amoeba::divide).join());
+
+        assertThat(amoebas.count()).isEqualTo(32);
+    }
+
+    /** The first step meets the panic while it waits, and the second finds it. */
+    @Test
+    void aStepDoesNotWaitForAPausedTypeThatItDoesNotUse() {
+        start(builder -> builder.failurePolicy(FailurePolicy.PANIC).panicScope(PanicScope.TYPE));
+        Actors<Buyer> buyers = system.actors(Buyer.class);
+        nodes.send(0, Node::block);
+        nodes.send(0, node -> node.fail(0));
+        nodes.send(0, Node::count);
+        CompletableFuture<Void> step = buyers.step(Buyer::open);
+
+        outside.goesOn.complete(true);
+
+        step.join();
+        buyers.step(Buyer::open).join();
+        assertThat(system.isPanicked()).isTrue();
         assertThat(outside.handled).hasValue(0);
     }
 

@@ -10,7 +10,8 @@ import org.springframework.core.Ordered;
 
 /**
  * An export and a dry run end the start by an exception, although they have succeeded. This reports their result in the
- * place of a failure, and ends the process with status 0 unless the application catches the exception.
+ * place of a failure, and ends the process with status 0 unless the application catches the exception. A runner that is
+ * still at work when the process is told to stop has not failed either, so it gets one line and no stack trace.
  *
  * <p>It is compiled for Java 17 and names no other class of kay. If one reporter cannot be loaded, Spring Boot uses none,
  * and an application on an older Java would not hear why it fails.
@@ -36,6 +37,10 @@ final class CompletedRunReporter implements SpringBootExceptionReporter, Ordered
 
     @Override
     public boolean reportException(Throwable failure) {
+        if (failure.getClass().getName().equals("io.kay.ActorSystemStoppedException") && isShuttingDown()) {
+            LogFactory.getLog(CompletedRunReporter.class).info(failure.getMessage());
+            return true;
+        }
         Throwable completed = completed(failure);
         if (completed == null) {
             return false;
@@ -48,6 +53,16 @@ final class CompletedRunReporter implements SpringBootExceptionReporter, Ordered
             new Exit().withZeroAfter(failure);
         }
         return true;
+    }
+
+    /** The JVM tells that only by refusing to change its hooks. */
+    private static boolean isShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException e) {
+            return true;
+        }
     }
 
     private static @Nullable Throwable completed(Throwable failure) {

@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.kay.ActorSystemStoppedException;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -38,6 +39,31 @@ class CompletedRunReporterTests {
                 .reportException(new IllegalStateException(constructor.newInstance(Path.of("100%"))))).isTrue();
         assertThat(new CompletedRunReporter().reportException(new IllegalStateException())).isFalse();
         assertThat(output).contains("The state was exported to ", "100%", "Remove kay.store.export-to to start");
+    }
+
+    @Test
+    void aSystemThatStopsWithoutItsProcessIsAFailure() {
+        assertThat(new CompletedRunReporter().reportException(new ActorSystemStoppedException("Stopped"))).isFalse();
+    }
+
+    static class Ending {
+
+        public static void main(String[] arguments) {
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> System.out.println("reported: "
+                            + new CompletedRunReporter().reportException(new ActorSystemStoppedException("Stopped")))));
+        }
+    }
+
+    @Test
+    @FromTier(Tier.CI)
+    void aSystemThatStopsWithItsProcessIsNoFailure() throws Exception {
+        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Ending.class.getName())
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("reported: true");
     }
 
     @Test

@@ -8,7 +8,6 @@ packages:
            com.fasterxml.jackson.annotation] # The JVM passes over an annotation that it cannot load.
   kay-cluster: [io.kay.cluster, io.microraft, org.jgroups]
   kay-jdbc: [io.kay.jdbc, org.postgresql]
-  kay-import: [de.siegmar.fastcsv]
   kay-spring-boot-starter-test: [~test, ~boot.test, org.junit]
   actuator: [~boot.actuate]
   actuator-autoconfigure: [~boot.actuate.autoconfigure]
@@ -18,6 +17,7 @@ packages:
   context-propagation: [io.micrometer.context]
   data: [~data]
   data-jdbc: [~data.jdbc, ~data.relational]
+  fastcsv: [de.siegmar.fastcsv]
   graphql: [~graphql, graphql]
   health: [~boot.health]
   hibernate: [org.hibernate]
@@ -46,7 +46,8 @@ packages:
 brings:
   springdoc: [jackson]
   kay-events: [jackson]
-  kay-import: [jackson]
+  kay-import: [jackson, fastcsv]
+  kay-simulations: [reactor, fastcsv]
   kay-spring-boot-inspector: [actuator-autoconfigure]
   actuator-autoconfigure: [actuator]
   data-jdbc: [data, jdbc]

@@ -33,7 +33,8 @@ record DeclaredProperty(String name, String type) {
 
     private static final ConfigurationPropertyName KAY = ConfigurationPropertyName.of("kay");
     private static final ConfigurationPropertyName ENDPOINTS = ConfigurationPropertyName.of("management.endpoint");
-    private static final List<String> ENDPOINT_IDS = List.of("kay", "kaybookings", "kaybrowsers", "kayevents", "kayui");
+    private static final List<String> ENDPOINT_IDS =
+            List.of("kay", "kaybookings", "kaybrowsers", "kayevents", "kayruns", "kayui");
     private static final String MAP = "java.util.Map<java.lang.String,";
 
     /** The properties of kay, and those that user code declares with its prefix. None if kay's metadata is missing. */

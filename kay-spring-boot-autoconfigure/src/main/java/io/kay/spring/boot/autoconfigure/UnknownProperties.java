@@ -44,7 +44,7 @@ final class UnknownProperties {
             "kay-bookings", "kay.import", "kay-import", TEST_GROUP, "kay-spring-boot-starter-test",
             "management.endpoint.kay.import", "kay-import", "management.endpoint.kay.corrections", "kay-import",
             "management.endpoint.kayevents", "kay-events", "management.endpoint.kaybookings", "kay-bookings",
-            "management.endpoint.kayui", "kay-spring-boot-inspector");
+            "management.endpoint.kayruns", "kay-simulations", "management.endpoint.kayui", "kay-spring-boot-inspector");
 
     private final GivenSettings settings;
     private final SettingsCheck check;

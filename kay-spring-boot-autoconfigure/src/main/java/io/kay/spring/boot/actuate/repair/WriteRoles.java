@@ -26,7 +26,8 @@ public record WriteRoles(@DefaultValue Set<String> writeRoles) implements Operat
     public static final String PROPERTY = "management.endpoint.kay.write-roles";
 
     /** A prefix would also match endpoints of the application. */
-    private static final Set<String> ENDPOINTS = Set.of("kay", "kaybookings", "kaybrowsers", "kayevents", "kayui");
+    private static final Set<String> ENDPOINTS =
+            Set.of("kay", "kaybookings", "kaybrowsers", "kayevents", "kayruns", "kayui");
 
     /** Returns whether the user has one of the roles, or none is required. */
     public boolean allow(SecurityContext user) {

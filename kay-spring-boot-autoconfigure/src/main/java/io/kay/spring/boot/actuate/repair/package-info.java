@@ -1,4 +1,4 @@
-/** What the endpoints {@code kay}, {@code kayevents} and {@code kaybookings} share to list and repair failures. */
+/** What the endpoints of all modules share to list and repair failures, and to guard changes. */
 @Internal
 @NullMarked
 package io.kay.spring.boot.actuate.repair;

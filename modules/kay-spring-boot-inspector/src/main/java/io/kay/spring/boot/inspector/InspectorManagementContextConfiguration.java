@@ -20,13 +20,15 @@ class InspectorManagementContextConfiguration {
 
     /** Actuator's own mapping has -100. */
     private static final int BEFORE_ACTUATOR = -101;
+    private static final String RUNS_CONFIGURATION = "io.kay.runs.actuate.KayRunsEndpointAutoConfiguration";
 
     @Bean
     PageFiles kayInspectorFiles(KayInspectorEndpoint endpoint, KayInspectorProperties properties, BeanFactory beans)
             throws IOException {
         LoggerFactory.getLogger(KayInspectorEndpoint.class).info("The inspector is at {}", endpoint.path());
         return new PageFiles(endpoint.path(), properties.frameAncestors(),
-                endpoint.eventsAddress(beans.containsBean("kayEventsOverview")));
+                endpoint.address(KayInspectorEndpoint.EVENTS, beans.containsBean("kayEventsOverview")),
+                endpoint.address(KayInspectorEndpoint.RUNS, beans.containsBean(RUNS_CONFIGURATION)));
     }
 
     @Configuration(proxyBeanMethods = false)

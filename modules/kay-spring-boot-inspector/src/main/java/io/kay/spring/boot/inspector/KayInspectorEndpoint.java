@@ -28,9 +28,11 @@ import io.kay.api.Internal;
 @Internal
 public class KayInspectorEndpoint {
 
+    static final EndpointId EVENTS = EndpointId.of("kayevents");
+    static final EndpointId RUNS = EndpointId.of("kayruns");
+
     private static final EndpointId ID = EndpointId.of("kayui");
     private static final EndpointId DATA = EndpointId.of("kay");
-    private static final EndpointId EVENTS = EndpointId.of("kayevents");
 
     /** Made from all endpoints, so after this one. */
     private final Supplier<PathMappedEndpoints> paths;
@@ -68,14 +70,15 @@ public class KayInspectorEndpoint {
         return new SettingsDescriptor(application, address(ID, DATA), user == null ? null : user.getName());
     }
 
-    /** Whether the page can change anything, at either endpoint. */
+    /** Whether the page can change anything, at any endpoint. */
     boolean isWritable() {
-        return Stream.of(DATA, EVENTS).anyMatch(id -> access.accessFor(id, Access.READ_ONLY) == Access.UNRESTRICTED);
+        return Stream.of(DATA, EVENTS, RUNS)
+                .anyMatch(id -> access.accessFor(id, Access.READ_ONLY) == Access.UNRESTRICTED);
     }
 
-    /** The address of {@code kayevents} from below {@code kay}; {@code unexposed}; or empty without kay-events. */
-    String eventsAddress(boolean hasEvents) {
-        return paths.get().getRootPath(EVENTS) != null ? address(DATA, EVENTS) : hasEvents ? "unexposed" : "";
+    /** The address of a module's endpoint from below {@code kay}; {@code unexposed}; or empty without the module. */
+    String address(EndpointId endpoint, boolean hasModule) {
+        return paths.get().getRootPath(endpoint) != null ? address(DATA, endpoint) : hasModule ? "unexposed" : "";
     }
 
     /** Its path within the management context. */

@@ -42,13 +42,14 @@ final class PageFiles {
         static final Csrf NONE = new Csrf("", "");
     }
 
-    PageFiles(String root, List<String> frameAncestors, String events) throws IOException {
+    PageFiles(String root, List<String> frameAncestors, String events, String runs) throws IOException {
         this.root = root;
         policy = POLICY + (frameAncestors.isEmpty() ? "'none'" : String.join(" ", frameAncestors));
         ResourcePatternResolver resources = new PathMatchingResourcePatternResolver(PageFiles.class.getClassLoader());
         index = resources.getResource(FOLDER + "index.html")
                 .getContentAsString(UTF_8)
-                .replace("{events}", HtmlUtils.htmlEscape(events));
+                .replace("{events}", HtmlUtils.htmlEscape(events))
+                .replace("{runs}", HtmlUtils.htmlEscape(runs));
         for (String folder : List.of("", "views/", "population/")) {
             add(folder, resources.getResources(FOLDER + folder + "*.*"));
         }

@@ -103,6 +103,12 @@ export interface Cluster {
         roundTripNanos: number; reconnects: number; problem: string;
     }[];
 }
+export interface Curve { series: string; ticks: number[]; values: (number | string)[] }
+export interface Run {
+    name: string; tick: number; state: string; reason: string; driver: string; drives: boolean; curves: Curve[];
+    maskedCurves: number;
+}
+export interface Runs { write: boolean; runs: Run[] }
 export interface Pages {
     connected: number;
     pages: {

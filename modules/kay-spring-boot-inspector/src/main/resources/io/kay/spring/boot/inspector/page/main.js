@@ -1,5 +1,6 @@
 // The frame of the page: header, navigation and the view that the address names.
 import { linkTo, linkWith, parameter, segments } from "./address.js";
+import { RUNS } from "./endpoints.js";
 import * as format from "./format.js";
 import { settings } from "./http.js";
 import { html, nothing } from "./lit-html.js";
@@ -17,6 +18,7 @@ import { machinesView } from "./views/machines.js";
 import { overview } from "./views/overview.js";
 import { panicAlert } from "./views/panics.js";
 import { repairCount, repairView } from "./views/repair.js";
+import { runsView } from "./views/runs.js";
 import { storageView } from "./views/storage.js";
 import { timersView } from "./views/timers.js";
 import { typeView } from "./views/type.js";
@@ -27,6 +29,7 @@ const ICON = new URL("icon.svg", import.meta.url).href;
 /** @type {{name: string, title: string, view: () => unknown, count?: () => number}[]} */
 const VIEWS = [
     { name: "overview", title: "Overview", view: overview },
+    ...RUNS ? [{ name: "runs", title: "Runs", view: runsView }] : [],
     { name: "flow", title: "Flow", view: flowView },
     { name: "handlers", title: "Handlers", view: handlersView },
     { name: "inboxes", title: "Inboxes", view: inboxesView, count: () => counter("inboxMessages") },
@@ -68,6 +71,9 @@ function memoryShare() {
     return html`(${Math.round(100 * share)} % of ${format.bytes(fullest.limitBytes)}${where}) ${warning}`;
 }
 
+/** The view of runs has another endpoint, and tells its rights itself. */
+const isReadOnly = () => !access().data?.write && segments()[0] !== "runs";
+
 function header() {
     const domains = (allSystems().data ?? []).map(each => [String(each.domain), format.origin(each)]);
     const memory = sum(systems().data ?? [], system => system.allocatedBytes);
@@ -84,7 +90,7 @@ function header() {
             ${zoneChoice()}
             ${settings.user}
             ${access().data?.values ? nothing : badge("values masked")}
-            ${access().data?.write ? nothing : badge("read-only")}
+            ${isReadOnly() ? badge("read-only") : nothing}
             <button class=${paused ? "primary" : ""} @click=${() => setPaused(!paused)}
                 title="A paused page asks for nothing. The actors go on.">${paused ? "Resume" : "Pause"} page</button>
             <button @click=${switchTheme} aria-label="Switch to the ${otherTheme()} theme">◐</button>

@@ -1,7 +1,7 @@
 // One parked message or one failed task, which is retried or dropped without the others of its cause.
 import { linkTo, parameter } from "../address.js";
 import { confirm } from "../confirm.js";
-import { EVENTS, fromEvents, hasEvents } from "../events.js";
+import { EVENTS, fromEvents, hasEvents } from "../endpoints.js";
 import * as format from "../format.js";
 import { path, post } from "../http.js";
 import { html, nothing } from "../lit-html.js";

@@ -1,7 +1,7 @@
 // Panics, parked messages, stuck listeners and failed tasks by cause. One action repairs a whole group.
 import { linkTo, linkWith, parameter } from "../address.js";
 import { confirm } from "../confirm.js";
-import { EVENTS, fromEvents, hasEvents } from "../events.js";
+import { EVENTS, fromEvents, hasEvents } from "../endpoints.js";
 import * as format from "../format.js";
 import { path, post, Problem } from "../http.js";
 import { html, nothing } from "../lit-html.js";

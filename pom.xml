@@ -56,6 +56,7 @@
         <module>demo-app</module>
         <module>tools/kay-benchmarks</module>
         <module>samples/telemetry</module>
+        <module>samples/epidemic</module>
     </modules>
 
     <properties>

@@ -27,7 +27,7 @@ final class Documentation {
         try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(
                     Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "UPGRADING.md",
-                            "demo-app/README.md",
+                            "demo-app/README.md", "samples/epidemic/README.md",
                             "tools/kay-benchmarks/RESULTS.md", "samples/shop/README.md", "samples/telemetry/README.md")
                             .map(ROOT::resolve),
                     docs)

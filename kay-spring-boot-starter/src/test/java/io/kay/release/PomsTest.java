@@ -36,7 +36,7 @@ class PomsTest {
         assertThat(Pom.all()).map(Pom::artifact)
                 .filteredOn(artifact -> Pom.published().stream().noneMatch(pom -> pom.artifact().equals(artifact)))
                 .containsExactlyInAnyOrder("demo-app", "kay-benchmarks", "kay-doclet", "kay-fixtures", "shop",
-                        "telemetry");
+                        "telemetry", "epidemic");
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ class PomsTest {
 
     /** Its folder can be copied: it inherits nothing from here. */
     @ParameterizedTest
-    @ValueSource(strings = {"samples/shop", "samples/telemetry"})
+    @ValueSource(strings = {"samples/shop", "samples/telemetry", "samples/epidemic"})
     void theSampleUsesTheSameKayAndTheSameSpringBoot(String folder) {
         Pom sample = Pom.of(folder);
 

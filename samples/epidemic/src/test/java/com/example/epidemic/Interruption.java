@@ -1,0 +1,96 @@
+package com.example.epidemic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+import com.example.epidemic.Machines.Signal;
+import org.springframework.boot.SpringApplication;
+
+/** Ends one process of a sweep by a signal, starts it again, and compares the results with those of one undisturbed worker. */
+final class Interruption {
+
+    /** {@code -Dtest.seed} repeats the choices of a failed test, though not how its processes have met. */
+    static final long SEED = Long.getLong("test.seed", new Random().nextLong());
+
+    /** Each is recognized by the files of the run. The signal may come a little later, on a busy computer. */
+    enum Moment {
+        START, POPULATION, TICK, CHECKPOINT
+    }
+
+    private static final int DAYS = 45;
+    private static final List<String> RUNS = List.of("r2.0-seed1", "r2.0-seed2", "r2.0-seed3");
+    private static final List<String> SETTINGS =
+            List.of("--epidemic.people=10000", "--epidemic.days=" + DAYS, "--epidemic.r0=2", "--epidemic.seeds=1,2,3");
+
+    private final Path expected;
+
+    /** Runs the undisturbed sweep in this process. */
+    Interruption(Path expected) {
+        this.expected = expected;
+        SpringApplication.run(EpidemicApplication.class, with("--epidemic.results=" + expected, "--kay.workers=1",
+                "--spring.main.web-application-type=none").toArray(String[]::new)).close();
+    }
+
+    private static List<String> with(String... more) {
+        List<String> all = new ArrayList<>(SETTINGS);
+        all.addAll(List.of(more));
+        return all;
+    }
+
+    /** What happens between the start of all machines and their end. */
+    private interface Trouble {
+        void strike(Machines machines) throws IOException;
+    }
+
+    void checkUndisturbed(int count, Path results) throws IOException {
+        check(count, results, "Undisturbed", _ -> {
+        });
+    }
+
+    void check(int count, Path results, int victim, Signal signal, Moment moment, Random random) throws IOException {
+        // Not the last run: after a late signal, the others would have ended before the victim returns.
+        String run = RUNS.get(random.nextInt(RUNS.size() - 1));
+        int day = random.nextInt(1, DAYS + 1);
+        check(count, results, "SIG%s to machine %d at %s (%s, day %d)".formatted(signal, victim, moment, run, day),
+                machines -> {
+                    machines.waitUntil(() -> switch (moment) {
+                        case START -> machines.log(victim).contains("Started EpidemicApplication");
+                        case POPULATION -> Files.exists(results.resolve(run + ".csv"));
+                        case TICK -> hasReached(results, run, day);
+                        case CHECKPOINT ->
+                            Files.exists(results.resolve(run, "checkpoint-next")) || hasReached(results, run, 21);
+                    });
+                    machines.send(victim, signal);
+                    machines.start(victim);
+                });
+    }
+
+    private static boolean hasReached(Path results, String run, int day) throws IOException {
+        Path csv = results.resolve(run + ".csv");
+        return Files.exists(csv) && Files.readString(csv).contains("\n" + day + ",");
+    }
+
+    private void check(int count, Path results, String description, Trouble trouble) throws IOException {
+        try (Machines machines = new Machines(count, results, with("--epidemic.pace=20ms"))) {
+            try {
+                machines.startAll();
+                trouble.strike(machines);
+                machines.waitForTheEnd();
+                for (String run : RUNS) {
+                    assertThat(results.resolve(run + ".csv")).hasSameBinaryContentAs(expected.resolve(run + ".csv"));
+                }
+                assertThat(machines.logs().lines().filter(line -> line.startsWith("R0 ")).distinct())
+                        .as("the results that any process has printed")
+                        .hasSameSizeAs(RUNS);
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(description + ", with -Dtest.seed=" + SEED + machines.logs(), e);
+            }
+        }
+    }
+}

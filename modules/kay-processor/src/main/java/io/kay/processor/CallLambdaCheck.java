@@ -47,6 +47,7 @@ record CallLambdaCheck(Mirrors mirrors, SourceIndex source, Findings findings) {
     /** In each of these methods, a {@code Consumer} or {@code Function} is recorded. It is the last parameter. */
     private static final Pattern RECORDS = Pattern.compile("io\\.kay\\.((Actors|World|plain\\.Calls)"
             + "\\.(send|ask|run|step|message|question|birth|create)|events\\.supervision\\.Progress\\.send"
+            + "|runs\\.RunBuilder\\.phase"
             + "|(subscription\\.Subscriptions|reactive\\.ReactiveActorSystem|test\\.ActorTestKit)\\.subscribe)");
     private static final ClassName CONSUMER = ClassName.get("java.util.function", "Consumer");
     private static final ClassName FUNCTION = ClassName.get("java.util.function", "Function");

@@ -177,7 +177,8 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
 
     private boolean isOfKay(TreePath call) {
         return source.callee(call)
-                .matches("io\\.kay\\.(Actors|World|ActorSystem|plain\\.Calls|reactive\\.\\w+)\\.\\w+");
+                .matches("io\\.kay\\.(Actors|World|ActorSystem|plain\\.Calls|reactive\\.\\w+)\\.\\w+"
+                        + "|io\\.kay\\.runs\\.RunBuilder\\.phase");
     }
 
     private void checkPassed(TreePath generator, TreePath call, TreePath sender) {
@@ -257,7 +258,7 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
 
     /** Whether a call of kay, or one that gets its message, goes to all instances. */
     private boolean isBroadcast(TreePath call) {
-        return isOfKay(call) && (source.callee(call).matches(".*\\.(step\\w*|collect)")
+        return isOfKay(call) && (source.callee(call).matches(".*\\.(step\\w*|collect|phase)")
                 || SourceIndex.arguments(call)
                         .stream()
                         .flatMap(argument -> source.origins(argument).stream())

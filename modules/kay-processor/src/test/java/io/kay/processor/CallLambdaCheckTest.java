@@ -20,7 +20,7 @@ class CallLambdaCheckTest {
                 public List<String> names() { return List.of(); }
                 private int secret() { return energy; }
                 private void use(Actors<Sheep> flock, World world, io.kay.events.supervision.Progress<Sheep> progress,
-                        io.kay.test.ActorTestKit kit, Sheep other, int n, List<Integer> all) {
+                        io.kay.test.ActorTestKit kit, io.kay.runs.RunBuilder run, Sheep other, int n, List<Integer> all) {
                     Object o;
                     %s
                 }
@@ -33,6 +33,11 @@ class CallLambdaCheckTest {
                 "io/kay/events/supervision/Progress.java", """
                         package io.kay.events.supervision;
                         public interface Progress<A> { void send(java.util.function.Consumer<? super A> part); }""",
+                "io/kay/runs/RunBuilder.java", """
+                        package io.kay.runs;
+                        public interface RunBuilder {
+                            <A> void phase(io.kay.Actors<A> actors, java.util.function.Consumer<? super A> call);
+                        }""",
                 "io/kay/test/ActorTestKit.java", """
                         package io.kay.test;
                         public interface ActorTestKit {
@@ -62,6 +67,8 @@ class CallLambdaCheckTest {
                         o = Calls.birth(Sheep.class, 1, s -> s.gain(5 + s.energy())); // uses the result
                         progress.send(s -> s.gain(6 + s.energy())); // uses the result
                         kit.subscribe(flock.all(), s -> s.names().subList(0, 1)); // uses the result
+                        run.phase(flock, s -> s.gain(8 + s.energy())); // uses the result
+                        run.phase(flock, s -> s.gain((int) Math.random())); // all instances get the same value
                         Consumer<Sheep> kept = s -> s.gain(7 + s.energy()); // uses the result
                         flock.send(1, kept);
                         """);

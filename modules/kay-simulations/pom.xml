@@ -15,13 +15,13 @@
     <description>Runs, populations and spaces for simulations, on one machine or on several.</description>
 
     <properties>
-        <java.module.name>io.kay.runs</java.module.name>
+        <java.module.name>io.kay.simulations</java.module.name>
     </properties>
 
     <dependencies>
         <dependency>
             <groupId>io.kay</groupId>
-            <artifactId>kay-spring-boot-autoconfigure</artifactId>
+            <artifactId>kay-engine</artifactId>
         </dependency>
         <dependency>
             <groupId>io.projectreactor</groupId>
@@ -38,8 +38,8 @@
         </dependency>
 
         <dependency>
-            <groupId>io.micrometer</groupId>
-            <artifactId>micrometer-core</artifactId>
+            <groupId>io.kay</groupId>
+            <artifactId>kay-spring-boot-autoconfigure</artifactId>
             <optional>true</optional>
         </dependency>
         <dependency>
@@ -151,6 +151,11 @@
                 <dependency>
                     <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-starter-webmvc</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>org.testcontainers</groupId>
+                    <artifactId>testcontainers-junit-jupiter</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

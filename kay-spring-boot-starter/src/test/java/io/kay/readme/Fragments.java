@@ -26,16 +26,18 @@ final class Fragments {
             Map.entry("plain-classes.md", "Actors<Wallet> wallets"),
             Map.entry("pods.md", "Actors<?> carts"),
             Map.entry("queries.md", "Products products"),
-            Map.entry("simulations.md", "Actors<Walker> walkers"),
+            Map.entry("simulations.md", "Walks walks, Actors<Walker> walkers"),
             Map.entry("testing.md", "ActorTestKitBuilder kit"));
     private static final String IMPORTS = """
             import static org.assertj.core.api.Assertions.*;
             import io.kay.*;
             import io.kay.bookings.*;
+            import io.kay.engine.ActorSystemBuilder;
             import io.kay.events.history.*;
             import io.kay.failure.*;
             import io.kay.imports.Imports;
             import io.kay.query.Query;
+            import io.kay.runs.Run;
             import io.kay.sim.*;
             import io.kay.test.*;
             import java.nio.file.Path;

@@ -17,7 +17,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.Pod;
 import io.kay.sim.SeededRandom;
 
-/** The model of {@code docs/simulations.md} on a small meadow, so that sheep often compete for a patch. */
+/** The model of {@code docs/steps.md} on a small meadow, so that sheep often compete for a patch. */
 record Meadow(ActorSystem system) {
 
     static final int FIRST_SHEEP = 200;

@@ -18,9 +18,9 @@ import io.kay.ActorSystem;
  * {@snippet :
  * try (Run run = Run.of(system)
  *         .seed(42)
- *         .populate(people, 1_000_000, (person, index, random) -> person.born(random))
- *         .phase(people, Person::move)
- *         .record("health", () -> Query.from(people).countBy(HEALTH))
+ *         .populate(walkers, 1_000_000, (walker, index, random) -> walker.born(random))
+ *         .phase(walkers, Walker::walk)
+ *         .record("walkers", () -> Query.from(walkers).count())
  *         .start()) {
  *     run.until(1000);
  * }

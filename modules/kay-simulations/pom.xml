@@ -15,7 +15,7 @@
     <description>Runs, populations and spaces for simulations, on one machine or on several.</description>
 
     <properties>
-        <java.module.name>io.kay.simulations</java.module.name>
+        <java.module.name>io.kay.runs</java.module.name>
     </properties>
 
     <dependencies>

@@ -93,7 +93,7 @@ module io.kay.engine {
     exports io.kay.internal.transaction.rule to io.kay.runs;
     exports io.kay.internal.turn to io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.turn.run to io.kay.runs, io.kay.test;
-    exports io.kay.internal.worker to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.internal.worker to io.kay.cluster, io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
 
     uses io.kay.engine.DomainExtension;
     uses io.kay.internal.dispatch.plain.CallChecks.Provider;

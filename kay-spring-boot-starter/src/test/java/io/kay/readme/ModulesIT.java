@@ -48,7 +48,7 @@ class ModulesIT {
         ModuleDescriptor engine = jars.find("io.kay.engine").orElseThrow().descriptor();
 
         for (String part : List.of("bookings", "browser", "cluster", "events", "gateway", "imports", "jdbc",
-                "simulations", "spring.boot.autoconfigure", "spring.boot.starter.test", "test")) {
+                "runs", "spring.boot.autoconfigure", "spring.boot.starter.test", "test")) {
             List<String> exported = engine.exports()
                     .stream()
                     .filter(export -> !export.isQualified() || export.targets().contains("io.kay." + part))

@@ -15,7 +15,6 @@ import java.util.zip.CRC32C;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.SnapshotException;
 import io.kay.internal.storage.file.Disk;
 
 /**
@@ -49,7 +48,7 @@ record Checkpoint(Path folder, Map<String, String> entries) {
         String text = new String(Files.readAllBytes(folder.resolve(MANIFEST)), StandardCharsets.UTF_8);
         String body = text.substring(0, Math.max(0, text.lastIndexOf(CHECKSUM)));
         if (!text.equals(sealed(body))) {
-            throw new SnapshotException(folder.resolve(MANIFEST) + " is damaged. Put a copy of the checkpoint back, or"
+            throw new IllegalStateException(folder.resolve(MANIFEST) + " is damaged. Put a copy of the checkpoint back, or"
                     + " delete its directory to begin anew");
         }
         Map<String, String> entries = new LinkedHashMap<>();
@@ -58,7 +57,7 @@ record Checkpoint(Path folder, Map<String, String> entries) {
                 .filter(parts -> parts.length == 2)
                 .forEach(parts -> entries.put(parts[0], parts[1]));
         if (!VERSION.equals(entries.get("version"))) {
-            throw new SnapshotException("The checkpoint " + folder + " has version " + entries.get("version")
+            throw new IllegalStateException("The checkpoint " + folder + " has version " + entries.get("version")
                     + ", and this release of kay reads version " + VERSION + "; use the release that wrote it");
         }
         return new Checkpoint(folder, entries);
@@ -105,7 +104,7 @@ record Checkpoint(Path folder, Map<String, String> entries) {
             }
         });
         if (!differences.isEmpty()) {
-            throw new SnapshotException("The checkpoint " + folder + " is of another model: it has "
+            throw new IllegalStateException("The checkpoint " + folder + " is of another model: it has "
                     + String.join(", and ", differences) + ". " + wayOut);
         }
     }

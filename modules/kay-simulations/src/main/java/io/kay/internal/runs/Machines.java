@@ -112,7 +112,7 @@ final class Machines {
             } catch (TimeoutException _) {
                 if (giveUp.getAsBoolean()) {
                     response.cancel(false);
-                    throw new DomainCallException(DomainCallException.Reason.FAILED, "it or this machine is leaving");
+                    throw new DomainCallException(DomainCallException.Reason.FAILED, "the cluster has changed, or this machine leaves");
                 }
             }
         }

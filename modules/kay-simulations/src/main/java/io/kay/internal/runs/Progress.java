@@ -92,10 +92,13 @@ final class Progress implements AutoCloseable {
         Checkpoint own = ownCheckpoint();
         Checkpoint source = own != null ? own : origin();
         if (source != null) {
-            instances.check(source.instances());
+            check(instances, source);
         }
         boolean leftovers = claim(instances, members);
         rewindCsv(own);
+        if (leftovers && source == null) {
+            LOG.info("The run {} has no checkpoint, so it begins again from its seed", model.name());
+        }
         if (leftovers) {
             attempt.confirm();
             instances.remove();
@@ -125,7 +128,7 @@ final class Progress implements AutoCloseable {
                     + " or delete the directory to begin anew";
             own.require(model.identity(), wayOut);
             if ((own.csv() == null) != (csv == null)) {
-                throw new SnapshotException("The checkpoint " + own.folder() + " is of a run "
+                throw new IllegalStateException("The checkpoint " + own.folder() + " is of a run "
                         + (csv == null ? "with" : "without") + " a CSV file. " + wayOut);
             }
         }
@@ -137,7 +140,7 @@ final class Progress implements AutoCloseable {
         if (from != null && origin == null) {
             Checkpoint found = CheckpointDirectory.newestIn(from);
             if (found == null) {
-                throw new SnapshotException(from + " has no checkpoint; name the directory that another run has written");
+                throw new IllegalStateException(from + " has no checkpoint; name the directory that another run has written");
             }
             Map<String, String> shared = model.identity();
             shared.keySet().retainAll(model.seed() == null ? Set.of(Model.TYPES, Model.SPACES)
@@ -147,6 +150,15 @@ final class Progress implements AutoCloseable {
             origin = found;
         }
         return origin;
+    }
+
+    /** Spring would take a {@link SnapshotException} for one of kay's storage, and give the wrong advice. */
+    private static void check(Instances instances, Checkpoint source) {
+        try {
+            instances.check(source.instances());
+        } catch (SnapshotException e) {
+            throw new IllegalStateException(e.getMessage(), e.getCause());
+        }
     }
 
     /** Returns whether an earlier attempt may have left instances or messages. Refuses instances that it has not. */

@@ -215,6 +215,7 @@ final class Controls {
         return failure;
     }
 
+    @SuppressWarnings("WaitNotInLoop") // the callers have the loops
     private void awaitChange() {
         try {
             wait();

@@ -37,7 +37,7 @@ final class Compiler {
                     "io/kay/index", "io/kay/upgrade", "io/kay/failure", "io/kay/stale", "io/kay/value", "io/kay/sim",
                     "io/kay/internal/row/form", "io/kay/internal/message/schema",
                     "io/kay/internal/dispatch/plain", "io/kay/transaction", "io/kay/migration",
-                    "io/kay/message", "io/kay/dispatch", "io/kay/plain");
+                    "io/kay/message", "io/kay/dispatch", "io/kay/plain", "io/kay/internal/tick");
 
     /** All warnings but one: that there are annotations which no processor keeps from the others. */
     static final String ALL_WARNINGS = "-Xlint:all,-processing";

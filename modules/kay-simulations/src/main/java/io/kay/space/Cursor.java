@@ -25,6 +25,7 @@ final class Cursor<T extends Record> implements Iterable<Object>, Iterator<Objec
     private int version;
     private long columns;
     private long rows;
+    private boolean mayCross;
     private int strips;
     private int strip;
     /** The entries of the present strip that are not tested yet. */
@@ -47,6 +48,7 @@ final class Cursor<T extends Record> implements Iterable<Object>, Iterator<Objec
         cursor.version = space.cells.version();
         cursor.columns = space.geometry.span(space.geometry.columns(), x, radius);
         cursor.rows = space.geometry.span(space.geometry.rows(), y, radius);
+        cursor.mayCross = space.geometry.mayCross(cursor.columns, cursor.rows);
         cursor.strips = space.geometry.strips(cursor.columns, cursor.rows);
         return cursor;
     }
@@ -58,7 +60,7 @@ final class Cursor<T extends Record> implements Iterable<Object>, Iterator<Objec
                 first = untested;
                 untested = Math.min(end, first + Long.SIZE);
                 found = space.geometry.within(space.cells.words(), LAYOUT.stride(), first, untested - first, x, y,
-                        radius);
+                        radius, mayCross);
             } else if (strip < strips) {
                 long entries = space.cells.strip(columns, rows, strip++);
                 untested = Pair.first(entries);
@@ -79,9 +81,8 @@ final class Cursor<T extends Record> implements Iterable<Object>, Iterator<Objec
         }
         int at = (first + Long.numberOfTrailingZeros(found)) * LAYOUT.stride();
         found &= found - 1;
+        space.cells.requireSame(version);
         long[] words = space.cells.words();
-        Object neighbor = space.neighbor(words, at, x, y, (T) LAYOUT.read(words, at));
-        space.cells.requireUnchanged(version);
-        return neighbor;
+        return space.neighbor(words, at, x, y, mayCross, (T) LAYOUT.read(words, at));
     }
 }

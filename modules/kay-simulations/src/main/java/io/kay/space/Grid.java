@@ -205,9 +205,9 @@ public abstract class Grid<T extends Record> extends Space<T> {
     }
 
     @Override
-    final Object neighbor(long[] words, int at, double x, double y, T value) {
+    final Object neighbor(long[] words, int at, double x, double y, boolean mayCross, T value) {
         int cell = Pair.first(words[at]);
-        return new Neighbor<>((int) geometry.columns().offset(x, cell % columns),
-                (int) geometry.rows().offset(y, Math.floorDiv(cell, columns)), value);
+        return new Neighbor<>((int) geometry.columns().offset(x, cell % columns, mayCross),
+                (int) geometry.rows().offset(y, Math.floorDiv(cell, columns), mayCross), value);
     }
 }

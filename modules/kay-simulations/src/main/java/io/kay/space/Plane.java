@@ -29,6 +29,8 @@ public abstract class Plane<T extends Record> extends Space<T> {
 
     /** Each fill goes through the index of all cells, so a vast plane gets larger ones. */
     private static final int MOST_CELLS = 1 << 24;
+    /** A query reads the cells of a row in one piece, so narrow ones cost little and leave fewer records to test. */
+    private static final int NARROWER = 8;
     /** Within these bounds, the square of a length neither overflows nor vanishes. */
     private static final double LEAST = 1e-100;
     private static final double MOST = 1e100;
@@ -63,7 +65,7 @@ public abstract class Plane<T extends Record> extends Space<T> {
      * @param type a record whose components are primitives and enums
      * @param width the extent of x
      * @param height the extent of y
-     * @param usualRadius the radius that should be the fastest. It sets the size of the cells, and so the order of the
+     * @param usualRadius the radius that should be the fastest. It sets the height of the rows, and so the order of the
      *     records. Any other radius works too.
      * @return the plane
      * @throws IllegalArgumentException if a component has another type, or a length is not from 1e-100 to 1e100
@@ -72,8 +74,8 @@ public abstract class Plane<T extends Record> extends Space<T> {
         requireLength("width", width);
         requireLength("height", height);
         requireLength("usual radius", usualRadius);
-        double cell = Math.max(usualRadius, Math.sqrt(width * height / MOST_CELLS));
-        return of(type, new Geometry(axis(width, cell), axis(height, cell), false));
+        double row = Math.max(usualRadius, Math.sqrt(width * height * NARROWER / MOST_CELLS));
+        return of(type, new Geometry(axis(width, row / NARROWER), axis(height, row), false));
     }
 
     private static void requireLength(String name, double length) {
@@ -189,9 +191,9 @@ public abstract class Plane<T extends Record> extends Space<T> {
     }
 
     @Override
-    final Object neighbor(long[] words, int at, double x, double y, T value) {
-        double dx = geometry.columns().offset(x, Geometry.x(words, at));
-        double dy = geometry.rows().offset(y, Geometry.y(words, at));
+    final Object neighbor(long[] words, int at, double x, double y, boolean mayCross, T value) {
+        double dx = geometry.columns().offset(x, Geometry.x(words, at), mayCross);
+        double dy = geometry.rows().offset(y, Geometry.y(words, at), mayCross);
         // The JIT drops an unused root. A method instead would need a real object wherever it is rarely called.
         return new Neighbor<>(dx, dy, Math.sqrt(dx * dx + dy * dy), value);
     }

@@ -23,8 +23,9 @@ import io.kay.internal.space.Templates;
  * on all machines replaces the whole content. Until then, each handler sees the former content. A put cannot be undone,
  * so the phase fails if a handler that has put is undone, as are those that throw or take part in a transaction.
  *
- * <p>The records come in an order that depends on no thread or machine: by cell, row after row; in a plane then by x and
- * y; and then by their components, from the first to the last, each in its natural order.
+ * <p>The records come in an order that depends on no thread or machine: row after row, in a row by x and then y, and at
+ * one place by their components, from the first to the last, each in its natural order. The rows of a plane are bands
+ * that are at least as high as its usual radius.
  *
  * <p>Any thread may read a space. A read that overlaps the replacement of the content throws a
  * {@link java.util.ConcurrentModificationException}. That never happens to the phases and records of its run.
@@ -78,28 +79,29 @@ public abstract class Space<T extends Record> {
         int version = cells.version();
         long columns = geometry.span(geometry.columns(), x, radius);
         long rows = geometry.span(geometry.rows(), y, radius);
+        boolean mayCross = geometry.mayCross(columns, rows);
         int count = 0;
         for (int strip = geometry.strips(columns, rows) - 1; strip >= 0; strip--) {
             long entries = cells.strip(columns, rows, strip);
             int first = Pair.first(entries);
             int end = Pair.second(entries);
-            count += geometry.isGrid() ? end - first : countWithin(first, end, x, y, radius);
+            count += geometry.isGrid() ? end - first : countWithin(first, end, x, y, radius, mayCross);
         }
         cells.requireUnchanged(version);
         return count;
     }
 
-    private int countWithin(int first, int end, double x, double y, double radius) {
+    private int countWithin(int first, int end, double x, double y, double radius, boolean mayCross) {
         int count = 0;
         for (int at = first; at < end; at += Long.SIZE) {
             count += Long.bitCount(
-                    geometry.within(cells.words(), stride, at, Math.min(end - at, Long.SIZE), x, y, radius));
+                    geometry.within(cells.words(), stride, at, Math.min(end - at, Long.SIZE), x, y, radius, mayCross));
         }
         return count;
     }
 
     /** Makes what {@code near} gives for the entry that begins at a word, seen from a place. */
-    abstract Object neighbor(long[] words, int at, double x, double y, T value);
+    abstract Object neighbor(long[] words, int at, double x, double y, boolean mayCross, T value);
 
     final IllegalArgumentException negative(Number radius) {
         return new IllegalArgumentException("The radius " + radius + " cannot be used in " + name(type, geometry)

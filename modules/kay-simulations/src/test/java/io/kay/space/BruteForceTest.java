@@ -101,8 +101,7 @@ class BruteForceTest {
                         .generate(() -> new Put(inside(random, unit, width, wraps), inside(random, unit, height, wraps),
                                 Mark.any(random)))
                         .limit(random.nextInt(1 << random.nextInt(11)))
-                        .sorted(Comparator.<Put>comparingInt(it -> cell(it.y, height, usual))
-                                .thenComparingInt(it -> cell(it.x, width, usual))
+                        .sorted(Comparator.<Put>comparingInt(it -> row(it.y, height, usual))
                                 .thenComparingDouble(Put::x)
                                 .thenComparingDouble(Put::y)
                                 .thenComparing(Put::mark, BY_COMPONENTS))
@@ -147,7 +146,7 @@ class BruteForceTest {
         return wraps ? at % length : at;
     }
 
-    private static int cell(double at, double length, double usual) {
+    private static int row(double at, double length, double usual) {
         int cells = Math.max(1, (int) (length / usual));
         return Math.min(cells - 1, (int) (at * (cells / length)));
     }

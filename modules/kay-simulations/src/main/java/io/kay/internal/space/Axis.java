@@ -40,10 +40,15 @@ public record Axis(double length, int cells, double scale, double half) {
         return isWrapped() ? wrap(at) : at + 0.0;
     }
 
-    /** The shortest way between two {@linkplain #place places}. */
-    public double offset(double from, double to) {
+    /** Whether a joined edge may lie within a {@link #span}. */
+    boolean mayCross(long span) {
+        return isWrapped() && (Pair.first(span) == 0 || Pair.first(span) + Pair.second(span) >= cells);
+    }
+
+    /** The shortest way between two {@linkplain #place places}. It is the direct one unless it {@link #mayCross}. */
+    public double offset(double from, double to, boolean mayCross) {
         double offset = to - from;
-        return Math.abs(offset) > half ? offset - Math.copySign(length, offset) : offset;
+        return mayCross && Math.abs(offset) > half ? offset - Math.copySign(length, offset) : offset;
     }
 
     /** The first cell within reach of a place, and the number of such cells. They may go on at cell 0. */

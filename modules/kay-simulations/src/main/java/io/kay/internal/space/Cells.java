@@ -39,8 +39,8 @@ public final class Cells {
     private final long[] blocks;
     private int[] starts = {0};
     private long[] words = {};
-    /** Odd during a change. Volatile: {@link #requireUnchanged} reads it after the arrays, as in a sequence lock. */
-    private volatile int version;
+    /** Odd during a change. Fences order it with the arrays, as in a sequence lock. */
+    private int version;
 
     Cells(String name, Geometry geometry, int stride) {
         this.name = name;
@@ -60,6 +60,7 @@ public final class Cells {
     /** Begins a read. */
     public int version() {
         int seen = version;
+        VarHandle.loadLoadFence();
         if (seen % 2 != 0) {
             throw changed();
         }
@@ -69,6 +70,11 @@ public final class Cells {
     /** Throws unless all that was read since {@link #version} is right. */
     public void requireUnchanged(int seen) {
         VarHandle.loadLoadFence();
+        requireSame(seen);
+    }
+
+    /** As {@link #requireUnchanged}, but it may miss the change of another thread. A fence would slow down a loop. */
+    public void requireSame(int seen) {
         if (version != seen) {
             throw changed();
         }
@@ -128,14 +134,13 @@ public final class Cells {
         endChange();
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time changes the content
     private void beginChange() {
         version |= 1;
         VarHandle.storeStoreFence();
     }
 
-    @SuppressWarnings("NonAtomicVolatileUpdate") // one thread at a time changes the content
     private void endChange() {
+        VarHandle.releaseFence();
         version++;
     }
 

@@ -48,9 +48,11 @@ public final class Content implements SharedSpace {
     }
 
     private static String describe(Geometry geometry) {
-        String cells = geometry.columns().cells() + " by " + geometry.rows().cells() + " cells";
-        return (geometry.columns().isWrapped() ? "a wrapped " : "a ") + (geometry.isGrid() ? "grid of " + cells
-                : "plane of " + geometry.columns().length() + " by " + geometry.rows().length() + " in " + cells);
+        Axis columns = geometry.columns();
+        Axis rows = geometry.rows();
+        return (columns.isWrapped() ? "a wrapped " : "a ")
+                + (geometry.isGrid() ? "grid of " + columns.cells() + " by " + rows.cells() + " cells"
+                        : "plane of " + columns.length() + " by " + rows.length() + " in " + rows.cells() + " rows");
     }
 
     public Cells cells() {

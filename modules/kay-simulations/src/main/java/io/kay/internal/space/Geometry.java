@@ -50,6 +50,11 @@ public record Geometry(Axis columns, Axis rows, boolean isGrid) {
         return axis.span(at, isGrid ? radius : radius + SLACK * (axis.length() + radius));
     }
 
+    /** Whether the way to something within two spans may lead across an edge. Most queries are spared that test. */
+    public boolean mayCross(long ofColumns, long ofRows) {
+        return columns.mayCross(ofColumns) || rows.mayCross(ofRows);
+    }
+
     /** In how many {@linkplain Cells#strip strips} two spans have their cells: one in each row, or two across an edge. */
     public int strips(long ofColumns, long ofRows) {
         return Pair.second(ofColumns) == 0 ? 0 : Pair.second(ofRows) * (beyond(columns, ofColumns) > 0 ? 2 : 1);
@@ -77,7 +82,8 @@ public record Geometry(Axis columns, Axis rows, boolean isGrid) {
      * One bit for each of 1 to 64 entries of a strip, set if it lies within the radius. No branch depends on the distance,
      * as the processor would often guess it wrong.
      */
-    public long within(long[] words, int stride, int first, int count, double x, double y, double radius) {
+    public long within(long[] words, int stride, int first, int count, double x, double y, double radius,
+            boolean mayCross) {
         long all = -1L >>> -count;
         if (isGrid) {
             return all;
@@ -85,8 +91,8 @@ public record Geometry(Axis columns, Axis rows, boolean isGrid) {
         double limit = radius * radius;
         long outside = 0;
         for (int at = (first + count - 1) * stride, end = first * stride; at >= end; at -= stride) {
-            double dx = columns.offset(x, x(words, at));
-            double dy = rows.offset(y, y(words, at));
+            double dx = columns.offset(x, x(words, at), mayCross);
+            double dy = rows.offset(y, y(words, at), mayCross);
             outside = (outside << 1) | (Double.doubleToRawLongBits(limit - (dx * dx + dy * dy)) >>> (Long.SIZE - 1));
         }
         return all & ~outside;

@@ -1,5 +1,8 @@
 package io.kay.internal.space;
 
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.internal.turn.Runner;
+import io.kay.internal.turn.UndoableCall;
 import io.kay.internal.worker.WorkerMarks;
 
 /**
@@ -28,7 +32,13 @@ public final class Puts {
     private static final int PAGE_WORDS = 1024;
     /** A page without room. While the space is closed, it is the only one that a thread has. */
     private static final long[] FULL = {FIRST};
+    private static final MethodHandle FIND_PAGE = findPage();
 
+    /**
+     * The JIT cannot inline a handle that is no constant. That keeps the compiled {@code put} small enough to be inlined
+     * into a handler, which then makes no record.
+     */
+    private final MethodHandle findPage = FIND_PAGE;
     private final String name;
     private final int stride;
     private final int bandShift;
@@ -44,7 +54,7 @@ public final class Puts {
     static final class Writer implements Runnable {
 
         private final long[][] pages;
-        private @Nullable Runner worker;
+        private @Nullable UndoableCall call;
         private boolean listed;
         /** Volatile: the worker sets it, and {@link #seal} reads it. */
         private volatile boolean undone;
@@ -71,30 +81,53 @@ public final class Puts {
 
     /** The calling thread's page for a cell, with room for an entry at its {@link #end}. Any thread. */
     public long[] page(int cell) {
-        Writer writer = ofThread.get();
-        Runner worker = writer.worker;
-        if (worker == null || !worker.isCurrentThread()) { // on a pod, a thread serves several workers
-            worker = writer.worker = findWorker();
+        try {
+            return (long[]) findPage.invokeExact(this, cell);
+        } catch (Throwable thrown) {
+            throw Templates.unchecked(thrown);
         }
-        if (worker != null) {
-            worker.call().hasLastingEffect(writer);
+    }
+
+    private static MethodHandle findPage() {
+        try {
+            return MethodHandles.lookup()
+                    .findVirtual(Puts.class, "findPage", MethodType.methodType(long[].class, int.class));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @SuppressWarnings("UnusedMethod") // a handle calls it
+    private long[] findPage(int cell) {
+        Writer writer = ofThread.get();
+        UndoableCall call = writer.call;
+        if (call == null || !call.isOnThisThread()) { // on a pod, a thread serves several workers
+            call = findCall(writer);
+        }
+        if (call != null) {
+            call.hasLastingEffect(writer);
         }
         int band = cell >>> bandShift;
         long[] page = writer.pages[band];
         return end(page) < page.length ? page : nextPage(writer, band);
     }
 
-    private @Nullable Runner findWorker() {
+    private @Nullable UndoableCall findCall(Writer writer) {
         if (OpenTransaction.current() != null) {
             throw new IllegalStateException("A transaction cannot put into " + name + ", since it may be undone or"
                     + " repeated; put after the transaction");
         }
-        return WorkerMarks.current();
+        Runner worker = WorkerMarks.current();
+        if (worker == null) {
+            return null;
+        }
+        writer.call = worker.call();
+        return writer.call;
     }
 
     private synchronized long[] nextPage(Writer writer, int band) {
         if (!open) {
-            writer.worker = null;
+            writer.call = null;
             throw new IllegalStateException("Nothing can be put into " + name + " now, as no phase that fills it is"
                     + " running; write fills(space) after the run's phase or population that puts");
         }
@@ -154,7 +187,7 @@ public final class Puts {
             undone |= writer.undone;
             writer.undone = false;
             writer.listed = false;
-            writer.worker = null;
+            writer.call = null;
             Arrays.fill(writer.pages, FULL);
         }
         writers.clear();

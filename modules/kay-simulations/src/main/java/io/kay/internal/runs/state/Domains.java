@@ -62,6 +62,15 @@ final class Domains {
         return found;
     }
 
+    /** A domain that has not heard of a key's new home would create a second instance with that key. */
+    void requireSameHomes() {
+        long here = registry.homes().all().hashCode();
+        if (callEach(all(), new Request(Request.Kind.HOMES, List.of())).stream()
+                .anyMatch(there -> Response.number(there) != here)) {
+            throw new DomainLostException("A machine has joined, and not all have heard of it yet. Try again");
+        }
+    }
+
     /** The domain in which a new instance with a key belongs. */
     int home(RegisteredType<?> type, byte[] key) {
         byte[] suffix = KeySuffix.of(key);
@@ -72,7 +81,7 @@ final class Domains {
         try {
             return await(request.apply(own.parked()));
         } catch (InspectionException noResponse) {
-            throw new DomainLostException(noResponse.getMessage());
+            throw new DomainLostException("Parked messages cannot be reached: " + noResponse.getMessage());
         }
     }
 

@@ -62,9 +62,8 @@ final class InstanceCodec {
         KeyDefinition key = type.key();
         SortedMap<String, String> shape = new TreeMap<>();
         for (StateField field : fields) {
-            boolean isKey = key != null && KeyFormat.fields(layout, key.name()).contains(field);
-            String keyPart = isKey ? " key " + KeyFormat.fields(layout, key.name()).indexOf(field) : "";
-            shape.put(field.name(), describe(field) + keyPart);
+            int inKey = key == null ? -1 : KeyFormat.fields(layout, key.name()).indexOf(field);
+            shape.put(field.name(), describe(field) + (inKey < 0 ? "" : " key " + inKey));
         }
         return shape;
     }

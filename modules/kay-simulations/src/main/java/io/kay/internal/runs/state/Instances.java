@@ -196,6 +196,7 @@ public final class Instances {
     /** Creates the instances of a file without running a handler. The types must have no others. */
     public void restore(Path file) {
         List<Integer> all = domains.all();
+        domains.requireSameHomes();
         long[] restored = {0};
         read(file, (page, type) -> restored[0] += restore(type, Page.instances(page), all, restored[0]));
         long found = count();

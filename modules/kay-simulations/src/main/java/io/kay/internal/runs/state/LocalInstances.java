@@ -62,6 +62,7 @@ final class LocalInstances {
         return switch (request.kind()) {
             case COUNT -> sum(inEach(types, Access.READ, partition -> (long) partition.store().count()))
                     .thenApply(Response::ofNumber);
+            case HOMES -> CompletableFuture.completedFuture(Response.ofNumber(registry.homes().all().hashCode()));
             case LOOK -> look(types).thenApply(Activity::toBytes);
             case REMOVE -> committed(remove(types));
             case READ -> read(types.getFirst(), codec(types.getFirst(), request), Cursor.of(request.content()));

@@ -17,6 +17,8 @@ record Request(Kind kind, List<String> types, long shape, byte[] content) {
     enum Kind {
         /** Responds with the number of instances. */
         COUNT,
+        /** Responds with a hash of the domains among which it believes the keys to be shared. */
+        HOMES,
         /** Responds with an {@link Activity}. */
         LOOK,
         /** Removes some instances, or else resolves their panics. Responds with the number of either. */
@@ -37,7 +39,7 @@ record Request(Kind kind, List<String> types, long shape, byte[] content) {
 
     byte[] toBytes() {
         return Bytes.of(out -> {
-            out.writeByte(kind.ordinal());
+            out.writeUTF(kind.name());
             out.writeInt(types.size());
             for (String type : types) {
                 out.writeUTF(type);
@@ -49,7 +51,7 @@ record Request(Kind kind, List<String> types, long shape, byte[] content) {
 
     static Request of(byte[] bytes) {
         return Bytes.parse(bytes, in -> {
-            Kind kind = Kind.values()[in.readByte()];
+            Kind kind = Kind.valueOf(in.readUTF());
             List<String> types = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
                 types.add(in.readUTF());

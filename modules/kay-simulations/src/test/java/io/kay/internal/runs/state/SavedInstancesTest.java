@@ -45,6 +45,7 @@ import io.kay.internal.runs.state.Models.Walker;
 import io.kay.query.Field;
 import io.kay.query.Query;
 import io.kay.sim.SeededRandom;
+import io.kay.simulation.Simulation;
 import io.kay.transaction.Unique;
 import io.kay.value.GeneratedKey;
 
@@ -213,6 +214,20 @@ class SavedInstancesTest {
         goOn(second);
         assertThat(Models.shown(second)).isEqualTo(Models.shown(first));
         assertThat(second.actors(Town.class).existing("large").show()).isEqualTo(large.show());
+    }
+
+    @Test
+    void allWorksInASimulatedSystem() {
+        Engine system = start(Simulation.inOrder().drive(Models.builder()));
+        Instances instances = Models.instances(system);
+        instances.populate(Models.walkers(system, 10), 42, 0);
+        List<String> expected = Models.shown(system);
+
+        instances.save(file);
+        instances.remove();
+        instances.restore(file);
+
+        assertThat(Models.shown(system)).hasSize(10).isEqualTo(expected);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.kay.internal.runs.state;
 
 import static io.kay.internal.runs.state.Models.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Actors;
+import io.kay.AskTimeoutException;
+import io.kay.DomainLostException;
 import io.kay.SnapshotSettings;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusteredSystem;
@@ -139,6 +142,21 @@ class SeveralDomainsTest {
 
             assertThat(Models.batons(system)).isEqualTo(round * 200);
         }
+    }
+
+    @Test
+    void settlingDoesNotEndWhileFramesWaitForADomain() {
+        Actors<Cell> cells = system.actors(Cell.class);
+        Instances impatient = new Instances(system, List.of(Cell.class), Duration.ofMillis(700));
+
+        var _ = MACHINES.getLast().system().streams().whileStill(() -> {
+            IntStream.range(0, 100).forEach(key -> cells.send(key, cell -> cell.pass(1)));
+            return assertThatThrownBy(impatient::settle).isInstanceOfAny(AskTimeoutException.class,
+                    DomainLostException.class);
+        });
+        instances.settle();
+
+        assertThat(Models.batons(system)).isEqualTo(100);
     }
 
     @Test

@@ -350,7 +350,7 @@ final class Assembly {
     /** What other modules may use. The first call installs their extensions. */
     synchronized DomainParts shared(MessageLimits limits) {
         if (shared == null) {
-            DomainParts made = new DomainParts(stepHost, asks, limits, resolver, parking.messages(), streams);
+            DomainParts made = new DomainParts(stepHost, asks, limits, resolver, parking.messages());
             ServiceLoader.load(DomainExtension.class, DomainExtension.class.getClassLoader())
                     .forEach(extension -> extension.install(made));
             shared = made;

@@ -6,15 +6,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyedSpawning;
 import io.kay.api.Internal;
 import io.kay.internal.door.outside.Asks;
 import io.kay.internal.link.DomainCalls;
-import io.kay.internal.link.stream.DomainStreams;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.route.Registry;
 import io.kay.internal.step.StepHost;
@@ -32,7 +29,6 @@ public final class DomainParts {
     private final MessageLimits limits;
     private final PanicResolver resolver;
     private final ParkedMessages parked;
-    private final @Nullable DomainStreams streams;
 
     /** A system of the engine, or one of its actor types. */
     public interface Provider {
@@ -40,15 +36,13 @@ public final class DomainParts {
         DomainParts domainParts();
     }
 
-    DomainParts(StepHost host, Asks asks, MessageLimits limits, PanicResolver resolver, ParkedMessages parked,
-            @Nullable DomainStreams streams) {
+    DomainParts(StepHost host, Asks asks, MessageLimits limits, PanicResolver resolver, ParkedMessages parked) {
         this.host = host;
         this.registry = host.ingress().routing().registry();
         this.asks = asks;
         this.limits = limits;
         this.resolver = resolver;
         this.parked = parked;
-        this.streams = streams;
     }
 
     /** The parts behind a system, also if that is wrapped. A system that has not claimed its state yet does so. */
@@ -100,8 +94,8 @@ public final class DomainParts {
 
     /** Tells from now on whether all other domains have received all messages that this one has sent so far. */
     public BooleanSupplier arrival() {
-        List<BooleanSupplier> each = streams == null ? List.of()
-                : domains().stream().filter(other -> other != domain()).map(streams::confirmationOfAll).toList();
+        List<BooleanSupplier> each =
+                domains().stream().filter(other -> other != domain()).map(host.arrival()::apply).toList();
         return () -> each.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 

@@ -95,14 +95,6 @@ public final class DomainStreams {
         return () -> user.getAsBoolean() && essential.getAsBoolean();
     }
 
-    /** As {@link #confirmation}, for essential messages too. */
-    public BooleanSupplier confirmationOfAll(int to) {
-        BooleanSupplier user = confirmation(to);
-        Outgoing used = outgoingIfUsed(new StreamId(domain(), to, Channel.ESSENTIAL));
-        BooleanSupplier essential = used == null ? () -> true : used.confirmation();
-        return () -> user.getAsBoolean() && essential.getAsBoolean();
-    }
-
     /** The number of the domain. */
     public int domain() {
         return endpoint.domain();

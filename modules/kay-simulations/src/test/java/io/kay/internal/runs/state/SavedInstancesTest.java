@@ -332,13 +332,14 @@ class SavedInstancesTest {
     }
 
     @Test
-    void noGeneratedKeyIsThatOfARestoredInstance() {
+    void noGeneratedKeyIsOneThatARestoredInstanceHasHad() {
         Engine first = startWith(Numbered.class);
         long key = first.actors(Numbered.class).create(Long.class, one -> one.born(1));
         of(first, Numbered.class).save(file);
         Engine second = startWith(Numbered.class);
 
         of(second, Numbered.class).restore(file);
+        of(second, Numbered.class).remove();
 
         assertThat(second.actors(Numbered.class).create(Long.class, one -> one.born(2))).isGreaterThan(key);
     }

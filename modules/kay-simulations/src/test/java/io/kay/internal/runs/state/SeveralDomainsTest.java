@@ -145,7 +145,7 @@ class SeveralDomainsTest {
     }
 
     @Test
-    void settlingDoesNotEndWhileFramesWaitForADomain() {
+    void settlingFailsAtItsLimitWhileADomainStandsStill() {
         Actors<Cell> cells = system.actors(Cell.class);
         Instances impatient = new Instances(system, List.of(Cell.class), Duration.ofMillis(700));
 

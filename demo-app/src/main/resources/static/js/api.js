@@ -7,6 +7,19 @@ export class ApiError extends Error {
     }
 }
 
+/** The fingerprint of the map that this page has loaded. */
+let map = null;
+
+/** The city may have been started again with another map. The page then begins anew, and uses no answer until then. */
+async function requireSameMap(response) {
+    const answered = response.headers.get('City-Map');
+    map ??= answered;
+    if (answered !== null && answered !== map) {
+        location.reload();
+        await new Promise(() => {});
+    }
+}
+
 async function call(path, options) {
     let response;
     try {
@@ -14,6 +27,7 @@ async function call(path, options) {
     } catch {
         throw new ApiError(0, 'The city does not answer.');
     }
+    await requireSameMap(response);
     if (!response.ok) {
         const problem = await response.json().catch(() => ({}));
         throw new ApiError(response.status, problem.detail ?? `The city answered with status ${response.status}.`);
@@ -34,7 +48,7 @@ export async function districts() {
     return (await call('api/districts')).json();
 }
 
-/** The conservation law over all machines that are there. */
+/** The conservation law over all machines. */
 export async function conservation() {
     return (await call('api/conservation')).json();
 }
@@ -79,25 +93,37 @@ export async function actors() {
     return (await call('api/actors')).json();
 }
 
-/** What kay says of itself: its state, actor types, workers and panics. */
-export async function system() {
-    return (await call('actuator/kay')).json();
+/**
+ * The panics that are not resolved, those of this machine first. Each has the `path` below which kay answers about its
+ * domain, and the name of its `machine` if that is another one.
+ */
+export async function panics() {
+    const {panics: own, elsewhere} = await (await call('actuator/kay/panics')).json();
+    return [
+        ...own.map(panic => ({...panic, path: 'actuator/kay', machine: ''})),
+        ...(elsewhere?.domains ?? []).flatMap(({domain, machine, panics: others}) =>
+            others.map(panic => ({...panic, path: `actuator/kay/cluster/domains/${domain}`, machine}))),
+    ];
 }
 
-export async function evidence(number) {
-    return (await call(`actuator/kay/panics/${number}`)).json();
+/** The actor types in the domain of a panic, with their counters. */
+export async function types({path}) {
+    return (await (await call(path)).json()).types;
+}
+
+export async function evidence({path, number}) {
+    return (await call(`${path}/panics/${number}`)).json();
 }
 
 /** Resolves a panic and resumes. */
-export async function resolve(number, action) {
-    await call(`actuator/kay/panics/${number}`,
+export async function resolve({path, number}, action) {
+    await call(`${path}/panics/${number}`,
         {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({action})});
 }
 
-/** How many messages are kept for instances that stand still. */
-export async function setAside(type, partition) {
-    const path = `actuator/kay/types/${type}/partitions/${partition}/queue?messages=0`;
-    return (await (await call(path)).json()).user.setAside;
+/** How many messages are kept for instances that stand still in the partition of a panic. */
+export async function setAside({path, type, partition}) {
+    return (await (await call(`${path}/types/${type}/partitions/${partition}/queue?messages=0`)).json()).user.setAside;
 }
 
 /** How the values of a numeric field are spread over all instances. */

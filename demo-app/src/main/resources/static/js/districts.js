@@ -37,7 +37,8 @@ export class Districts {
             this.showList();
             this.showLaw(await api.conservation());
         } catch (error) {
-            if (error.status !== 503) { // the city is paused, or has just begun to count
+            element('district-law').textContent = error.message ?? '';
+            if (error.status !== 503) { // all machines are paused, or they have just begun to count
                 this.onfailure(error);
             }
         }
@@ -48,6 +49,11 @@ export class Districts {
         return this.districts[district]?.machine ?? '';
     }
 
+    /** Name of the machine that serves this page; empty if there is one machine only. */
+    home() {
+        return this.districts.find(({home}) => home)?.machine ?? '';
+    }
+
     colour(district) {
         return COLOURS[district % COLOURS.length];
     }
@@ -56,13 +62,13 @@ export class Districts {
         element('users').textContent = whole.format(this.districts.reduce((sum, {users}) => sum + users, 0));
         element('road-count').textContent = whole.format(this.geometry.streetOf.length);
         element('district-list').replaceChildren(...this.districts.map((district, number) => {
-            const {machine, state, page, users, ticksPerSecond} = district;
+            const {machine, state, home, page, users, ticksPerSecond} = district;
             const item = document.createElement('li');
             item.className = state;
             const mark = document.createElement('span');
             mark.className = 'mark';
             mark.style.background = this.colour(number);
-            const name = document.createElement(page && state !== 'home' ? 'a' : 'span');
+            const name = document.createElement(page && !home ? 'a' : 'span');
             name.textContent = machine;
             if (name.href !== undefined) {
                 name.href = page;
@@ -85,13 +91,14 @@ export class Districts {
         }
         const law = element('district-law');
         law.classList.toggle('broken', !holds);
-        const gone = elsewhere === 0 ? '' : elsewhere > 0 ? ` + ${whole.format(elsewhere)} gone with a machine`
-            : ` − ${whole.format(-elsewhere)} saved from a machine`;
-        law.textContent = `${whole.format(usersAlive)} drive + ${whole.format(onTheirWay)} cross a border${gone}`
+        const absent = this.districts.filter(({state}) => state === 'missing' || state === 'paused');
+        const waiting = elsewhere === 0 ? ''
+            : ` + ${whole.format(elsewhere)} wait for ${absent.map(({machine}) => machine).join(' and ') || 'a machine'}`;
+        law.textContent = `${whole.format(usersAlive)} drive + ${whole.format(onTheirWay)} cross a border${waiting}`
             + ` ${holds ? '=' : '≠'} ${whole.format(registered)} that set out.`;
         const note = element('district-missing');
         note.hidden = missing.length === 0;
-        note.textContent = `Missing: ${missing.join(', ')}. Its cars are not shown, and others turn back at its border.`;
+        note.textContent = `Missing: ${missing.join(', ')}. Its cars are kept on its disk, and others turn back at its border.`;
     }
 
     /** Draws borders, the names of the owners, and arcs for the links between them. */
@@ -131,8 +138,8 @@ export class Districts {
         context.font = '600 13px ui-sans-serif, system-ui, sans-serif';
         context.textAlign = 'center';
         context.textBaseline = 'middle';
-        const text = state === 'missing' ? `${machine} is missing` : state === 'home' ? `${machine}, this machine`
-            : state === 'paused' ? `${machine} is paused` : machine;
+        const text = state === 'missing' ? `${machine} is missing` : state === 'paused' ? `${machine} is paused`
+            : state === 'home' && this.camera.width > 640 ? `${machine}, this machine` : machine;
         const half = context.measureText(text).width / 2 + 10;
         context.fillStyle = 'rgb(12 17 27 / 88%)';
         context.strokeStyle = state === 'missing' ? MISSING : colour;

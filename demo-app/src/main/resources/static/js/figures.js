@@ -20,10 +20,13 @@ export class Figures {
     async run() {
         for (;;) {
             try {
-                if (!document.hidden && !document.body.classList.contains('standing')) {
+                if (document.body.classList.contains('standing')) {
+                    forgetRates();
+                } else if (!document.hidden) {
                     this.show(await api.statistics());
                 }
             } catch (error) {
+                forgetRates();
                 this.onfailure(error);
             }
             await new Promise(done => setTimeout(done, PERIOD_MILLIS));
@@ -77,6 +80,13 @@ export class Figures {
             this.bars.set(roadClass, {fill, count});
         }
         return this.bars.get(roadClass);
+    }
+}
+
+/** A city that is paused or does not answer is not going at its last rates. */
+function forgetRates() {
+    for (const id of ['ticks', 'messages', 'speed', 'tick-millis']) {
+        element(id).textContent = '–';
     }
 }
 

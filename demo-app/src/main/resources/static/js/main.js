@@ -89,6 +89,8 @@ async function main() {
     panics.say = say;
     panel.machineOf = district => districts.machine(district);
     panel.oncrash = () => panics.lookSoon();
+    panel.isPaused = car => panics.pauses(car);
+    panics.home = () => districts.home();
     panics.onselect = speeds.onselect = id => panel.select(id);
     camera.ongrab = () => panel.follow(false);
     camera.onclick = async (px, py) => {

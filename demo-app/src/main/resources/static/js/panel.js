@@ -1,7 +1,10 @@
 import {Move} from './geometry.js';
 import {COLOURS} from './traffic.js';
 import * as api from './api.js';
+import {onPress} from './press.js';
 
+const SILENCE_MILLIS = 2500;
+const RETRY_MILLIS = 1000;
 const whole = new Intl.NumberFormat('en', {maximumFractionDigits: 0});
 const kilometres = new Intl.NumberFormat('en', {minimumFractionDigits: 1, maximumFractionDigits: 1});
 
@@ -19,14 +22,16 @@ export class Panel {
         this.received = 0;
         this.interval = 1;
         this.events = null;
+        this.timer = 0;
         this.following = false;
         this.onfailure = () => {};
-        this.oncrash = () => {};
+        this.oncrash = async () => {};
+        this.isPaused = () => false;
         this.machineOf = () => '';
         element('panel-close').addEventListener('click', () => this.close());
         element('panel-ahead').addEventListener('click', () => this.select(this.car.ahead));
-        element('panel-crash').addEventListener('click', () => this.crash());
-        element('panel-remove').addEventListener('click', () => this.remove());
+        onPress(element('panel-crash'), () => this.crash());
+        onPress(element('panel-remove'), () => this.remove());
         element('panel-follow').addEventListener('click', () => this.follow(!this.following));
         document.addEventListener('keydown', event => {
             if (event.key === 'Escape') {
@@ -38,12 +43,22 @@ export class Panel {
     select(id) {
         this.forget();
         this.id = id;
-        this.events = api.follow(id);
-        this.events.onmessage = event => this.show(JSON.parse(event.data));
-        this.events.onerror = () => this.check(id);
+        this.listen();
+    }
+
+    /** Not the browser but {@link check} tries again, as the car may have another id by then. */
+    listen() {
+        const events = api.follow(this.id);
+        events.onmessage = event => this.show(JSON.parse(event.data));
+        events.onerror = () => {
+            events.close();
+            this.check(events);
+        };
+        this.events = events;
     }
 
     forget() {
+        clearTimeout(this.timer);
         this.events?.close();
         this.events = null;
         this.id = null;
@@ -65,7 +80,7 @@ export class Panel {
     async crash() {
         await this.attempt(async () => {
             await api.crash(this.id);
-            this.oncrash();
+            await this.oncrash();
         });
     }
 
@@ -81,19 +96,19 @@ export class Panel {
         }
     }
 
-    /** Its events have ended or never came. If the instance has not gone, the browser tries again. */
-    async check(id) {
-        try {
-            await api.car(id);
-        } catch (error) {
-            if (id !== this.id) {
-                return;
-            }
-            if (error.status === 404) {
-                this.showGone();
-            } else {
-                this.onfailure(error);
-            }
+    /** These events have ended or never came. Unless the car has gone, it is followed again when it answers. */
+    async check(events) {
+        const status = await api.car(this.id).then(() => 200, error => error.status);
+        if (events !== this.events) {
+            return;
+        }
+        clearTimeout(this.timer);
+        if (status === 404) {
+            this.follow(false);
+            this.showUnknown('gone');
+        } else {
+            this.showUnknown('silent');
+            this.timer = setTimeout(() => this.listen(), RETRY_MILLIS);
         }
     }
 
@@ -107,13 +122,18 @@ export class Panel {
         this.received = now;
         this.car = car;
         element('panel').hidden = false;
-        element('panel-gone').hidden = true;
+        const paused = this.isPaused(car);
+        note(paused ? 'paused' : null);
+        clearTimeout(this.timer);
+        if (this.geometry.borders.length > 0) {
+            this.timer = setTimeout(() => this.showUnknown('silent'), SILENCE_MILLIS);
+        }
         element('panel-title').textContent = car.kind === 'bus' ? 'Bus' : 'Car';
         const machine = this.machineOf(this.geometry.district(car.road));
         element('panel-machine').hidden = !machine;
         element('panel-district').textContent = machine;
         element('panel-street').textContent = [car.street, car.roadClass].filter(text => text).join(' · ');
-        element('panel-speed').textContent = whole.format(car.speed);
+        element('panel-speed').textContent = whole.format(paused ? 0 : car.speed);
         element('panel-limit').textContent = whole.format(car.limit);
         element('panel-flow').textContent = car.flow;
         element('panel-position').textContent =
@@ -125,15 +145,15 @@ export class Panel {
         element('panel-id').textContent = car.id;
         enable(true);
         element('panel-ahead').disabled = !car.ahead;
+        element('panel-crash').disabled = paused;
     }
 
-    showGone() {
-        this.events.close();
+    /** Shows why nothing is known of the car any more, in place of its last state. */
+    showUnknown(reason) {
         this.move = null;
-        this.follow(false);
         element('panel').hidden = false;
         element('panel-id').textContent = this.id;
-        element('panel-gone').hidden = false;
+        note(reason);
         enable(false);
     }
 
@@ -173,6 +193,14 @@ export class Panel {
         context.arc(px, py, 4, 0, 2 * Math.PI);
         context.fill();
     }
+}
+
+/** Shows one of the notes, or none. */
+function note(name) {
+    for (const each of ['gone', 'paused', 'silent']) {
+        element(`panel-${each}`).hidden = each !== name;
+    }
+    element('panel').classList.toggle('unknown', name === 'gone' || name === 'silent');
 }
 
 function enable(alive) {

@@ -1,30 +1,41 @@
 import * as api from './api.js';
+import {onPress} from './press.js';
 
 const PERIOD_MILLIS = 1000;
 const SOON_MILLIS = 150;
 const whole = new Intl.NumberFormat('en');
 const time = new Intl.DateTimeFormat('en', {timeStyle: 'medium'});
 
+const on = machine => machine && ` on ${machine}`;
+
+/** The name of the machine is empty if there is one only. */
 const SCOPES = {
-    SYSTEM: {title: () => 'The city is paused', what: () => 'the whole system'},
-    TYPE: {title: type => `Every ${type.toLowerCase()} is paused`, what: type => `the type ${type}`},
-    INSTANCE: {title: type => `A ${type.toLowerCase()} is paused`, what: () => 'this one instance'},
+    SYSTEM: {title: (_, machine) => `${machine || 'The city'} is paused`,
+        what: (_, machine) => machine ? 'that machine' : 'the whole system'},
+    TYPE: {title: (type, machine) => `Every ${type.toLowerCase()}${on(machine)} is paused`, what: type => `the type ${type}`},
+    INSTANCE: {title: (type, machine) => `A ${type.toLowerCase()}${on(machine)} is paused`, what: () => 'this one instance'},
 };
 
 const element = id => document.getElementById(id);
 
-/** The first panic that is not resolved: its evidence, and the actions that resolve it. */
+/** The first panic of any machine that is not resolved: its evidence, and the actions that resolve it. */
 export class Panics {
 
     constructor() {
-        this.number = null;
+        this.all = [];
         this.panic = null;
+        this.evidence = null;
+        this.looks = 0;
+        this.shown = 0;
+        this.home = () => '';
         this.onfailure = () => {};
         this.onselect = () => {};
         this.say = () => {};
         element('panic-who').addEventListener('click', () => this.onselect(this.panic.id));
+        const evidence = element('panic-evidence');
+        evidence.addEventListener('toggle', () => evidence.scrollIntoView({block: 'nearest'}));
         for (const action of ['skip', 'retry', 'kill']) {
-            element(`panic-${action}`).addEventListener('click', () => this.resolve(action));
+            onPress(element(`panic-${action}`), () => this.resolve(action));
         }
     }
 
@@ -37,19 +48,29 @@ export class Panics {
         }
     }
 
-    lookSoon() {
-        setTimeout(() => this.look(), SOON_MILLIS);
+    /** Looks when a handler has had time to throw. */
+    async lookSoon() {
+        await new Promise(done => setTimeout(done, SOON_MILLIS));
+        await this.look();
+    }
+
+    /** Whether a panic holds up a car or bus. Ids begin with the number of their domain. */
+    pauses({id, kind}) {
+        return this.all.some(panic => panic.id.split('.')[0] === id.split('.')[0]
+            && (panic.scope === 'SYSTEM' || (panic.scope === 'TYPE' ? panic.type.toLowerCase() === kind : panic.id === id)));
     }
 
     /** Looks now. Returns whether something is paused. */
     async look() {
+        const look = ++this.looks;
         try {
-            const system = await api.system();
-            const first = system.panics[0];
-            if (first) {
-                await this.show(first, system);
-            } else {
-                this.hide();
+            const all = await api.panics();
+            const [first] = all;
+            const waiting = first && await howManyWait(first);
+            const evidence = first && (isSame(first, this.panic) ? this.evidence : await api.evidence(first));
+            if (look > this.shown) { // else a later look has been quicker
+                this.shown = look;
+                this.show(all, evidence, waiting);
             }
             return first !== undefined;
         } catch (error) {
@@ -60,36 +81,36 @@ export class Panics {
         }
     }
 
-    hide() {
-        if (this.number !== null) {
-            this.say('The city has resumed.');
+    show(all, evidence, waiting) {
+        const [first = null] = all;
+        if (first) {
+            if (!isSame(first, this.panic)) {
+                this.showEvidence(first, evidence);
+            }
+            const scope = SCOPES[first.scope];
+            const machine = first.machine || this.home();
+            const title = scope.title(first.type, machine);
+            if (element('panic-title').textContent !== title) { // a screen reader announces each change
+                element('panic-title').textContent = title;
+            }
+            element('panic-scope').textContent = scope.what(first.type, machine);
+            element('panic-count').textContent =
+                all.length > 1 ? `the first of ${all.length}` : time.format(new Date(first.time));
+            element('panic-waiting').textContent = whole.format(waiting);
+        } else if (this.panic) {
+            this.say('The pause is over.');
         }
-        this.number = null;
-        element('panic').hidden = true;
-        document.body.classList.remove('standing');
+        this.all = all;
+        this.panic = first;
+        this.evidence = evidence;
+        element('panic').hidden = !first;
+        document.body.classList.toggle('standing', all.some(({machine, scope}) => !machine && scope !== 'INSTANCE'));
     }
 
-    async show(panic, system) {
-        const waiting = await howManyWait(panic, system.types);
-        if (panic.number !== this.number) {
-            this.showEvidence(await api.evidence(panic.number));
-        }
-        const count = system.panics.length;
-        element('panic-count').textContent = count > 1 ? `the first of ${count}` : time.format(new Date(panic.time));
-        element('panic-waiting').textContent = whole.format(waiting);
-        element('panic').hidden = false;
-        document.body.classList.toggle('standing', panic.scope !== 'INSTANCE');
-    }
-
-    showEvidence({panic, before, after, stackTrace, actions}) {
-        const scope = SCOPES[panic.scope];
-        this.number = panic.number;
-        this.panic = panic;
-        element('panic-title').textContent = scope.title(panic.type);
+    showEvidence(panic, {before, after, stackTrace, actions}) {
         element('panic-who').textContent = `${panic.type} ${panic.id}`;
         element('panic-message').textContent = panic.message;
         element('panic-thrown').textContent = `${panic.exception.split('.').at(-1)}: ${panic.exceptionMessage}`;
-        element('panic-scope').textContent = scope.what(panic.type);
         element('panic-worker').textContent = panic.worker;
         element('panic-turn').textContent = `${whole.format(panic.turn)} of ${panic.type} ${panic.partition}`;
         const names = [...new Set([...Object.keys(before), ...Object.keys(after)])];
@@ -98,12 +119,11 @@ export class Panics {
         for (const action of ['skip', 'retry', 'kill']) {
             element(`panic-${action}`).disabled = !actions.some(possible => possible.startsWith(action));
         }
-        this.actions = actions;
     }
 
     async resolve(action) {
         try {
-            await api.resolve(this.number, this.actions.find(possible => possible.startsWith(action)));
+            await api.resolve(this.panic, this.evidence.actions.find(possible => possible.startsWith(action)));
         } catch (error) {
             this.onfailure(error);
         }
@@ -111,12 +131,17 @@ export class Panics {
     }
 }
 
+/** Each domain numbers its own panics, and begins again in a new process. */
+function isSame(panic, other) {
+    return panic.path === other?.path && panic.number === other.number && panic.time === other.time;
+}
+
 /** Messages that wait because of a panic. */
-async function howManyWait({scope, type, partition}, types) {
-    if (scope === 'INSTANCE') {
-        return api.setAside(type, partition);
+async function howManyWait(panic) {
+    if (panic.scope === 'INSTANCE') {
+        return api.setAside(panic);
     }
-    return types.filter(({name}) => scope === 'SYSTEM' || name === type)
+    return (await api.types(panic)).filter(({name}) => panic.scope === 'SYSTEM' || name === panic.type)
         .reduce((sum, {counters}) => sum + counters.inboxMessages, 0);
 }
 

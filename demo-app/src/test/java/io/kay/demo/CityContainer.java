@@ -97,7 +97,7 @@ final class CityContainer extends GenericContainer<CityContainer> {
                         "--kay.cluster.voters=" + String.join(",", machines), "--kay.cluster.insecure=true",
                         "--kay.cluster.directory=/cluster", "--kay.cluster.join-timeout=5m",
                         "--kay.cluster.detection=4s", "--kay.cluster.patience=1s",
-                        "--kay.snapshot.directory=/city", "--management.endpoint.health.show-details=always"),
+                        "--kay.storage=file:/city", "--management.endpoint.health.show-details=always"),
                 SharedCity.SETTINGS.stream()).toArray(String[]::new);
     }
 

@@ -29,7 +29,7 @@ final class CityProcess implements AutoCloseable {
     /**
      * Starts one.
      *
-     * @param output gets what it writes; temporary files go to the same directory
+     * @param output gets what it writes; its directory is also the working directory, and that of temporary files
      */
     CityProcess(Path output, List<String> settings) throws IOException {
         this.output = output;
@@ -39,7 +39,10 @@ final class CityProcess implements AutoCloseable {
                 DemoApplication.class.getName(),
                 "--server.port=0"));
         command.addAll(settings);
-        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        process = new ProcessBuilder(command).directory(output.getParent().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         await(() -> port() > 0);
         client = new Client(port());
     }
@@ -83,6 +86,21 @@ final class CityProcess implements AutoCloseable {
     /** Ends it as nobody wants to be ended. */
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
+    }
+
+    /** Ends it by the README's command for a directory, which must succeed and print nothing. */
+    void killAsInTheReadme(String directory) throws IOException, InterruptedException {
+        String command = Files.readAllLines(Path.of("README.md"))
+                .stream()
+                .filter(line -> line.startsWith("kill ") && line.contains(directory))
+                .findFirst()
+                .orElseThrow();
+        Process shell = new ProcessBuilder("sh", "-c", command).directory(output.getParent().toFile())
+                .redirectErrorStream(true)
+                .start();
+        assertThat(shell.inputReader().readAllLines()).isEmpty();
+        assertThat(shell.waitFor()).isZero();
+        await(() -> !process.isAlive());
     }
 
     /** Tells it to stop, and waits until it has. */

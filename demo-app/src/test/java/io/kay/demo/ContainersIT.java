@@ -35,7 +35,6 @@ class ContainersIT {
         network = Network.newNetwork();
         cities = NAMES.stream().map(name -> new CityContainer(name, NAMES, network)).toList();
         Startables.deepStart(cities).join();
-        cities.forEach(CityContainer::takeSnapshot);
         domains = cities.getFirst().domains();
         assertThat(domains).hasSize(NAMES.size());
     }
@@ -50,6 +49,7 @@ class ContainersIT {
     void allGoOn() {
         assertGoOn(cities);
         assertThat(cities).map(CityContainer::domains).containsOnly(domains);
+        cities.forEach(city -> city.shared().awaitAll(SharedCity.USERS));
     }
 
     private static void assertGoOnWithout(CityContainer lost) {
@@ -73,13 +73,9 @@ class ContainersIT {
 
     @Test
     void aRestartLosesNobody() {
-        CityContainer city = cities.get(1);
-        double registered = city.shared().law().number("$.registered");
-
-        city.restart();
+        cities.get(1).restart();
 
         allGoOn();
-        assertThat(city.shared().law().number("$.registered")).isEqualTo(registered);
     }
 
     @ParameterizedTest

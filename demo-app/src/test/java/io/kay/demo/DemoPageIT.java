@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.interactions.Actions;
@@ -26,6 +27,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 import io.kay.ActorSystem;
 import io.kay.ResumeAction;
+import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.inspect.Inspector;
@@ -68,6 +70,14 @@ class DemoPageIT {
                 return document.getElementById('fit').getBoundingClientRect().top;
             };
             return Math.round(topWith('12,345') - topWith('9'));
+            """;
+    /** Whether the middle of each edge of an element is on the screen, and covered by nothing else. */
+    private static final String SEEN = """
+            const element = document.getElementById(arguments[0]);
+            const {left, top, right, bottom} = element.getBoundingClientRect();
+            const x = (left + right) / 2, y = (top + bottom) / 2;
+            return [[x, top + 2], [x, bottom - 2], [left + 2, y], [right - 2, y]]
+                .every(point => element.contains(document.elementFromPoint(...point)));
             """;
 
     @TempDir private Path profile;
@@ -237,6 +247,9 @@ class DemoPageIT {
         assertThat(text("panic-thrown")).isEqualTo("IllegalStateException: The brakes of " + id + " failed");
         assertThat(text("panic-scope")).isEqualTo("the whole system");
         assertThat(text("panic-worker")).startsWith("kay-worker");
+        wait.until(_ -> text("panel-speed").equals("0") && text("ticks").equals("–") && text("speed").equals("–"));
+        assertThat(text("panel-paused")).startsWith("It stands still");
+        assertThat(browser.findElement(By.id("panel-crash")).isEnabled()).isFalse();
         click("panic-evidence");
         assertThat(texts("#panic-state .changed th")).containsExactly("speed");
         assertThat(text("panic-trace")).contains("io.kay.demo.city.Brakes.press");
@@ -276,14 +289,66 @@ class DemoPageIT {
         wait.until(_ -> users() == before);
     }
 
+    /** Each click calls {@code fetch} before it returns, if at all. */
+    @Test
+    void aDoubleClickActsOnce() {
+        selectACar();
+        browser.executeScript("""
+                const fetchAnswer = window.fetch;
+                window.posts = 0;
+                window.fetch = (path, options) => {
+                    window.posts += options?.method === 'POST' ? 1 : 0;
+                    return fetchAnswer(path, options);
+                };
+                """);
+
+        new Actions(browser).doubleClick(browser.findElement(By.id("panel-crash"))).perform();
+        wait.until(_ -> browser.findElement(By.id("panic")).isDisplayed());
+        new Actions(browser).doubleClick(browser.findElement(By.id("panic-skip"))).perform();
+
+        assertThat(browser.executeScript("return window.posts")).isEqualTo(2L);
+        assertTheCityGoesOn();
+    }
+
+    @Test
+    void thePageSaysWhatToClickAndWhatItsColoursMean() {
+        assertThat(text("guide")).contains("Click one");
+        assertThat(texts("#legend li")).containsExactly("free road", "dense", "crowded", "jammed", "bus");
+        assertThat(browser.executeScript("""
+                return import('./js/traffic.js').then(({COLOURS}) => COLOURS.map(colour =>
+                    Object.assign(document.createElement('span').style, {color: colour}).color));
+                """)).isEqualTo(browser.executeScript("""
+                return [...document.querySelectorAll('#legend span')].map(mark => getComputedStyle(mark).backgroundColor);
+                """));
+    }
+
+    @Test
+    void anOpenPageLoadsTheNewMapOfACityThatHasStartedAgain() {
+        int port = FreePorts.two();
+        String first;
+        try (OwnCity city = new OwnCity(port, "city.cars=500", "city.buses=0")) {
+            Chromium.open(browser, city.client().base());
+            wait.until(_ -> drawnPixels() > 0);
+            first = ground();
+        }
+
+        try (OwnCity _ = new OwnCity(port, "city.cars=600", "city.buses=0", "city.seed=2")) {
+            wait.ignoring(WebDriverException.class).until(_ -> text("users").equals("600") && drawnPixels() > 0);
+
+            assertThat(ground().equals(first)).as("whether the old map is still drawn").isFalse();
+        }
+    }
+
     @Test
     void aCrashedCarBrakesWhenItsMessageIsTriedAgain() {
         selectACar();
         crash();
+        wait.until(_ -> text("panel-speed").equals("0"));
 
         click("panic-retry");
 
         assertTheCityGoesOn();
+        wait.until(_ -> text("panel-paused").isEmpty() && number("panel-speed") > 0);
         assertThat(browser.findElement(By.id("panel-gone")).isDisplayed()).isFalse();
     }
 
@@ -336,28 +401,36 @@ class DemoPageIT {
     }
 
     @Test
-    void thePageFitsAPhone() {
+    void thePageFitsASmallPhone() {
         browser.manage().window().setSize(new Dimension(500, 900));
         browser.executeCdpCommand("Emulation.setDeviceMetricsOverride",
-                Map.of("width", 390, "height", 844, "deviceScaleFactor", 2, "mobile", true));
+                Map.of("width", 375, "height", 553, "deviceScaleFactor", 2, "mobile", true));
+        click("fit");
+        assertSeen("hud", "spawn");
+        assertThat(text("guide")).contains("Click one");
 
         selectACar();
 
-        assertThat(browser.executeScript("return document.documentElement.scrollWidth")).isEqualTo(390L);
-        assertFits("hud", "panel", "spawn", "panel-remove", "panel-crash");
+        assertSeen("hud", "panel", "panel-remove", "panel-crash");
 
         crash();
 
-        assertThat(browser.executeScript("return document.documentElement.scrollWidth")).isEqualTo(390L);
-        assertFits("panic", "panic-thrown", "panel-title");
+        assertSeen("panic-title", "panic-who", "panic-thrown", "panic-scope", "panic-turn", "panic-evidence",
+                "panic-skip", "panic-kill", "panel-title");
+        click("panic-evidence");
+        wait.until(_ -> {
+            browser.executeScript("document.getElementById('panic-trace').scrollIntoView()");
+            return browser.executeScript(SEEN, "panic-trace");
+        });
+        assertSeen("panic-skip");
         click("panic-skip");
         assertTheCityGoesOn();
     }
 
-    private void assertFits(String... ids) {
+    private void assertSeen(String... ids) {
+        assertThat(browser.executeScript("return document.documentElement.scrollWidth")).isEqualTo(375L);
         for (String id : ids) {
-            assertThat(browser.findElement(By.id(id)).getRect().getX()).isBetween(0, 390);
-            assertThat(browser.findElement(By.id(id)).isDisplayed()).isTrue();
+            assertThat(browser.executeScript(SEEN, id)).as("whether all of %s is seen", id).isEqualTo(true);
         }
     }
 }

@@ -25,6 +25,7 @@ class KilledCityIT {
     private static final int CARS = Integer.getInteger("city.cars", 5000);
     private static final int READERS = 10;
 
+    private static final String STATE = "demo-app/city";
     private static final String GOES_ON = "cars and buses resumed from snapshot";
 
     @TempDir Path directory;
@@ -37,7 +38,7 @@ class KilledCityIT {
             double taken = snapshots(city);
             city.await(() -> snapshots(city) > taken + 1); // the next one may have begun before all cars were there
             cars = city.client().get("/actuator/kay/types/Car/instances?limit=100").get("$.instances[*].id");
-            city.kill();
+            city.killAsInTheReadme(STATE);
             assertThat(cars).hasSize(100);
         }
         assertThat(Files.readString(directory.resolve("first.log"))).contains(CARS + " cars");
@@ -90,7 +91,7 @@ class KilledCityIT {
 
     private CityProcess start(String log, String... settings) throws IOException {
         return new CityProcess(directory.resolve(log), Stream.concat(Stream.of("--city.cars=" + CARS,
-                "--city.buses=0", "--kay.ask.timeout=3m", "--kay.snapshot.directory=" + directory.resolve("city")),
+                "--city.buses=0", "--kay.ask.timeout=3m", "--kay.snapshot.directory=" + STATE),
                 Stream.of(settings)).toList());
     }
 }

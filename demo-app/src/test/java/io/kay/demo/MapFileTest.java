@@ -18,6 +18,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import io.kay.demo.map.CityMap;
+import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
@@ -46,6 +47,17 @@ class MapFileTest {
         try (ConfigurableApplicationContext city = start("--city.map=" + file, "--city.cars=10", "--city.buses=0")) {
             assertThat(city.getBean(CityMap.class).roads()).isEqualTo(2);
         }
+    }
+
+    @Test
+    void aSharedCityWithoutCommitsIsRefused(CapturedOutput output) {
+        int port = FreePorts.two();
+
+        assertThatException().isThrownBy(() -> start("--spring.profiles.active=three", "--machine=1",
+                "--kay.storage=memory", "--kay.cluster.directory=" + folder, "--kay.cluster.port=" + port,
+                "--kay.cluster.discovery.seeds=127.0.0.1:" + (port + 1)));
+
+        assertThat(output).contains("loses or doubles the cars", "Set kay.storage");
     }
 
     @Test

@@ -30,11 +30,16 @@ public final class OwnCity implements AutoCloseable {
 
     /** @param settings properties, each as {@code name=value} */
     public OwnCity(String... settings) {
+        this(0, settings);
+    }
+
+    /** @param port 0 for any */
+    public OwnCity(int port, String... settings) {
         SpringApplication application = new SpringApplication(DemoApplication.class);
         application.setRegisterShutdownHook(false);
         DeadLetterListener listener = letter -> dead.merge(letter.message().getClass(), 1L, Long::sum);
         application.addInitializers(starting -> starting.getBeanFactory().registerSingleton("dead", listener));
-        context = application.run(Stream.concat(Stream.of("server.port=0", "kay.ask.timeout=3m"), Stream.of(settings))
+        context = application.run(Stream.concat(Stream.of("server.port=" + port, "kay.ask.timeout=3m"), Stream.of(settings))
                 .map(setting -> "--" + setting)
                 .toArray(String[]::new));
         client = new Client(context.getEnvironment().getRequiredProperty("local.server.port", Integer.class));

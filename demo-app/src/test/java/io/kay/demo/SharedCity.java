@@ -19,6 +19,8 @@ record SharedCity(Client client) {
     static final List<String> SETTINGS = List.of("--kay.workers=1", "--city.cars=2000", "--city.buses=30",
             "--city.ticks-per-second=5", "--city.time-lapse=20");
 
+    /** From each of three machines to both others. */
+    private static final int BORDERS = 6;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     /** Of the districts, from west to east. */
@@ -43,6 +45,14 @@ record SharedCity(Client client) {
     /** The same once these machines are missing and no others. One that has stood still counts as missing for a while. */
     Answer lawWithout(String... machines) {
         return await().atMost(PATIENCE).until(this::law, law -> law.get("$.missing").equals(List.of(machines)));
+    }
+
+    /** Waits until all machines take part in a count. It must find this number of users, on roads or on their way. */
+    void awaitAll(long users) {
+        Answer law = await().atMost(PATIENCE)
+                .until(this::law, all -> all.<List<?>>get("$.borders").size() == BORDERS);
+        assertThat(law.number("$.usersAlive") + law.number("$.onTheirWay")).as(law.body()).isEqualTo(users);
+        assertThat(law.number("$.elsewhere")).as(law.body()).isZero();
     }
 
     /** Waits until all who have left a machine by now have arrived at another one, and some more have left. */

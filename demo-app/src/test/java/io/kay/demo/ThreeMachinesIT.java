@@ -17,28 +17,33 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.jayway.jsonpath.JsonPath;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.chrome.ChromeDriver;
 
+import io.kay.demo.Client.Answer;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 
-/** One city on three machines, each a process of its own. */
+/** One city on three machines, each a process of its own. The tests share them, and leave all three driving. */
 @FromTier(Tier.SOAK)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeMachinesIT {
 
-    private final List<Integer> ports = new ArrayList<>();
-    private final List<CityProcess> cities = new ArrayList<>();
+    private static final List<Integer> ports = new ArrayList<>();
+    private static final List<CityProcess> cities = new ArrayList<>();
 
-    @TempDir Path directory;
+    @TempDir static Path directory;
 
-    @BeforeEach
-    void start() {
+    @BeforeAll
+    static void start() {
         for (int i = 0; i < 3; i++) {
             ports.add(FreePorts.two());
         }
@@ -49,23 +54,23 @@ class ThreeMachinesIT {
                 .forEach(city -> cities.add(city.join()));
     }
 
-    private CityProcess start(int machine, String log) {
+    private static CityProcess start(int machine, String log) {
         String seeds = ports.stream().map(port -> "127.0.0.1:" + (port + 1)).collect(Collectors.joining(","));
         try {
             return new CityProcess(directory.resolve(log + machine + ".log"), Stream.concat(
                     Stream.of("--spring.profiles.active=three", "--machine=" + machine, "--server.address=127.0.0.1",
                             "--kay.cluster.host=127.0.0.1", "--kay.cluster.port=" + ports.get(machine - 1),
                             "--kay.cluster.discovery.seeds=" + seeds,
-                            "--kay.cluster.directory=" + directory.resolve("cluster" + machine),
-                            "--kay.cluster.join-timeout=5m"),
+                            "--kay.cluster.join-timeout=5m", "--kay.ask.timeout=3m",
+                            "--kay.commits.timeout=10m"),
                     SharedCity.SETTINGS.stream()).toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    @AfterEach
-    void stop() {
+    @AfterAll
+    static void stop() {
         cities.forEach(CityProcess::close);
     }
 
@@ -73,33 +78,126 @@ class ThreeMachinesIT {
         return new SharedCity(city.client());
     }
 
+    private static void restart(int machine, String log) {
+        cities.get(machine - 1).close();
+        cities.set(machine - 1, start(machine, log));
+    }
+
+    /** The first test, as the others add and remove cars. */
     @Test
-    void carsCrossTheBordersAndTheOthersGoOnWhenAMachineIsKilled() throws Exception {
+    @Order(1)
+    void theOthersGoOnWhenAMachineIsKilledAndNoCarIsLost() throws Exception {
         seenBy(cities.get(0)).awaitStates("home", "there", "there");
         seenBy(cities.get(1)).awaitStates("there", "home", "there");
         seenBy(cities.get(2)).awaitStates("there", "there", "home");
         for (CityProcess city : cities) {
             assertThat(city.client().get("/").body()).contains("A living city");
             seenBy(city).awaitCrossings();
-            assertThat(seenBy(city).lawWithout().number("$.registered")).isEqualTo(SharedCity.USERS);
+            seenBy(city).awaitAll(SharedCity.USERS);
         }
 
-        cities.get(2).kill();
+        cities.get(2).killAsInTheReadme("city-3");
         seenBy(cities.get(0)).awaitStates("home", "there", "missing");
         seenBy(cities.get(1)).awaitStates("there", "home", "missing");
 
         for (CityProcess city : cities.subList(0, 2)) {
             seenBy(city).awaitCrossings();
-            seenBy(city).lawWithout("city-3");
+            Answer law = seenBy(city).lawWithout("city-3");
+            assertThat(law.number("$.registered")).isEqualTo(SharedCity.USERS);
+            assertThat(law.number("$.elsewhere")).isPositive();
         }
 
-        cities.get(2).close();
-        cities.set(2, start(3, "second"));
+        restart(3, "second");
         for (CityProcess city : cities) {
-            city.await(() -> !seenBy(city).states().contains("missing"));
+            seenBy(city).awaitAll(SharedCity.USERS);
             seenBy(city).awaitCrossings();
+            seenBy(city).awaitAll(SharedCity.USERS);
         }
-        assertThat(Files.readString(directory.resolve("second3.log"))).contains("city-3 owns district 2");
+        assertThat(Files.readString(directory.resolve("second3.log"))).contains("cars and buses resumed");
+    }
+
+    /** The second test, as it relies on the number of cars staying the same. */
+    @Test
+    @Order(2)
+    void aPageShowsAndResolvesThePanicOfAnotherMachineEvenAfterItsRestart(@TempDir Path profile) throws Exception {
+        CityProcess city = cities.getFirst();
+        seenBy(city).awaitStates("home", "there", "there");
+        ChromeDriver browser = Chromium.start(profile);
+        try {
+            Chromium.open(browser, city.client().base());
+            String car = crashOneOf(cities.get(2), city);
+
+            city.await(() -> text(browser, "panic-title").equals("city-3 is paused"));
+            assertThat(text(browser, "panic-thrown")).endsWith("The brakes of " + car + " failed");
+            browser.findElement(By.id("panic-who")).click();
+            city.await(() -> text(browser, "panel-speed").equals("0"));
+            seenBy(city).awaitStates("home", "there", "paused");
+            city.await(() -> text(browser, "district-law").matches(".* [\\d,]+ wait for city-3 = 2,0\\d\\d that set out."));
+            long users = (long) seenBy(city).lawWithout().number("$.registered");
+
+            cities.get(2).kill();
+            city.await(() -> text(browser, "panel-silent").startsWith("It does not answer"));
+            seenBy(city).awaitStates("home", "there", "missing");
+            restart(3, "third");
+            seenBy(city).awaitStates("home", "there", "paused");
+            city.await(() -> text(browser, "panel-speed").equals("0"));
+            browser.findElement(By.id("panic-retry")).click();
+
+            city.await(() -> !browser.findElement(By.id("panic")).isDisplayed());
+            seenBy(city).awaitAll(users);
+        } finally {
+            browser.quit();
+        }
+    }
+
+    /** Crashes a new car of one machine through another, and a further one if that has crossed a border before. */
+    private static String crashOneOf(CityProcess owner, CityProcess through) {
+        while (true) {
+            String car = owner.client().call("POST", "/api/cars").<List<String>>get("$.ids").getFirst();
+            through.client().call("POST", "/api/cars/" + car + "/crash");
+            owner.await(() -> isPaused(owner) || owner.client().get("/api/cars/" + car).status() == 404);
+            if (isPaused(owner)) {
+                return car;
+            }
+        }
+    }
+
+    private static boolean isPaused(CityProcess city) {
+        return !city.client().get("/actuator/kay").<List<?>>get("$.panics").isEmpty();
+    }
+
+    private static String text(ChromeDriver browser, String id) {
+        return browser.findElement(By.id(id)).getText();
+    }
+
+    @Test
+    void thePanelSaysThatACarHasLeftWhichIsRemovedBehindABorder(@TempDir Path profile) {
+        CityProcess city = cities.getFirst();
+        seenBy(city).awaitStates("home", "there", "there");
+        ChromeDriver browser = Chromium.start(profile);
+        try {
+            Chromium.open(browser, city.client().base());
+            // A car may be gone before it is followed, and then another one is taken.
+            city.await(() -> Boolean.TRUE.equals(browser.executeScript("""
+                    const element = id => document.getElementById(id);
+                    element('fastest').open = true;
+                    if (element('panel').hidden || !element('panel-gone').hidden) {
+                        document.querySelector('#fastest button')?.click();
+                        return false;
+                    }
+                    return /city-[23]/.test(element('panel-district').textContent);
+                    """)));
+
+            // It may cross the next border before the removal reaches it.
+            city.await(() -> {
+                browser.executeScript("document.getElementById('panel-remove').click()");
+                return text(browser, "panel-gone").equals("It has left the city.");
+            });
+
+            assertThat(text(browser, "panel-speed")).isEmpty();
+        } finally {
+            browser.quit();
+        }
     }
 
     @Test

@@ -22,7 +22,7 @@ import io.kay.cluster.ClusterDomain;
 /**
  * Opens the roads of this machine, lets the first cars and buses in and starts time; all of it before the web server
  * starts. Stopped and started again, as tests do with a context that others wait for, the city resumes where it was; and
- * so it does in a new process if there is a snapshot.
+ * so it does in a new process if there is a snapshot or a commit.
  */
 @Component
 class City implements SmartLifecycle {
@@ -70,6 +70,25 @@ class City implements SmartLifecycle {
 
     private void open() {
         long begin = System.nanoTime();
+        int cars = share(properties.cars());
+        int buses = share(properties.buses());
+        system.together(() -> {
+            openRoads();
+            lookout.open();
+            SplittableRandom random = new SplittableRandom(properties.seed());
+            spawn(RoadUser.Kind.CAR, cars, random);
+            spawn(RoadUser.Kind.BUS, buses, random);
+        });
+        system.collect(system.here(RoadUser.class), new RoadUser.HowFast(), Collectors.counting()).join();
+        log.info("{} cars and {} buses are on {} roads after {} ms", cars, buses, borders.homeRoads().length,
+                Duration.ofNanos(System.nanoTime() - begin).toMillis());
+        if (!borders.areNone()) {
+            log.info("{} owns district {} of {}, from west to east", borders.machines().get(borders.home()),
+                    borders.home(), borders.machines());
+        }
+    }
+
+    private void openRoads() {
         Id<District> district = system.spawn(new District.Open(session()));
         List<Id<Road>> roads = new ArrayList<>(Collections.nCopies(streets.map().roads(), Id.none()));
         for (int road : borders.homeRoads()) {
@@ -80,19 +99,6 @@ class City implements SmartLifecycle {
         }
         borders.open(district);
         streets.open(roads);
-        lookout.open();
-        SplittableRandom random = new SplittableRandom(properties.seed());
-        int cars = share(properties.cars());
-        int buses = share(properties.buses());
-        spawn(RoadUser.Kind.CAR, cars, random);
-        spawn(RoadUser.Kind.BUS, buses, random);
-        system.collect(system.here(RoadUser.class), new RoadUser.HowFast(), Collectors.counting()).join();
-        log.info("{} cars and {} buses are on {} roads after {} ms", cars, buses, borders.homeRoads().length,
-                Duration.ofNanos(System.nanoTime() - begin).toMillis());
-        if (!borders.areNone()) {
-            log.info("{} owns district {} of {}, from west to east", borders.machines().get(borders.home()),
-                    borders.home(), borders.machines());
-        }
     }
 
     /** What part of a number falls to this machine. All parts together are that number. */
@@ -116,7 +122,7 @@ class City implements SmartLifecycle {
         return new Id<>(Id.bits(system.domain(), Id.type(system.all(type).bits()), slot, 1));
     }
 
-    /** Changes when the machine starts without its last state: then its domain has another number or incarnation. */
+    /** Differs each time that the machine opens its district anew: then its domain has another number or incarnation. */
     private long session() {
         int incarnation = cluster.stream()
                 .flatMap(machines -> machines.domains().stream())
@@ -127,16 +133,16 @@ class City implements SmartLifecycle {
         return (long) system.domain() << Integer.SIZE | incarnation;
     }
 
+    /** With commits, a panic outlasts a restart. The roads then answer no question, but they can be counted. */
     private void goOn(Snapshot snapshot) {
-        long roads = system.collect(system.here(Road.class), new Road.HowBusy(), Collectors.counting()).join();
+        long roads = system.isPanicked() ? system.actors(Road.class).count()
+                : system.collect(system.here(Road.class), new Road.HowBusy(), Collectors.counting()).join();
         if (roads != borders.homeRoads().length) {
             throw new IllegalStateException("The city in snapshot " + snapshot.name() + " has " + roads
                     + " roads, but the map has " + borders.homeRoads().length + ". Set city.map and city.seed to their"
                     + " previous values, or set another kay.snapshot.directory");
         }
-        system.send(borders.gate(), new District.Resume(session()));
-        long users = system.collect(system.here(RoadUser.class), new RoadUser.HowFast(), Collectors.counting()).join();
-        log.info("{} cars and buses resumed from snapshot {}", users, snapshot.name());
+        log.info("{} cars and buses resumed from snapshot {}", population.users(), snapshot.name());
     }
 
     private void spawn(RoadUser.Kind kind, int count, SplittableRandom random) {

@@ -61,6 +61,11 @@ class CityConfiguration {
             throw new InvalidConfigurationPropertyValueException("kay.cluster.machine", machine,
                     "It must be one of kay.cluster.voters: each of them owns a district.");
         }
+        if (voters.size() > 1 && !environment.getProperty("kay.commits.enabled", Boolean.class, false)) {
+            throw new InvalidConfigurationPropertyValueException("kay.commits.enabled", false,
+                    "Without commits, a machine that is killed loses or doubles the cars that have crossed its border."
+                            + " Set kay.storage to file: and a directory for each machine.");
+        }
         return new Machines(voters, voters.indexOf(machine));
     }
 

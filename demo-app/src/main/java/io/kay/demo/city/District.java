@@ -24,6 +24,8 @@ import io.kay.annotation.Spawn;
  * here, died here, left for another district and came from one. Whoever arrives waits here until the next tick begins. So
  * between two ticks nobody comes or goes.
  *
+ * <p>With commits, kay neither loses nor doubles a message between two districts, even if a machine is killed.
+ *
  * <p>All machines count their districts once a second and number the counts. No road user may be in
  * two counts with the same number. One that was counted as number 7 in its old district therefore waits here until this
  * district has made count 7. (T. H. Lai and T. H. Yang, On Distributed Snapshots, 1987.)
@@ -83,9 +85,6 @@ public abstract class District implements Actor<District> {
     /** Opens the district of a machine. */
     public record Open(long session) implements Spawning<District> {}
 
-    /** The machine runs again, with the state of a snapshot. */
-    public record Resume(long session) implements Message<District> {}
-
     /** This number of users more drive here, as they were born; fewer if it is negative. */
     public record Register(int users) implements Message<District> {}
 
@@ -100,6 +99,10 @@ public abstract class District implements Actor<District> {
 
     /** What is in the books? The number is that of a count, or 0 if the answer is for this machine only. */
     record Audit(long number) implements Question<District, Books> {}
+
+    /** What is in the books now? Entries that wait behind a panic are not, so the answer belongs to no count. */
+    @Essential
+    record Read() implements Question<District, Books> {}
 
     /**
      * What is in the books.
@@ -130,19 +133,6 @@ public abstract class District implements Actor<District> {
     @Spawn
     void open(Open open) {
         session(open.session());
-    }
-
-    /**
-     * After a crash the snapshot is older than what the others know. Who crossed a border before it has long been counted
-     * where they are, so the books begin anew.
-     */
-    @Receive
-    void resume(Resume resume) {
-        if (resume.session() != session()) {
-            session(resume.session());
-            crossings().forEach((_, crossings) -> register(crossings.arrived() - crossings.left()));
-            crossings().clear();
-        }
     }
 
     @Receive
@@ -194,7 +184,7 @@ public abstract class District implements Actor<District> {
         return count;
     }
 
-    /** Who was on the way when this district crashed left for one that is gone: here it counts as born. */
+    /** Who was on the way when this district lost its stored state left for one that is gone: here it counts as born. */
     private void arrived(Waiting user) {
         if (user.to() == session()) {
             Crossings before = crossings(user.session());
@@ -217,6 +207,11 @@ public abstract class District implements Actor<District> {
     @Receive
     Books audit(Audit question) {
         counted(Math.max(counted(), question.number()));
+        return read(new Read());
+    }
+
+    @Receive
+    Books read(Read question) {
         List<Exchange> exchanges = new ArrayList<>();
         crossings().forEach((session, crossings) -> exchanges
                 .add(new Exchange(session, crossings.left(), crossings.arrived())));
@@ -228,12 +223,16 @@ public abstract class District implements Actor<District> {
         unwanted().add(remove.user());
     }
 
-    /** A machine tells all districts every second how it is. */
+    /**
+     * A machine tells all districts every second how it is. It asks, and ignores the answer: with commits, a send would
+     * wait for a missing machine.
+     */
     @Essential
-    public record Tell(Report report) implements Message<District> {}
+    public record Tell(Report report) implements Question<District, Boolean> {}
 
     @Receive
-    void hear(Tell tell) {
+    boolean hear(Tell tell) {
         neighbours.hear(tell.report());
+        return true;
     }
 }

@@ -1,7 +1,5 @@
 package io.kay.demo.city;
 
-import java.time.Duration;
-
 import io.kay.Actor;
 import io.kay.External;
 import io.kay.Fate;
@@ -21,9 +19,7 @@ import io.kay.annotation.Spawn;
 @ActorType
 public abstract class Follower implements Actor<Follower> {
 
-    private static final Duration PERIOD = Duration.ofMillis(100);
-
-    /** Failed attempts before it gives up. A road user that crosses a border is in no district for a moment. */
+    /** Failed attempts before it gives up. An attempt may fail before the news has come that the user is leaving. */
     private static final int MAX_MISSES = 20;
 
     private final Followers followers;
@@ -34,6 +30,7 @@ public abstract class Follower implements Actor<Follower> {
         this.borders = borders;
     }
 
+    /** Nobody while it is between two districts. */
     protected abstract Id<RoadUser> user();
 
     protected abstract void user(Id<RoadUser> user);
@@ -66,6 +63,10 @@ public abstract class Follower implements Actor<Follower> {
     @Essential
     public record Missed() implements Message<Follower> {}
 
+    /** The user has left its district. It waits at the border for as long as the next machine is paused or missing. */
+    @Essential
+    record Leaving(Id<RoadUser> user) implements Message<Follower> {}
+
     /** The user has crossed a border, and has another id now. */
     @Essential
     record Moved(Id<RoadUser> user) implements Message<Follower> {}
@@ -79,7 +80,6 @@ public abstract class Follower implements Actor<Follower> {
         follow(start.user(), world);
         followers.take(start.page()).ifPresent(page()::set);
         world.send(id(), new Look());
-        world.sendEvery(PERIOD, id(), new Look());
     }
 
     private void follow(Id<RoadUser> user, World world) {
@@ -95,9 +95,11 @@ public abstract class Follower implements Actor<Follower> {
         if (!page().isPresent()) {
             return Fate.DIE;
         }
-        world.ask(user(), new RoadUser.Describe())
-                .thenSend(id(), state -> new Seen(state))
-                .orElseSend(id(), _ -> new Missed());
+        if (!user().isNone()) {
+            world.ask(user(), new RoadUser.Describe())
+                    .thenSend(id(), state -> new Seen(state))
+                    .orElseSend(id(), _ -> new Missed());
+        }
         return Fate.LIVE;
     }
 
@@ -110,7 +112,15 @@ public abstract class Follower implements Actor<Follower> {
     @Receive
     Fate missed(Missed missed) {
         misses(misses() + 1);
-        return borders.areNone() || misses() > MAX_MISSES ? Fate.DIE : Fate.LIVE;
+        return borders.areNone() || (misses() > MAX_MISSES && !user().isNone()) ? Fate.DIE : Fate.LIVE;
+    }
+
+    /** The other district may have been quicker to tell the new id. */
+    @Receive
+    void leaving(Leaving leaving) {
+        if (leaving.user().equals(user())) {
+            user(Id.none());
+        }
     }
 
     @Receive

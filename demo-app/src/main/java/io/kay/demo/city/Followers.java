@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink.OverflowStrategy;
@@ -17,6 +18,8 @@ import io.kay.Id;
 /** Lets pages follow road users. Any thread may use it. */
 @Component
 public final class Followers {
+
+    private static final int PERIOD_MILLIS = 100;
 
     private final ActorSystem system;
     private final AtomicLong numbers = new AtomicLong();
@@ -37,6 +40,14 @@ public final class Followers {
         }, OverflowStrategy.LATEST);
     }
 
+    /** Timers of the followers themselves would not fire while a panic pauses the system. */
+    @Scheduled(fixedRate = PERIOD_MILLIS)
+    void look() {
+        if (system.actors(Follower.class).count() > 0) {
+            system.send(system.here(Follower.class), new Follower.Look());
+        }
+    }
+
     /** The page of a follower that is being born, empty if it belonged to an earlier process. */
     Optional<Page> take(long number) {
         return Optional.ofNullable(expected.remove(number));
@@ -45,6 +56,6 @@ public final class Followers {
     /** Before the web server stops: it would wait for the pages. */
     @EventListener(ContextClosedEvent.class)
     void stop() {
-        system.send(system.all(Follower.class), new Follower.Stop());
+        system.send(system.here(Follower.class), new Follower.Stop());
     }
 }

@@ -70,7 +70,7 @@ public class Lookout {
         }
         int frame = ++frames;
         last = view.users(squares.roads(square -> wanted[square] != Watched.BY_NOBODY), oneIn)
-                .thenAccept(places -> tell(wanted, frame, places))
+                .thenAccept(places -> system.together(() -> tell(wanted, frame, places)))
                 .exceptionally(reason -> {
                     log.debug("The road users cannot be seen now", reason);
                     return null;

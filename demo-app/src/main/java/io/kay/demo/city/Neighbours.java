@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the machines have reported of their districts, this one among them. Who is silent for a few seconds counts as
- * missing, and nobody drives there until it speaks again. Any thread may use it.
+ * What the machines have reported of their districts, this one among them. Another one that is silent for a few seconds
+ * counts as missing, and nobody drives there until it speaks again. Any thread may use it.
  */
 public final class Neighbours {
 
@@ -64,7 +64,7 @@ public final class Neighbours {
     synchronized void look() {
         for (int district = 0; district < heard.size(); district++) {
             Heard last = heard.get(district);
-            if (last.there && nanoTime.getAsLong() - last.nanoTime > SILENCE.toNanos()) {
+            if (district != home && last.there && nanoTime.getAsLong() - last.nanoTime > SILENCE.toNanos()) {
                 heard.set(district, new Heard(last.reports, last.nanoTime, false));
                 log.warn("{} has been silent for {} s: district {} is closed", last.reports.getFirst().machine(),
                         SILENCE.toSeconds(), district);
@@ -105,7 +105,7 @@ public final class Neighbours {
         List<List<Report>> counting = List.copyOf(heard)
                 .stream()
                 .filter(last -> last.there && !last.reports.getFirst().paused())
-                .map(Heard::reports)
+                .map(last -> last.reports.stream().filter(report -> report.number() > 0).toList())
                 .toList();
         return counting.stream()
                 .flatMap(List::stream)

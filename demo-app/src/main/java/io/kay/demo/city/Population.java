@@ -53,16 +53,23 @@ public class Population {
      */
     public CompletableFuture<List<Id<RoadUser>>> spawn(RoadUser.Kind kind, int count, RandomGenerator random) {
         return ticker.betweenTicks(() -> {
-            long present = cars.count() + buses.count();
+            long present = users();
             if (present + count > limit) {
                 throw new CityFullException(present, count, limit);
             }
             List<Id<RoadUser>> ids = new ArrayList<>(count);
-            for (int i = 0; i < count; i++) {
-                ids.add(spawnNow(kind, random));
-            }
+            system.together(() -> {
+                for (int i = 0; i < count; i++) {
+                    ids.add(spawnNow(kind, random));
+                }
+            });
             return ids;
         });
+    }
+
+    /** How many cars and buses are in the district of this machine, at most a moment ago. */
+    long users() {
+        return cars.count() + buses.count();
     }
 
     /** Lets a user begin anywhere in the district at once: for those that are there when time begins. */
@@ -83,20 +90,23 @@ public class Population {
         return roads[Math.min(found < 0 ? -found - 1 : found, roads.length - 1)];
     }
 
-    /** Tells users to disappear, wherever they drive; those that are gone already do not mind. */
+    /**
+     * Tells users to disappear, wherever they drive; those that are gone already do not mind. The calling thread tells
+     * other machines, so that no tick waits for their commits.
+     */
     public CompletableFuture<Void> remove(List<Id<RoadUser>> users) {
+        List<Id<RoadUser>> own = new ArrayList<>();
+        for (Id<RoadUser> user : users) {
+            int domain = Id.domain(user.bits());
+            if (domain == system.domain()) {
+                own.add(user);
+            } else {
+                system.send(system.all(District.class).in(domain), new District.Remove(user));
+            }
+        }
         return ticker.betweenTicks(() -> {
-            users.forEach(this::removeNow);
+            own.forEach(user -> system.send(user, new RoadUser.Disappear()));
             return null;
         });
-    }
-
-    private void removeNow(Id<RoadUser> user) {
-        int domain = Id.domain(user.bits());
-        if (domain == system.domain()) {
-            system.send(user, new RoadUser.Disappear());
-        } else {
-            system.send(system.all(District.class).in(domain), new District.Remove(user));
-        }
     }
 }

@@ -155,7 +155,7 @@ public class Ticker {
         }
         long start = System.nanoTime();
         try {
-            if (!borders.areNone() && !system.isPanicked()) {
+            if (!borders.areNone() && !isPaused()) {
                 await(() -> system.ask(borders.gate(), new District.LetIn()));
             }
             moving.forEach(users -> system.send(users, new RoadUser.Tick(tickSeconds)));
@@ -193,6 +193,11 @@ public class Ticker {
                         && panics.stream().noneMatch(panic -> panic.type().equals(type.name())))
                 .map(type -> new Id<RoadUser>(type.here().bits()))
                 .toList();
+    }
+
+    /** Whether a panic stops more than single instances. Any thread may ask. */
+    boolean isPaused() {
+        return stops().findAny().isPresent();
     }
 
     /** Panics that stop more than one instance. */

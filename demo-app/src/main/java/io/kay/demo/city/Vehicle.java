@@ -127,6 +127,7 @@ public abstract class Vehicle<A extends Vehicle<A>> implements Actor<A>, RoadUse
         exit(world);
         Traveller traveller =
                 new Traveller(kind, plate(), road, rest, destination(), trips(), line(), borders.leave(id()));
+        traveller.followers().forEach(follower -> world.send(follower, new Follower.Leaving(self())));
         world.send(borders.gate(), new District.Emigrate(traveller, owner.gate(), owner.session()));
         return Fate.DIE;
     }

@@ -10,7 +10,6 @@ import org.springframework.web.bind.annotation.RestController;
 
 import io.kay.demo.city.Borders;
 import io.kay.demo.city.Conservation;
-import io.kay.demo.city.Neighbours;
 import io.kay.demo.city.Report;
 import io.kay.demo.city.Reporter;
 
@@ -20,12 +19,10 @@ import io.kay.demo.city.Reporter;
 class DistrictsController {
 
     private final Borders borders;
-    private final Neighbours neighbours;
     private final Reporter reporter;
 
-    DistrictsController(Borders borders, Neighbours neighbours, Reporter reporter) {
+    DistrictsController(Borders borders, Reporter reporter) {
         this.borders = borders;
-        this.neighbours = neighbours;
         this.reporter = reporter;
     }
 
@@ -34,10 +31,11 @@ class DistrictsController {
      *
      * @param machine who owns it; empty if there is one machine only
      * @param state home, there, paused or missing
+     * @param home whether it is that of this machine, even if that is paused
      * @param page address of its machine's page; empty if it is missing
      * @param links to the other machines
      */
-    record DistrictView(String machine, String state, String page, long users, double ticksPerSecond,
+    record DistrictView(String machine, String state, boolean home, String page, long users, double ticksPerSecond,
             List<Report.Link> links) {}
 
     /** From west to east. */
@@ -47,10 +45,11 @@ class DistrictsController {
     }
 
     private DistrictView view(int district) {
-        return neighbours.there(district)
-                .map(report -> new DistrictView(report.machine(), state(report), report.page(), report.users(),
-                        report.ticksPerSecond(), report.links()))
-                .orElseGet(() -> new DistrictView(borders.machines().get(district), "missing", "", 0, 0, List.of()));
+        return reporter.newest(district)
+                .map(report -> new DistrictView(report.machine(), state(report), district == borders.home(),
+                        report.page(), report.users(), report.ticksPerSecond(), report.links()))
+                .orElseGet(() -> new DistrictView(borders.machines().get(district), "missing", false, "", 0, 0,
+                        List.of()));
     }
 
     private String state(Report report) {
@@ -58,9 +57,9 @@ class DistrictsController {
     }
 
     /**
-     * The conservation law over all machines that are there.
+     * The conservation law over all machines.
      *
-     * @param missing names of the others
+     * @param missing names of those that are silent
      */
     record ConservationView(long usersAlive, long usersOnRoads, long onTheirWay, long elsewhere, long registered,
             boolean holds, List<Conservation.Border> borders, List<String> missing) {}
@@ -74,7 +73,7 @@ class DistrictsController {
 
     private List<String> missing() {
         return IntStream.range(0, borders.machines().size())
-                .filter(district -> neighbours.there(district).isEmpty())
+                .filter(district -> reporter.newest(district).isEmpty())
                 .mapToObj(borders.machines()::get)
                 .toList();
     }

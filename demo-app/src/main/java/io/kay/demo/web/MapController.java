@@ -3,6 +3,7 @@ package io.kay.demo.web;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -24,9 +25,17 @@ class MapController {
     private static final int DECIMETRES = 10;
 
     private final MapView view;
+    private final String fingerprint;
 
     MapController(CityMap map, Borders borders, CityProperties properties) {
         view = MapView.of(map, borders.districts().borders(), properties.tickSeconds());
+        fingerprint = Integer.toHexString(
+                Objects.hash(view.bounds(), view.borders(), Arrays.deepHashCode(view.streets().toArray())));
+    }
+
+    /** The same in each process that has these streets and borders. */
+    String fingerprint() {
+        return fingerprint;
     }
 
     /**

@@ -8,6 +8,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 import io.kay.ActorSystemStoppedException;
 import io.kay.AskTimeoutException;
+import io.kay.DomainLostException;
 import io.kay.InboxFullException;
 import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
@@ -32,6 +33,12 @@ class Problems {
     ProblemDetail gone(NoSuchInstanceException e) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.NOT_FOUND,
                 "There is no such car or bus; it may have left the city.");
+    }
+
+    @ExceptionHandler(DomainLostException.class)
+    ProblemDetail missing(DomainLostException e) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE,
+                "A machine is missing; its cars wait until it is back.");
     }
 
     @ExceptionHandler(CityFullException.class)

@@ -159,16 +159,14 @@ class BorderTest {
     }
 
     @Test
-    void whoeverWasOnTheWayWhenADistrictCrashedCountsAsBornThere() {
-        eastIsThere();
+    void whoeverWasOnTheWayWhenADistrictLostItsStateCountsAsBornThere() {
+        neighbours.hear(new Report(0, 1, "east", "", east, EAST + 1, 0, 0, audit(east), 20, false, List.of()));
         Map.Entry<Integer, Integer> way = wayAcross();
         system.spawn(new Car.Start(way.getKey(), streets.length(way.getKey()), way.getValue()));
         tick(0.1f);
 
-        system.send(east, new District.Resume(EAST + 1));
-
         await().until(() -> system.ask(east, new District.LetIn()).join() == 1);
-        assertThat(audit(east)).isEqualTo(new District.Books(EAST + 1, 1, List.of()));
+        assertThat(audit(east)).isEqualTo(new District.Books(EAST, 1, List.of()));
     }
 
     @Test

@@ -30,7 +30,7 @@ class ConservationLawTest {
 
     @Test
     void thoseWhoHaveLeftAndNotArrivedAreOnTheirWay() {
-        Conservation law = Conservation.of(List.of(west(1, 95, 5, 0), east(1, 53, 0, 3)));
+        Conservation law = Conservation.of(List.of(west(1, 95, 5, 0), east(1, 53, 0, 3)), List.of());
 
         assertThat(law.holds()).isTrue();
         assertThat(law.usersAlive()).isEqualTo(148);
@@ -42,16 +42,17 @@ class ConservationLawTest {
 
     @Test
     void whoeverDoublesOrVanishesBreaksTheLaw() {
-        assertThat(Conservation.of(List.of(west(1, 96, 5, 0), east(1, 53, 0, 3))).holds()).isFalse();
-        assertThat(Conservation.of(List.of(west(1, 95, 5, 0), east(1, 52, 0, 3))).holds()).isFalse();
-        assertThat(Conservation.of(List.of(west(1, 95, 5, 0), east(1, 56, 0, 6))).holds()).isFalse();
+        assertThat(Conservation.of(List.of(west(1, 96, 5, 0), east(1, 53, 0, 3)), List.of()).holds()).isFalse();
+        assertThat(Conservation.of(List.of(west(1, 95, 5, 0), east(1, 52, 0, 3)), List.of()).holds()).isFalse();
+        assertThat(Conservation.of(List.of(west(1, 95, 5, 0), east(1, 56, 0, 6)), List.of()).holds()).isFalse();
     }
 
     @Test
     void thoseWhoWereWithAMissingMachineAreElsewhere() {
-        Conservation law = Conservation.of(List.of(west(1, 93, 10, 3)));
+        Conservation law = Conservation.of(List.of(west(9, 93, 10, 3)), List.of(east(1, 50, 0, 0)));
 
-        assertThat(law.elsewhere()).isEqualTo(7);
+        assertThat(law.elsewhere()).isEqualTo(57);
+        assertThat(law.registered()).isEqualTo(150);
         assertThat(law.onTheirWay()).isZero();
         assertThat(law.holds()).isTrue();
     }
@@ -73,7 +74,8 @@ class ConservationLawTest {
     @Test
     void aMachineThatAPanicPausesDoesNotCount() {
         neighbours.hear(west(1, 99, 1, 0));
-        neighbours.hear(east(1, 51, 0, 1).asPaused());
+        neighbours.hear(new Report(0, 1, "east", "", Id.none(), EAST, 51, 0, new Books(EAST, 50, List.of()), 0, true,
+                List.of()));
 
         assertThat(neighbours.count()).containsExactly(west(1, 99, 1, 0));
     }

@@ -97,6 +97,15 @@ class CityApiTest {
     }
 
     @Test
+    void aSingleMachineDoesNotMissItself() {
+        Answer districts = client.get("/api/districts");
+
+        assertThat(districts.<List<String>>get("$[*].state")).containsExactly("home");
+        assertThat(districts.number("$[0].users")).isGreaterThan(3000);
+        assertThat(client.get("/api/conservation").<List<String>>get("$.missing")).isEmpty();
+    }
+
+    @Test
     void theMapHasAStreetForEveryRoad() {
         Answer map = client.get("/api/map");
         List<List<Integer>> streets = map.get("$.streets");

@@ -90,14 +90,14 @@ public class Census {
     private Count countNow(long number) {
         // when a user has answered, all it was sent before is handled, and what it sent to roads is on its way to them;
         // one that stands still after a panic does not answer, and is alive
-        ticker.await(() -> system.collect(system.here(RoadUser.class), new RoadUser.HowFast(), Collectors.counting()));
-        List<Road.Traffic> roads = ticker
-                .await(() -> system.collect(system.here(Road.class), new Road.HowBusy(), Collectors.toList()));
+        Ticker.await(system.collect(system.here(RoadUser.class), new RoadUser.HowFast(), Collectors.counting()));
+        List<Road.Traffic> roads = Ticker
+                .await(system.collect(system.here(Road.class), new Road.HowBusy(), Collectors.toList()));
         return new Count(cars.count(), buses.count(), roads.stream().mapToLong(Road.Traffic::users).sum(),
                 roads.stream()
                         .collect(Collectors.groupingBy(traffic -> map.street(traffic.road()).roadClass(),
                                 Collectors.summingLong(Road.Traffic::users))),
                 roads.stream().collect(Collectors.groupingBy(Road.Traffic::flow, Collectors.counting())),
-                ticker.await(() -> system.ask(borders.gate(), new District.Audit(number))));
+                Ticker.await(system.ask(borders.gate(), new District.Audit(number))));
     }
 }

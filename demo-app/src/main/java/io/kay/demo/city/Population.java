@@ -13,7 +13,7 @@ import io.kay.Actors;
 import io.kay.Id;
 
 /**
- * Lets road users into the city and out of it, between two ticks. Any thread may ask for it, and the ticker's thread
+ * Lets road users into the city and out of it, between two ticks. Any thread may ask for it, and the thread of the run
  * does it: what one thread sends arrives in that order, so a census counts all who came and none who went before it.
  */
 @Component

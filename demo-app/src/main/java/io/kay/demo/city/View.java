@@ -105,7 +105,7 @@ public class View {
     private <A, R, T> CompletableFuture<List<T>> collect(Class<A> type, Question<? super A, R> question,
             Collector<? super R, ?, T> collector) {
         CompletableFuture<T> here = ticker
-                .betweenTicks(() -> ticker.await(() -> system.collect(system.here(type), question, collector)));
+                .betweenTicks(() -> Ticker.await(system.collect(system.here(type), question, collector)));
         List<CompletableFuture<Optional<T>>> others = neighbours.there()
                 .stream()
                 .filter(report -> report.district() != borders.home())

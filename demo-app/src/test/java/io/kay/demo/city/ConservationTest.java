@@ -11,9 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 import io.kay.Id;
+import io.kay.ActorSystem;
 import io.kay.demo.CityTest;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
+import io.kay.runs.Run;
+import io.kay.runs.Runs;
 
 @CityTest
 @FromTier(Tier.SOAK)
@@ -24,6 +27,24 @@ class ConservationTest {
     @Autowired private Population population;
 
     @Autowired private Ticker ticker;
+
+    /** The inspector does the same. */
+    @Test
+    void theCityIsARunThatCanBePausedAndStepped(@Autowired ActorSystem system) {
+        Run run = Runs.of(system).getFirst();
+        run.pause();
+        try {
+            long tick = ticker.beat().ticks();
+            assertThat(census.count().join()).matches(Census.Count::holds, "holds");
+
+            run.step();
+
+            assertThat(ticker.beat().ticks()).isEqualTo(tick + 1);
+            assertThat(run.latest().get("speed").doubleValue()).isPositive();
+        } finally {
+            run.resume();
+        }
+    }
 
     @Test
     void everyUserIsOnOneRoadWhileUsersComeAndGo() {

@@ -3,10 +3,12 @@ package io.kay.demo.city;
 import static io.kay.demo.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,13 +43,16 @@ class BorderTest {
     private final Neighbours neighbours = new Neighbours(2, 0, nanoTime::get);
     private final Borders borders = new Borders(map, List.of("west", "east"), 0, neighbours);
     private ActorSystem system;
+    /** Actors get this bean before their system exists. */
+    private final Followers followers = new Followers((ActorSystem) Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {ActorSystem.class}, (_, method, arguments) -> method.invoke(system, arguments)));
     private Id<District> west;
     private Id<District> east;
 
     @BeforeEach
     void open() {
         ActorSystemBuilder builder = new ActorSystemBuilder().askTimeout(Patience.LONG);
-        Stream.of(Car.class, Bus.class, Road.class, District.class)
+        Stream.of(Car.class, Bus.class, Road.class, District.class, Follower.class)
                 .forEach(type -> builder.actorType(ActorTypeDefinitions.of(type), beans()));
         system = builder.start();
         west = system.spawn(new District.Open(WEST));
@@ -61,7 +66,7 @@ class BorderTest {
 
             @Override
             public <T> T get(int index, Class<T> type) {
-                return Stream.of(streets, new Brakes(), borders, neighbours)
+                return Stream.of(streets, new Brakes(), borders, neighbours, followers)
                         .filter(type::isInstance)
                         .map(type::cast)
                         .findFirst()
@@ -167,6 +172,29 @@ class BorderTest {
 
         await().until(() -> system.ask(east, new District.LetIn()).join() == 1);
         assertThat(audit(east)).isEqualTo(new District.Books(EAST, 1, List.of()));
+    }
+
+    @Test
+    void aCarIsStillFollowedAfterALongWaitAtTheBorder() {
+        eastIsThere();
+        Map.Entry<Integer, Integer> way = wayAcross();
+        system.spawn(new Car.Start(way.getKey(), streets.length(way.getKey()), way.getValue()));
+        Id<RoadUser> car = users().getFirst().id();
+        List<RoadUser.State> seen = new CopyOnWriteArrayList<>();
+        followers.follow(car).subscribe(seen::add);
+        await().until(() -> !seen.isEmpty());
+        tick(0.1f);
+
+        for (int i = 0; i < 100; i++) {
+            followers.look();
+            assertThat(users()).isEmpty();
+        }
+        await().until(() -> system.ask(east, new District.LetIn()).join() == 1);
+
+        await().until(() -> {
+            followers.look();
+            return !seen.getLast().id().equals(car);
+        });
     }
 
     @Test

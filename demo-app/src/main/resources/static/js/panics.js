@@ -12,8 +12,10 @@ const on = machine => machine && ` on ${machine}`;
 const SCOPES = {
     SYSTEM: {title: (_, machine) => `${machine || 'The city'} is paused`,
         what: (_, machine) => machine ? 'that machine' : 'the whole system'},
-    TYPE: {title: (type, machine) => `Every ${type.toLowerCase()}${on(machine)} is paused`, what: type => `the type ${type}`},
-    INSTANCE: {title: (type, machine) => `A ${type.toLowerCase()}${on(machine)} is paused`, what: () => 'this one instance'},
+    TYPE: {title: (type, machine) => `Every ${type.toLowerCase()}${on(machine)} is paused`,
+        what: type => `the type ${type}`},
+    INSTANCE: {title: (type, machine) => `A ${type.toLowerCase()}${on(machine)} is paused`,
+        what: () => 'this one instance'},
 };
 
 const element = id => document.getElementById(id);
@@ -97,8 +99,8 @@ export class Panics {
             element('panic-count').textContent =
                 all.length > 1 ? `the first of ${all.length}` : time.format(new Date(first.time));
             element('panic-waiting').textContent = whole.format(waiting);
-        } else if (this.panic) {
-            this.say('The pause is over.');
+        } else if (this.panic && !this.panic.machine) { // another machine may only have fallen silent
+            this.say('The city has resumed.');
         }
         this.all = all;
         this.panic = first;

@@ -317,9 +317,10 @@ class DemoPageIT {
         assertThat(browser.executeScript("""
                 return import('./js/traffic.js').then(({COLOURS}) => COLOURS.map(colour =>
                     Object.assign(document.createElement('span').style, {color: colour}).color));
-                """)).isEqualTo(browser.executeScript("""
-                return [...document.querySelectorAll('#legend span')].map(mark => getComputedStyle(mark).backgroundColor);
-                """));
+                """)).isEqualTo(browser.executeScript(
+                """
+                        return [...document.querySelectorAll('#legend span')].map(mark => getComputedStyle(mark).backgroundColor);
+                        """));
     }
 
     @Test

@@ -39,9 +39,10 @@ public final class OwnCity implements AutoCloseable {
         application.setRegisterShutdownHook(false);
         DeadLetterListener listener = letter -> dead.merge(letter.message().getClass(), 1L, Long::sum);
         application.addInitializers(starting -> starting.getBeanFactory().registerSingleton("dead", listener));
-        context = application.run(Stream.concat(Stream.of("server.port=" + port, "kay.ask.timeout=3m"), Stream.of(settings))
-                .map(setting -> "--" + setting)
-                .toArray(String[]::new));
+        context = application
+                .run(Stream.concat(Stream.of("server.port=" + port, "kay.ask.timeout=3m"), Stream.of(settings))
+                        .map(setting -> "--" + setting)
+                        .toArray(String[]::new));
         client = new Client(context.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
     }
 

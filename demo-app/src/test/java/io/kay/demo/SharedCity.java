@@ -47,12 +47,12 @@ record SharedCity(Client client) {
         return await().atMost(PATIENCE).until(this::law, law -> law.get("$.missing").equals(List.of(machines)));
     }
 
-    /** Waits until all machines take part in a count. It must find this number of users, on roads or on their way. */
+    /** Waits until all machines take part in a count that finds this number of users, on roads or on their way. */
     void awaitAll(long users) {
-        Answer law = await().atMost(PATIENCE)
-                .until(this::law, all -> all.<List<?>>get("$.borders").size() == BORDERS);
-        assertThat(law.number("$.usersAlive") + law.number("$.onTheirWay")).as(law.body()).isEqualTo(users);
-        assertThat(law.number("$.elsewhere")).as(law.body()).isZero();
+        await().atMost(PATIENCE)
+                .until(this::law, law -> law.<List<?>>get("$.borders").size() == BORDERS
+                        && law.number("$.usersAlive") + law.number("$.onTheirWay") == users
+                        && law.number("$.elsewhere") == 0);
     }
 
     /** Waits until all who have left a machine by now have arrived at another one, and some more have left. */

@@ -128,11 +128,12 @@ class ThreeMachinesIT {
             String car = crashOneOf(cities.get(2), city);
 
             city.await(() -> text(browser, "panic-title").equals("city-3 is paused"));
-            assertThat(text(browser, "panic-thrown")).endsWith("The brakes of " + car + " failed");
-            browser.findElement(By.id("panic-who")).click();
+            city.await(() -> text(browser, "panic-thrown").endsWith("The brakes of " + car + " failed"));
+            city.await(() -> clickIfShown(browser, "panic-who"));
             city.await(() -> text(browser, "panel-speed").equals("0"));
             seenBy(city).awaitStates("home", "there", "paused");
-            city.await(() -> text(browser, "district-law").matches(".* [\\d,]+ wait for city-3 = 2,0\\d\\d that set out."));
+            city.await(() -> text(browser, "district-law")
+                    .matches(".* [\\d,]+ wait for city-3 = 2,0\\d\\d that set out."));
             long users = (long) seenBy(city).lawWithout().number("$.registered");
 
             cities.get(2).kill();
@@ -141,7 +142,7 @@ class ThreeMachinesIT {
             restart(3, "third");
             seenBy(city).awaitStates("home", "there", "paused");
             city.await(() -> text(browser, "panel-speed").equals("0"));
-            browser.findElement(By.id("panic-retry")).click();
+            city.await(() -> clickIfShown(browser, "panic-retry"));
 
             city.await(() -> !browser.findElement(By.id("panic")).isDisplayed());
             seenBy(city).awaitAll(users);
@@ -166,6 +167,16 @@ class ThreeMachinesIT {
         return !city.client().get("/actuator/kay").<List<?>>get("$.panics").isEmpty();
     }
 
+    /** The page hides what it knows of another machine while that is slow to answer. */
+    private static boolean clickIfShown(ChromeDriver browser, String id) {
+        return Boolean.TRUE.equals(browser.executeScript("""
+                const button = document.getElementById(arguments[0]);
+                const shown = button.checkVisibility();
+                if (shown) { button.click(); }
+                return shown;
+                """, id));
+    }
+
     private static String text(ChromeDriver browser, String id) {
         return browser.findElement(By.id(id)).getText();
     }
@@ -182,7 +193,11 @@ class ThreeMachinesIT {
                     const element = id => document.getElementById(id);
                     element('fastest').open = true;
                     if (element('panel').hidden || !element('panel-gone').hidden) {
-                        document.querySelector('#fastest button')?.click();
+                        const first = document.querySelector('#fastest button');
+                        if (first && first !== window.taken) { // the list is made anew every few seconds
+                            window.taken = first;
+                            first.click();
+                        }
                         return false;
                     }
                     return /city-[23]/.test(element('panel-district').textContent);
@@ -190,7 +205,7 @@ class ThreeMachinesIT {
 
             // It may cross the next border before the removal reaches it.
             city.await(() -> {
-                browser.executeScript("document.getElementById('panel-remove').click()");
+                clickIfShown(browser, "panel-remove");
                 return text(browser, "panel-gone").equals("It has left the city.");
             });
 

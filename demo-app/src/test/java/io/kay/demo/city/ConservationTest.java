@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-import io.kay.Id;
 import io.kay.ActorSystem;
+import io.kay.Id;
 import io.kay.demo.CityTest;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;

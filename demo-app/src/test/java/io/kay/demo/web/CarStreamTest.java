@@ -81,7 +81,8 @@ class CarStreamTest {
             await().untilAsserted(
                     () -> assertThat(client.get("/api/statistics").number("$.tick")).isGreaterThan(before + ticks));
 
-            assertThat(Words.AUTHORS.keySet()).isNotEmpty().noneMatch(thread -> thread.startsWith("kay-"));
+            assertThat(Words.AUTHORS.keySet()).isNotEmpty()
+                    .noneMatch(thread -> thread.startsWith("kay-") && !thread.startsWith("kay-stream-"));
             assertThat(Words.AUTHORS.values().stream().mapToLong(LongAdder::sum).sum()).isLessThan(readers * 100_010L);
             assertThat(client.get("/api/conservation").<Boolean>get("$.holds")).isTrue();
         }

@@ -47,16 +47,6 @@
             <artifactId>spring-boot-actuator-autoconfigure</artifactId>
             <optional>true</optional>
         </dependency>
-        <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-health</artifactId>
-            <optional>true</optional>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot-micrometer-metrics</artifactId>
-            <optional>true</optional>
-        </dependency>
 
         <dependency>
             <groupId>io.kay</groupId>
@@ -76,10 +66,6 @@
                         <id>default-compile</id>
                         <configuration>
                             <annotationProcessorPaths combine.children="append">
-                                <path>
-                                    <groupId>io.kay</groupId>
-                                    <artifactId>kay-processor</artifactId>
-                                </path>
                                 <path>
                                     <groupId>org.springframework.boot</groupId>
                                     <artifactId>spring-boot-autoconfigure-processor</artifactId>
@@ -136,21 +122,6 @@
                 <dependency>
                     <groupId>io.kay</groupId>
                     <artifactId>kay-spring-boot-starter-test</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>org.springframework.boot</groupId>
-                    <artifactId>spring-boot-starter-actuator</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>org.springframework.boot</groupId>
-                    <artifactId>spring-boot-starter-jdbc</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>org.springframework.boot</groupId>
-                    <artifactId>spring-boot-starter-webmvc</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <dependency>

@@ -48,7 +48,7 @@ public final class RunBuilder {
     private final SequencedMap<String, Supplier<? extends CompletionStage<?>>> records = new LinkedHashMap<>();
     private final Set<Class<?>> types = new TreeSet<>(Comparator.comparing(Class::getName));
     private final List<SharedSpace> spaces = new ArrayList<>();
-    private String name = "run";
+    private String name = "simulation";
     private @Nullable Long seed;
     private String parameters = "";
     private @Nullable Path csv;
@@ -67,7 +67,7 @@ public final class RunBuilder {
     /**
      * Names the run in the log and in the inspector.
      *
-     * @param name differs from those of the system's other open runs; by default {@code run}
+     * @param name differs from those of the system's other open runs; by default {@code simulation}
      * @return this builder
      */
     public RunBuilder name(String name) {

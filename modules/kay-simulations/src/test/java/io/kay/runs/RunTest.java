@@ -64,7 +64,7 @@ class RunTest {
                 .when(tick -> tick == 2)
                 .phase(() -> done.add("c"))
                 .start()) {
-            assertThat(run.status()).isEqualTo(new RunStatus("run", 0, State.PAUSED, "", "", true));
+            assertThat(run.status()).isEqualTo(new RunStatus("simulation", 0, State.PAUSED, "", "", true));
             run.until(3);
             run.until(1);
 

@@ -9,22 +9,23 @@ import org.junit.jupiter.api.io.TempDir;
 /** A lambda that kay records as one call may say nothing else. */
 class CallLambdaCheckTest {
 
-    private static final String SOURCE = """
-            package p; import io.kay.*; import io.kay.annotation.*; import io.kay.plain.Calls;
-            import java.util.*; import java.util.function.*;
-            @ActorType public class Sheep {
-                private int energy;
-                public int energy() { return energy; }
-                public void gain(int more) { energy += more; }
-                public long eat(int more) { return energy += more; }
-                public List<String> names() { return List.of(); }
-                private int secret() { return energy; }
-                private void use(Actors<Sheep> flock, World world, io.kay.events.supervision.Progress<Sheep> progress,
-                        io.kay.test.ActorTestKit kit, io.kay.runs.RunBuilder run, Sheep other, int n, List<Integer> all) {
-                    Object o;
-                    %s
-                }
-            }""";
+    private static final String SOURCE =
+            """
+                    package p; import io.kay.*; import io.kay.annotation.*; import io.kay.plain.Calls;
+                    import java.util.*; import java.util.function.*;
+                    @ActorType public class Sheep {
+                        private int energy;
+                        public int energy() { return energy; }
+                        public void gain(int more) { energy += more; }
+                        public long eat(int more) { return energy += more; }
+                        public List<String> names() { return List.of(); }
+                        private int secret() { return energy; }
+                        private void use(Actors<Sheep> flock, World world, io.kay.events.supervision.Progress<Sheep> progress,
+                                io.kay.test.ActorTestKit kit, io.kay.runs.RunBuilder run, Sheep other, int n, List<Integer> all) {
+                            Object o;
+                            %s
+                        }
+                    }""";
 
     @TempDir Path temp = Path.of("set by JUnit");
 

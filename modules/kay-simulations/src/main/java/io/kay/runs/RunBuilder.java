@@ -282,7 +282,8 @@ public final class RunBuilder {
 
     private Model.Phase removeLastPhase(String method) {
         if (phases.isEmpty() || populatedLast) {
-            throw new IllegalStateException(method + " belongs to the phase before it, and there is none; call it after phase");
+            throw new IllegalStateException(
+                    method + " belongs to the phase before it, and there is none; call it after phase");
         }
         return phases.removeLast();
     }
@@ -388,12 +389,14 @@ public final class RunBuilder {
     private void requireComplete(Model model) {
         refuseIf(phases.isEmpty(), "has no phase; add one, such as phase(people, Person::move)");
         refuseIf(csv != null && records.isEmpty(), "has a CSV file but no record; add one");
-        refuseIf(!model.owns() && (directory != null || ownsMore), "has no population, so it owns no instances and cannot"
-                + " save them; create them by populate, or leave out checkpoints and owns");
+        refuseIf(!model.owns() && (directory != null || ownsMore),
+                "has no population, so it owns no instances and cannot"
+                        + " save them; create them by populate, or leave out checkpoints and owns");
         refuseIf(origin != null && origin.equals(directory),
                 "begins from its own directory " + origin + "; leave out from, or write the checkpoints elsewhere");
-        refuseIf(local && (model.owns() || !types.isEmpty() || !spaces.isEmpty()), "is local, but its populations, steps"
-                + " and spaces would span all machines; leave out local, or give it only phases that are code");
+        refuseIf(local && (model.owns() || !types.isEmpty() || !spaces.isEmpty()),
+                "is local, but its populations, steps"
+                        + " and spaces would span all machines; leave out local, or give it only phases that are code");
     }
 
     private void refuseIf(boolean wrong, String problem) {

@@ -35,8 +35,7 @@ class CheckpointsTest {
     private final ActorSystem system = flu.builder().start();
     private final Gate gate = new Gate();
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @AfterEach
     void stop() {

@@ -34,8 +34,7 @@ final class Flu {
 
         private final Grid<Dot> grid;
         private World world;
-        @Key
-        private int number;
+        @Key private int number;
         private SeededRandom random;
         private int x;
         private int y;

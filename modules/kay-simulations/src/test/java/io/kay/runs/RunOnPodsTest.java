@@ -50,15 +50,13 @@ class RunOnPodsTest {
     private static final int DOMAINS = 6;
     private static final int TICKS = 16;
 
-    @Container
-    private static final PostgreSQLContainer SERVER = new PostgreSQLContainer("postgres:17");
+    @Container private static final PostgreSQLContainer SERVER = new PostgreSQLContainer("postgres:17");
 
     private final Map<String, Machine> pods = new ConcurrentHashMap<>();
     private final Map<String, JdbcStore> stores = new ConcurrentHashMap<>();
     private final List<Gate> gates = List.of(new Gate(), new Gate(), new Gate());
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @AfterEach
     void stopAll() {
@@ -80,7 +78,8 @@ class RunOnPodsTest {
         Flu flu = new Flu();
         Supplier<ActorSystemBuilder> builder = () -> flu.builder().commits(true).commitTimeout(Flu.LONG);
         ClusteredSystem pod = ClusteredSystem.join(settings, builder.get().actorTypes(), List.of(), Flu.LONG,
-                new FixedDomains(DOMAINS, store, start -> new JdbcConsensus(store, settings, start), _ -> builder.get()));
+                new FixedDomains(DOMAINS, store, start -> new JdbcConsensus(store, settings, start),
+                        _ -> builder.get()));
         pods.put(name, new Machine(flu, pod));
         pod.start();
         return pods.get(name);

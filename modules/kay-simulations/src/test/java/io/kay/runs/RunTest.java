@@ -42,8 +42,7 @@ class RunTest {
     private final Actors<Person> people = system.actors(Person.class);
     private final Gate gate = new Gate();
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @AfterEach
     void stop() {

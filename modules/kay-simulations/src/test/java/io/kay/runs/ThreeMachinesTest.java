@@ -52,13 +52,16 @@ class ThreeMachinesTest {
     private final Gate gate = new Gate();
     private boolean stores;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @AfterEach
     void stop() {
         gate.open();
-        machines.values().stream().map(machine -> inBackground(machine.cluster()::close)).toList().forEach(Gate::result);
+        machines.values()
+                .stream()
+                .map(machine -> inBackground(machine.cluster()::close))
+                .toList()
+                .forEach(Gate::result);
     }
 
     private Machine start(String name) {

@@ -27,8 +27,7 @@ class WithoutSpringTest {
     private static final int TICKS = 9;
     private static final int KILLED = 137;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Test
     void aProcessThatDiesInATickGoesOnFromItsCheckpoint() throws Exception {

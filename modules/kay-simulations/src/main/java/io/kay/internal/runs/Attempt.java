@@ -121,7 +121,11 @@ final class Attempt {
     }
 
     private static List<byte[]> allBut(String machine, Map<String, Puts> puts) {
-        return puts.entrySet().stream().filter(of -> !of.getKey().equals(machine)).map(of -> of.getValue().bytes()).toList();
+        return puts.entrySet()
+                .stream()
+                .filter(of -> !of.getKey().equals(machine))
+                .map(of -> of.getValue().bytes())
+                .toList();
     }
 
     void restore(int space, byte[] content) {
@@ -162,7 +166,8 @@ final class Attempt {
         return ask(_ -> request, expected, Machines.BRIEF);
     }
 
-    private <R extends Reply> Map<String, R> ask(Function<String, Request> request, Class<R> expected, Duration timeout) {
+    private <R extends Reply> Map<String, R> ask(Function<String, Request> request, Class<R> expected,
+            Duration timeout) {
         List<CompletableFuture<Reply>> sent = send(request, timeout);
         Map<String, Reply> replies = new TreeMap<>();
         replies.put(self, seat.member().answer(number, request.apply(self)));

@@ -48,8 +48,9 @@ record Checkpoint(Path folder, Map<String, String> entries) {
         String text = new String(Files.readAllBytes(folder.resolve(MANIFEST)), StandardCharsets.UTF_8);
         String body = text.substring(0, Math.max(0, text.lastIndexOf(CHECKSUM)));
         if (!text.equals(sealed(body))) {
-            throw new IllegalStateException(folder.resolve(MANIFEST) + " is damaged. Put a copy of the checkpoint back, or"
-                    + " delete its directory to begin anew");
+            throw new IllegalStateException(
+                    folder.resolve(MANIFEST) + " is damaged. Put a copy of the checkpoint back, or"
+                            + " delete its directory to begin anew");
         }
         Map<String, String> entries = new LinkedHashMap<>();
         Arrays.stream(body.split("\n", -1))

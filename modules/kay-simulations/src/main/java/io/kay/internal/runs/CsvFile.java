@@ -51,12 +51,14 @@ final class CsvFile implements AutoCloseable {
         file.seek(0);
         byte[] buffer = new byte[1 << 16];
         long left = mark.length();
-        for (int read; left > 0 && (read = file.read(buffer, 0, (int) Math.min(left, buffer.length))) > 0; left -= read) {
+        for (int read; left > 0 && (read = file.read(buffer, 0, (int) Math.min(left, buffer.length))) > 0;
+                left -= read) {
             checksum.update(buffer, 0, read);
         }
         if (left > 0 || checksum.getValue() != mark.checksum()) {
-            throw new IllegalStateException(locked.path() + " lacks the rows that it had at the checkpoint. Put that file"
-                    + " back, or delete the directory of the checkpoints to begin anew");
+            throw new IllegalStateException(
+                    locked.path() + " lacks the rows that it had at the checkpoint. Put that file"
+                            + " back, or delete the directory of the checkpoints to begin anew");
         }
         file.setLength(mark.length());
     }
@@ -66,7 +68,8 @@ final class CsvFile implements AutoCloseable {
         try (CsvWriter rows = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).bufferSize(0).build(text)) {
             for (Reading reading : readings) {
                 rows.writeRecord(Long.toString(reading.tick()), reading.series(),
-                        reading.value() instanceof BigDecimal exact ? exact.toPlainString() : reading.value().toString());
+                        reading.value() instanceof BigDecimal exact ? exact.toPlainString()
+                                : reading.value().toString());
             }
         }
         write(text.toString());

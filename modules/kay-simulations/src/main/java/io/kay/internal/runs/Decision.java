@@ -34,13 +34,15 @@ record Decision(Action action, String reason) {
         boolean ends = closes || (own.leaving().stops() && own.reached() && !catchesUp);
         List<String> staying = those(others, wish -> wish.leaving() == Leaving.NO);
         if ((others.isEmpty() && own.leaving() != Leaving.NO) || (ends && staying.isEmpty())
-                || (own.background() && (closes || !those(others, wish -> wish.leaving() == Leaving.CLOSE).isEmpty()))) {
+                || (own.background()
+                        && (closes || !those(others, wish -> wish.leaving() == Leaving.CLOSE).isEmpty()))) {
             return new Decision(Action.END, "");
         } else if (own.leaving() == Leaving.STOP || (own.leaving().stops() && catchesUp)) {
             return new Decision(Action.DROP, "The driver stops; start it again");
         }
         boolean goesOn = !ends && own.goal() > tick;
-        List<String> stopping = those(others, wish -> wish.leaving() == Leaving.STOP || (goesOn && wish.leaving().stops()));
+        List<String> stopping =
+                those(others, wish -> wish.leaving() == Leaving.STOP || (goesOn && wish.leaving().stops()));
         if (!stopping.isEmpty()) {
             return new Decision(Action.DROP, "Machine " + stopping.getFirst() + " stops");
         } else if (ends) {

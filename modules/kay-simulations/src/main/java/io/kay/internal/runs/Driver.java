@@ -245,7 +245,8 @@ final class Driver {
         }
         Throwable left = attempt.hasSameRoster() ? UserCode.attempt(progress::remove) : null;
         if (left != null) {
-            LOG.warn("The failed run {} could not remove its instances: {}", seat.model().name(), textOf(causeOf(left)));
+            LOG.warn("The failed run {} could not remove its instances: {}", seat.model().name(),
+                    textOf(causeOf(left)));
         }
     }
 

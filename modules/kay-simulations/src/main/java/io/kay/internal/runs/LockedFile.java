@@ -29,7 +29,8 @@ record LockedFile(Path path, RandomAccessFile file) implements AutoCloseable {
      * @param guarded what the lock stands for, for the message
      */
     static LockedFile open(Path name, Path guarded) throws IOException {
-        Path path = Files.exists(name) ? name.toRealPath() : name.resolveSibling(".").toRealPath().resolve(name.getFileName());
+        Path path = Files.exists(name) ? name.toRealPath()
+                : name.resolveSibling(".").toRealPath().resolve(name.getFileName());
         if (!LOCKED_HERE.add(path)) {
             throw new InUseException(guarded);
         }

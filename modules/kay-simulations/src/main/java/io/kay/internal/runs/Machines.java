@@ -85,8 +85,9 @@ final class Machines {
         // Only the domain or front that the application uses has the service, and the roster does not say which that is.
         for (int domain : roster.domainsOf(machine).reversed()) {
             try {
-                Reply reply = Wire.read(pieces.send(request, piece -> await(parts.call(domain, Protocol.SERVICE, piece, timeout),
-                        () -> giveUp.getAsBoolean() || !roster.equals(roster()))), Reply.class);
+                Reply reply = Wire
+                        .read(pieces.send(request, piece -> await(parts.call(domain, Protocol.SERVICE, piece, timeout),
+                                () -> giveUp.getAsBoolean() || !roster.equals(roster()))), Reply.class);
                 if (!(reply instanceof Protocol.Absent)) {
                     return reply;
                 }
@@ -112,7 +113,8 @@ final class Machines {
             } catch (TimeoutException _) {
                 if (giveUp.getAsBoolean()) {
                     response.cancel(false);
-                    throw new DomainCallException(DomainCallException.Reason.FAILED, "the cluster has changed, or this machine leaves");
+                    throw new DomainCallException(DomainCallException.Reason.FAILED,
+                            "the cluster has changed, or this machine leaves");
                 }
             }
         }

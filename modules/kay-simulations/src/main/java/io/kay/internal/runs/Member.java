@@ -85,7 +85,8 @@ final class Member {
             return join(number, join);
         } else if (number != attempt || number == Protocol.NO_ATTEMPT) {
             return out("has restarted, or has lost touch with the driver");
-        } else if (!machines.isAlone() && !(machines.roster().equals(roster) && machines.domainsHere().equals(domains))) {
+        } else if (!machines.isAlone()
+                && !(machines.roster().equals(roster) && machines.domainsHere().equals(domains))) {
             drop(number, "The machines or their domains have changed");
             return out("has seen the machines or their domains change");
         }

@@ -224,7 +224,8 @@ final class OpenRun implements Run, Ticker {
             return;
         }
         forward(new Command(verb, 0)).ifPresent(reason -> {
-            throw new IllegalStateException("The driver of the run " + seat.model().name() + " cannot be asked. " + reason);
+            throw new IllegalStateException(
+                    "The driver of the run " + seat.model().name() + " cannot be asked. " + reason);
         });
     }
 
@@ -288,7 +289,8 @@ final class OpenRun implements Run, Ticker {
     public <T extends @Nullable Object> CompletableFuture<T> between(Supplier<T> code) {
         CompletableFuture<T> result = new CompletableFuture<>();
         Runnable refusal =
-                () -> result.completeExceptionally(new IllegalStateException("The run " + seat.model().name() + " is closed"));
+                () -> result.completeExceptionally(
+                        new IllegalStateException("The run " + seat.model().name() + " is closed"));
         Runnable job = () -> {
             if (controls.status().state() == RunStatus.State.CLOSED) {
                 refusal.run();
@@ -297,8 +299,9 @@ final class OpenRun implements Run, Ticker {
             }
         };
         if (!seat.machines().isAlone()) {
-            result.completeExceptionally(new IllegalStateException("The run " + seat.model().name() + " spans a cluster,"
-                    + " and may go back to a checkpoint; put the code into a phase or a record"));
+            result.completeExceptionally(
+                    new IllegalStateException("The run " + seat.model().name() + " spans a cluster,"
+                            + " and may go back to a checkpoint; put the code into a phase or a record"));
         } else if (!controls.offer(job)) {
             refusal.run();
         }

@@ -65,7 +65,8 @@ final class Pieces {
             append(number, offset, call);
             return new byte[0];
         }
-        byte[] whole = service.apply(offset == 0 ? Arrays.copyOfRange(call, HEAD, call.length) : complete(number, offset, call));
+        byte[] whole = service
+                .apply(offset == 0 ? Arrays.copyOfRange(call, HEAD, call.length) : complete(number, offset, call));
         if (whole.length > pieceBytes) {
             keep(number, whole);
         }
@@ -104,7 +105,8 @@ final class Pieces {
 
     private void require(long number) {
         if (number != exchange) {
-            throw new IllegalStateException("The earlier pieces are gone, as this machine has restarted or has a new driver");
+            throw new IllegalStateException(
+                    "The earlier pieces are gone, as this machine has restarted or has a new driver");
         }
     }
 

@@ -140,11 +140,13 @@ final class Progress implements AutoCloseable {
         if (from != null && origin == null) {
             Checkpoint found = CheckpointDirectory.newestIn(from);
             if (found == null) {
-                throw new IllegalStateException(from + " has no checkpoint; name the directory that another run has written");
+                throw new IllegalStateException(
+                        from + " has no checkpoint; name the directory that another run has written");
             }
             Map<String, String> shared = model.identity();
-            shared.keySet().retainAll(model.seed() == null ? Set.of(Model.TYPES, Model.SPACES)
-                    : Set.of(Model.TYPES, Model.SPACES, Model.SEED));
+            shared.keySet()
+                    .retainAll(model.seed() == null ? Set.of(Model.TYPES, Model.SPACES)
+                            : Set.of(Model.TYPES, Model.SPACES, Model.SEED));
             found.require(shared, "A run that begins from it needs its types and spaces, and takes no seed of its own,"
                     + " as the generators are in the instances");
             origin = found;
@@ -191,7 +193,8 @@ final class Progress implements AutoCloseable {
         for (int i = 0; i < model.populations().size(); i++) {
             int position = i;
             Model.Births births = model.populations().get(position);
-            attempt.filling(births.fills(), () -> instances.populate(births.population(), model.seedOrZero(), position));
+            attempt.filling(births.fills(),
+                    () -> instances.populate(births.population(), model.seedOrZero(), position));
         }
     }
 

@@ -58,7 +58,9 @@ public final class SystemRuns {
         }
         OpenRun run = add(system, model, machines, Tickers.of(system));
         if (!machines.isAlone()) {
-            parts.calls().serve(Protocol.SERVICE, call -> CompletableFuture.completedFuture(pieces.receive(call, this::answer)));
+            parts.calls()
+                    .serve(Protocol.SERVICE,
+                            call -> CompletableFuture.completedFuture(pieces.receive(call, this::answer)));
         }
         run.start();
         return run;
@@ -80,7 +82,8 @@ public final class SystemRuns {
         String collision = null;
         if (model.name().equals(other.model().name())) {
             collision = "has the same name";
-        } else if ((model.owns() || other.model().owns()) && !Collections.disjoint(model.types(), other.model().types())) {
+        } else if ((model.owns() || other.model().owns())
+                && !Collections.disjoint(model.types(), other.model().types())) {
             collision = "has instances of the same type";
         } else if (!machines.isAlone() && !other.machines().isAlone()) {
             collision = "spans the cluster, which takes one at a time";

@@ -231,10 +231,8 @@ final class StepRun {
     private CompletableFuture<Report> callOther(int domain, Request request) {
         return host.calls()
                 .call(domain, StepProtocol.SERVICE, StepProtocol.write(request), patience(request))
-                .handle((response, failure) -> failure == null
-                        ? CompletableFuture.completedFuture(StepProtocol.readReport(domain, response))
-                        : repeat(domain, request, unwrapped(failure)))
-                .thenCompose(report -> report);
+                .thenApply(response -> StepProtocol.readReport(domain, response))
+                .exceptionallyCompose(failure -> repeat(domain, request, unwrapped(failure)));
     }
 
     /** The links hold a request while its domain is away, and nothing has happened yet before the announcement. */

@@ -43,14 +43,13 @@ final class Interruption {
         return all;
     }
 
-    /** What happens between the start of all machines and their end. */
-    private interface Trouble {
-        void strike(Machines machines) throws IOException;
+    /** What happens from the start of all machines until they have ended. */
+    private interface Course {
+        void follow(Machines machines) throws IOException;
     }
 
     void checkUndisturbed(int count, Path results) throws IOException {
-        check(count, results, "Undisturbed", _ -> {
-        });
+        check(count, results, "Undisturbed", machines -> machines.waitForTheEndOf(_ -> true));
     }
 
     void check(int count, Path results, int victim, Signal signal, Moment moment, Random random) throws IOException {
@@ -68,6 +67,8 @@ final class Interruption {
                     });
                     machines.send(victim, signal);
                     machines.start(victim);
+                    // Nobody waits for a machine that has left before the first run, so the others may end without it.
+                    machines.waitForTheEndOf(machine -> machine != victim || moment != Moment.START);
                 });
     }
 
@@ -76,12 +77,11 @@ final class Interruption {
         return Files.exists(csv) && Files.readString(csv).contains("\n" + day + ",");
     }
 
-    private void check(int count, Path results, String description, Trouble trouble) throws IOException {
+    private void check(int count, Path results, String description, Course course) throws IOException {
         try (Machines machines = new Machines(count, results, with("--epidemic.pace=20ms"))) {
             try {
                 machines.startAll();
-                trouble.strike(machines);
-                machines.waitForTheEnd();
+                course.follow(machines);
                 for (String run : RUNS) {
                     assertThat(results.resolve(run + ".csv")).hasSameBinaryContentAs(expected.resolve(run + ".csv"));
                 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -100,9 +101,11 @@ final class Machines implements AutoCloseable {
         });
     }
 
-    void waitForTheEnd() {
-        waitUntil(() -> List.of(processes).stream().noneMatch(Process::isAlive));
-        assertThat(processes).extracting(Process::exitValue).as("the exit codes").containsOnly(0);
+    void waitForTheEndOf(IntPredicate machines) {
+        List<Process> chosen =
+                IntStream.range(0, processes.length).filter(machines).mapToObj(i -> processes[i]).toList();
+        waitUntil(() -> chosen.stream().noneMatch(Process::isAlive));
+        assertThat(chosen).extracting(Process::exitValue).as("the exit codes").containsOnly(0);
     }
 
     String log(int machine) {

@@ -113,10 +113,10 @@ final class OpenRun implements Run, Ticker {
     private void takePart() throws IOException {
         while (!controls.isOver() && !mayLeave()) {
             long seen = controls.changes();
-            if (!tickers.started().getNow(false)) {
-                controls.interrupt("The system has not started");
-            } else {
+            if (tickers.started().getNow(false)) {
                 takeRole(seat.machines().roster());
+            } else if (controls.isBounded()) { // the caller of until may be the one who should start the system
+                controls.interrupt("The system has not started");
             }
             if (!controls.isOver() && !mayLeave()) {
                 controls.rest(seen, LOOK_NANOS);

@@ -52,7 +52,8 @@ class BruteForceTest {
                         .toList();
                 Grid<Mark> other = grid(columns, rows, wraps);
                 int laps = wraps ? random.nextInt(-2, 3) : 0;
-                share(random, puts, grid, it -> grid.put((int) it.x + laps * columns, (int) it.y - laps * rows, it.mark),
+                share(random, puts, grid,
+                        it -> grid.put((int) it.x + laps * columns, (int) it.y - laps * rows, it.mark),
                         other, it -> other.put((int) it.x, (int) it.y, it.mark));
                 for (int query = 0; query < QUERIES; query++) {
                     check(query % 2 == 0 ? grid : other, wraps, puts, random);

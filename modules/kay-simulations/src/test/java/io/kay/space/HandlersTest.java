@@ -36,11 +36,9 @@ class HandlersTest {
     static class Ant {
         private final Grid<Dot> grid;
         /** The build refuses a put in a handler that calls, unless the field has this mark. */
-        @SuppressWarnings("kay")
-        private final Grid<Dot> waived;
+        @SuppressWarnings("kay") private final Grid<Dot> waived;
         private World world;
-        @Key
-        private int number;
+        @Key private int number;
         private int seen;
 
         Ant(Grid<Dot> grid) {

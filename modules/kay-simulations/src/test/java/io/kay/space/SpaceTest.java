@@ -27,8 +27,8 @@ import io.kay.Id;
 class SpaceTest {
 
     enum Health {
-        WELL, ILL {
-        }, IMMUNE
+        WELL, ILL {},
+        IMMUNE
     }
 
     private record Dot(int number) {}

@@ -1,6 +1,11 @@
 package io.kay.benchmarks.simulations;
 
+import static io.kay.benchmarks.simulations.KayHerds_Animal__Fields.WOLF;
+
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
@@ -9,122 +14,126 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
 import io.kay.benchmarks.kay.Kay;
+import io.kay.engine.ActorSystemBuilder;
+import io.kay.query.Query;
 import io.kay.sim.SeededRandom;
+import io.kay.space.Grid;
 
-/** Wolves and sheep in plain actor classes. */
+/**
+ * Wolves and sheep in a plain actor class. The animals of a cell draw lots: the first sheep gets the grass, and the first
+ * wolves get the first sheep. As on all sides, the {@link Meadow} has the grass. Only the driver's thread touches it.
+ */
+@SuppressWarnings("NullAway.Init") // kay sets the fields
 final class KayHerds implements Run {
 
+    record Lot(int number) {}
+
+    record Grids(Grid<Lot> pack, Grid<Lot> flock, Grid<Lot> grass, Grid<Lot> prey) {}
+
+    record Start(long seed, boolean wolf, int x, int y, double energy) {}
+
     @ActorType
-    @SuppressWarnings("NullAway.Init") // kay sets the fields
-    static class Sheep {
-        private final Contests contests;
+    static class Animal {
+        private final Grids grids;
         private World world;
         private SeededRandom random;
-        private int cell;
+        private boolean wolf;
+        private int x, y, lot;
         private double energy;
-        private long ticket;
 
-        Sheep(Contests contests) { this.contests = contests; }
+        Animal(Grids grids) { this.grids = grids; }
 
         @Spawn
-        public void born(SeededRandom random, int cell, double energy, long ticket) {
-            this.random = random;
-            this.cell = cell;
-            this.energy = energy;
-            this.ticket = ticket;
+        public void born(Start start) {
+            random = new SeededRandom(start.seed);
+            wolf = start.wolf;
+            x = start.x;
+            y = start.y;
+            energy = start.energy;
+            meetWolves();
         }
 
         public void walk() {
-            cell = contests.meadow().beside(cell, random.nextInt(Meadow.DIRECTIONS));
-            ticket = contests.seekGrass(cell, random.nextLong());
+            int around = (5 + random.nextInt(Meadow.DIRECTIONS)) % 9; // of nine cells, it skips the middle one
+            x = grids.flock.wrapX(x + around % 3 - 1);
+            y = grids.flock.wrapY(y + around / 3 - 1);
+            draw(wolf ? grids.pack : grids.flock);
         }
 
-        public Fate eat() {
-            energy += contests.grazes(cell, ticket) ? Meadow.FROM_GRASS - 1 : -1;
-            if (energy < 1) {
+        public Fate graze() { return wolf ? Fate.LIVE : eat(wins(grids.grass, grids.grass) ? Meadow.FROM_GRASS : 0); }
+
+        public Fate hunt() { return wolf ? eat(wins(grids.pack, grids.prey) ? Meadow.FROM_SHEEP : 0) : flee(); }
+
+        private Fate flee() { return wins(grids.prey, grids.pack) ? Fate.DIE : Fate.LIVE; }
+
+        private Fate eat(int food) {
+            energy += food - 1;
+            if (energy < (wolf ? 0 : 1)) {
                 return Fate.DIE;
             }
-            ticket = contests.meetWolves(cell, random.nextLong());
-            if (random.nextDouble() < Meadow.SHEEP_BIRTH) {
-                energy /= 2;
-                long ofLamb = contests.meetWolves(cell, random.nextLong());
-                world.create(Sheep.class, lamb -> lamb.born(random.split(), cell, energy, ofLamb));
+            meetWolves();
+            if (random.nextDouble() < (wolf ? Meadow.WOLF_BIRTH : Meadow.SHEEP_BIRTH)) {
+                Start young = new Start(random.nextLong(), wolf, x, y, energy /= 2);
+                // A lambda that used a field would give each call of the handler a new object.
+                world.create(Animal.class, it -> it.born(young));
             }
             return Fate.LIVE;
         }
 
-        public Fate flee() { return contests.isCaught(cell, ticket) ? Fate.DIE : Fate.LIVE; }
-    }
-
-    @ActorType
-    @SuppressWarnings("NullAway.Init") // kay sets the fields
-    static class Wolf {
-        private final Contests contests;
-        private World world;
-        private SeededRandom random;
-        private int cell;
-        private double energy;
-        private long ticket;
-
-        Wolf(Contests contests) { this.contests = contests; }
-
-        @Spawn
-        public void born(SeededRandom random, int cell, double energy) {
-            this.random = random;
-            this.cell = cell;
-            this.energy = energy;
+        private void meetWolves() {
+            if (!wolf && grids.pack.count(x, y) > 0) {
+                draw(grids.prey);
+            }
         }
 
-        public void walk() {
-            cell = contests.meadow().beside(cell, random.nextInt(Meadow.DIRECTIONS));
-            ticket = contests.hunters().draw(cell, random.nextLong());
-        }
+        private void draw(Grid<Lot> lottery) { lottery.put(x, y, new Lot(lot = random.nextInt())); }
 
-        public Fate eat() {
-            energy += contests.catches(cell, ticket) ? Meadow.FROM_SHEEP - 1 : -1;
-            if (energy < 0) {
-                return Fate.DIE;
-            }
-            if (random.nextDouble() < Meadow.WOLF_BIRTH) {
-                energy /= 2;
-                world.create(Wolf.class, cub -> cub.born(random.split(), cell, energy));
-            }
-            return Fate.LIVE;
+        /** Whether its lot in a lottery comes early enough for one of the others in its cell. */
+        private boolean wins(Grid<Lot> lottery, Grid<Lot> others) {
+            return others.count(x, y) > 0 && lottery.rank(x, y, new Lot(lot)) < others.count(x, y);
         }
     }
 
-    private final Contests contests;
+    private final Meadow meadow;
     private final ActorSystem system;
-    private final Actors<Sheep> sheep;
-    private final Actors<Wolf> wolves;
+    private final io.kay.runs.Run run;
 
-    KayHerds(int count, long seed, int workers) {
-        SeededRandom random = new SeededRandom(seed);
-        contests = new Contests(new Meadow(count, random), true);
-        system = Kay.builder(Map.of(Sheep.class, contests, Wolf.class, contests)).workers(workers).start();
-        sheep = system.actors(Sheep.class);
-        wolves = system.actors(Wolf.class);
-        contests.meadow()
-                .populate(count, random,
-                        (cell, energy) -> sheep
-                                .spawn(sheep.birth(it -> it.born(random.split(), cell, energy, Lottery.NONE))),
-                        (cell, energy) -> wolves.spawn(wolves.birth(it -> it.born(random.split(), cell, energy))));
+    KayHerds(int count, long seed, Function<ActorSystemBuilder, ActorSystem> start) {
+        SeededRandom scatter = new SeededRandom(seed);
+        meadow = new Meadow(count, scatter);
+        int side = meadow.side();
+        List<Start> all = new ArrayList<>();
+        meadow.populate(count, scatter,
+                (cell, energy) -> all.add(new Start(scatter.nextLong(), false, cell % side, cell / side, energy)),
+                (cell, energy) -> all.add(new Start(scatter.nextLong(), true, cell % side, cell / side, energy)));
+        Grids grids = new Grids(Grid.of(Lot.class, side, side), Grid.of(Lot.class, side, side),
+                Grid.of(Lot.class, side, side), Grid.of(Lot.class, side, side));
+        system = start.apply(Kay.builder(Animal.class, grids));
+        Actors<Animal> animals = system.actors(Animal.class);
+        var model = io.kay.runs.Run.of(system).populate(animals, all.size(), (it, i, _) -> it.born(all.get(i)));
+        model.phase(animals, Animal::walk).fills(grids.pack, grids.flock).phase(() -> mow(grids)).fills(grids.grass);
+        run = model.phase(animals, Animal::graze).fills(grids.prey).phase(animals, Animal::hunt).start();
     }
 
-    @Override
-    public void advance(int steps) {
-        for (int step = 0; step < steps; step++) {
-            wolves.step(Wolf::walk).join();
-            sheep.step(Sheep::walk).join();
-            sheep.step(Sheep::eat).join();
-            wolves.step(Wolf::eat).join();
-            sheep.step(Sheep::flee).join();
-            contests.endStep();
+    /** Gives the grass of each cell to its first sheep, by putting that lot into a grid that all machines see. */
+    private void mow(Grids grids) {
+        for (var sheep : grids.flock.near(0, 0, meadow.side())) {
+            if (meadow.hasGrass(sheep.dy() * meadow.side() + sheep.dx())) {
+                meadow.graze(sheep.dy() * meadow.side() + sheep.dx());
+                grids.grass.put(sheep.dx(), sheep.dy(), sheep.value());
+            }
         }
+        meadow.grow();
     }
 
     @Override
-    public Map<String, Double> observe() { return contests.meadow().observe(sheep.count(), wolves.count()); }
+    public void advance(int steps) { run.until(run.tick() + steps); }
+
+    @Override
+    public Map<String, Double> observe() {
+        Map<Boolean, Long> counts = Query.from(system.actors(Animal.class)).countBy(WOLF).join();
+        return meadow.observe(counts.getOrDefault(false, 0L), counts.getOrDefault(true, 0L));
+    }
 
     @Override
     public void close() { system.close(); }

@@ -1,5 +1,6 @@
 package io.kay.benchmarks.simulations;
 
+import static io.kay.benchmarks.simulations.SimulationTable.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -33,28 +34,36 @@ class SimulationsTest {
     }
 
     @Test
-    void allFlocksFlyExactlyAlike() {
+    void theFlocksThatShareTheSkyFlyExactlyAlike() {
         List<Flight> flights = Sky.scatter(BIRDS, 1);
 
-        assertThat(List.of(new KayFlock(flights, 1), new KayFlock(flights, 2), new ArtemisFlock(flights)))
-                .map(run -> after(STEPS, run))
-                .containsOnly(after(STEPS, new ObjectFlock(flights)))
-                .doesNotContain(after(0, new ObjectFlock(flights)));
+        assertThat(after(STEPS, new ArtemisFlock(flights))).isEqualTo(after(STEPS, new ObjectFlock(flights)))
+                .isNotEqualTo(after(0, new ObjectFlock(flights)));
     }
 
-    /** MASON finds the neighbours by other code, and adds them in another order. */
+    /** Both find the neighbours in spaces of their own, and add them in another order. */
     @Test
-    void theFlockOfMasonDiffersOnlyByRounding() {
+    void theFlocksOfKayAndMasonDifferOnlyByRounding() {
         List<Flight> flights = Sky.scatter(BIRDS, 1);
-        Map<String, Double> mason = after(30, new MasonFlock(flights));
+        Map<String, Double> objects = after(30, new ObjectFlock(flights));
 
-        assertThat(after(30, new ObjectFlock(flights))).hasSize(2)
-                .allSatisfy((name, sum) -> assertThat(mason.get(name)).isCloseTo(sum, within(1e-9)));
+        assertThat(List.of(after(30, new KayFlock(flights, workers(2))), after(30, new MasonFlock(flights))))
+                .allSatisfy(other -> assertThat(other).hasSize(2)
+                        .allSatisfy((name, sum) -> assertThat(sum).isCloseTo(objects.get(name), within(1e-9))));
+    }
+
+    @Test
+    void theFlockInKayDoesNotDependOnTheWorkers() {
+        List<Flight> flights = Sky.scatter(BIRDS, 1);
+
+        assertThat(after(STEPS, new KayFlock(flights, workers(2))))
+                .isEqualTo(after(STEPS, new KayFlock(flights, workers(1))));
     }
 
     @Test
     void herdsInKayDoNotDependOnTheWorkers() {
-        assertThat(after(STEPS, new KayHerds(ANIMALS, 1, 2))).isEqualTo(after(STEPS, new KayHerds(ANIMALS, 1, 1)));
+        assertThat(after(STEPS, new KayHerds(ANIMALS, 1, workers(2))))
+                .isEqualTo(after(STEPS, new KayHerds(ANIMALS, 1, workers(1))));
     }
 
     /** Only in MASON do the animals act one by one, as declared. So this also shows that the lotteries stand for that. */
@@ -62,7 +71,7 @@ class SimulationsTest {
     void allHerdsHaveTheStatisticsOfThoseInMason() {
         Sample declared = sample(seed -> new MasonHerds(ANIMALS, seed));
 
-        assertThat(List.<LongFunction<Run>>of(seed -> new KayHerds(ANIMALS, seed, 1),
+        assertThat(List.<LongFunction<Run>>of(seed -> new KayHerds(ANIMALS, seed, workers(1)),
                 seed -> new ObjectHerds(ANIMALS, seed),
                 seed -> new ArtemisHerds(ANIMALS, seed)))
                 .allSatisfy(model -> assertThat(sample(model).differences(declared)).isEmpty());

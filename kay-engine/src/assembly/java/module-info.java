@@ -51,7 +51,7 @@ module io.kay.engine {
     exports io.kay.internal.commit to io.kay.cluster, io.kay.test;
     exports io.kay.internal.door to io.kay.cluster, io.kay.jdbc, io.kay.runs, io.kay.test;
     exports io.kay.internal.emit to io.kay.gateway, io.kay.spring.boot.autoconfigure, io.kay.test;
-    exports io.kay.internal.engine to io.kay.spring.boot.autoconfigure, io.kay.test;
+    exports io.kay.internal.engine to io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.extension to io.kay.bookings, io.kay.events, io.kay.gateway, io.kay.imports,
             io.kay.spring.boot.autoconfigure, io.kay.spring.boot.starter.test, io.kay.test;
     exports io.kay.internal.guard to io.kay.bookings, io.kay.cluster, io.kay.events, io.kay.gateway, io.kay.imports,
@@ -95,6 +95,6 @@ module io.kay.engine {
     exports io.kay.internal.turn.run to io.kay.runs, io.kay.test;
     exports io.kay.internal.worker to io.kay.cluster, io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
 
-    uses io.kay.engine.DomainExtension;
+    uses io.kay.internal.engine.DomainExtension;
     uses io.kay.internal.dispatch.plain.CallChecks.Provider;
 }

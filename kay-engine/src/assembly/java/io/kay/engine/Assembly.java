@@ -25,6 +25,8 @@ import io.kay.internal.door.outside.AnswerPages;
 import io.kay.internal.door.outside.Asks;
 import io.kay.internal.emit.Feeds;
 import io.kay.internal.emit.SubscriberBudget;
+import io.kay.internal.engine.DomainExtension;
+import io.kay.internal.engine.DomainParts;
 import io.kay.internal.engine.Execution;
 import io.kay.internal.inbox.BlockPool;
 import io.kay.internal.inspect.Scans;
@@ -350,7 +352,7 @@ final class Assembly {
     /** What other modules may use. The first call installs their extensions. */
     synchronized DomainParts shared(MessageLimits limits) {
         if (shared == null) {
-            DomainParts made = new DomainParts(stepHost, asks, limits, resolver, parking.messages());
+            DomainParts made = new DomainParts(stepHost, asks, limits::checked, resolver, parking.messages());
             ServiceLoader.load(DomainExtension.class, DomainExtension.class.getClassLoader())
                     .forEach(extension -> extension.install(made));
             shared = made;

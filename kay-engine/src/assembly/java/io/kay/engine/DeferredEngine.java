@@ -39,6 +39,7 @@ import io.kay.inspect.Inspector;
 import io.kay.internal.dispatch.ActorTypeDefinition;
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.internal.dispatch.plain.OpenTransaction.Options;
+import io.kay.internal.engine.DomainParts;
 import io.kay.internal.engine.SystemTransactions;
 import io.kay.internal.guard.Interrupts;
 import io.kay.internal.lifecycle.LifeCycle;

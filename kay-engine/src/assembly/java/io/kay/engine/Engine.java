@@ -48,6 +48,7 @@ import io.kay.internal.door.Lease;
 import io.kay.internal.door.Policy;
 import io.kay.internal.door.SendBatch;
 import io.kay.internal.door.outside.Asks;
+import io.kay.internal.engine.DomainParts;
 import io.kay.internal.engine.SystemTransactions;
 import io.kay.internal.lifecycle.Clock;
 import io.kay.internal.lifecycle.LifeCycle;

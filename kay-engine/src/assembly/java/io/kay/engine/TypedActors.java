@@ -15,6 +15,7 @@ import io.kay.KeyedSpawning;
 import io.kay.Spawning;
 import io.kay.internal.dispatch.plain.CallChecks;
 import io.kay.internal.dispatch.plain.CallingActors;
+import io.kay.internal.engine.DomainParts;
 import io.kay.internal.route.RegisteredType;
 import io.kay.query.QuerySource;
 

@@ -1,4 +1,4 @@
-/** What a system runs on, and the transactions that it gives to kay's other modules. */
+/** What a system runs on, and the transactions and parts that it gives to kay's other modules. */
 @NullMarked
 package io.kay.internal.engine;
 

@@ -37,7 +37,7 @@ record Sweep(ActorSystem system, Actors<Person> people, Settings settings) imple
         try (Run run = Run.of(system)
                 .name(name)
                 .seed(seed)
-                .parameters(r0)
+                .parameters(r0, size)
                 .populate(people, size, (person, _, random) -> person.born(random, size, r0))
                 .phase(people, Person::live)
                 .record("health", () -> Query.from(people).countBy(Person__Fields.HEALTH))

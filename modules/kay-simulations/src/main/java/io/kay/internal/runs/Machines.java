@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import io.kay.engine.DomainParts;
+import io.kay.internal.engine.DomainParts;
 import io.kay.internal.link.DomainCallException;
 import io.kay.internal.link.DomainCalls;
 import io.kay.internal.route.Registry;

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.ActorSystem;
-import io.kay.engine.DomainParts;
+import io.kay.internal.engine.DomainParts;
 import io.kay.internal.runs.Protocol.Envelope;
 import io.kay.internal.runs.Protocol.Failed;
 import io.kay.internal.runs.Protocol.Outcome;

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import io.kay.AskTimeoutException;
 import io.kay.DomainLostException;
 import io.kay.InspectionException;
-import io.kay.engine.DomainParts;
+import io.kay.internal.engine.DomainParts;
 import io.kay.internal.guard.UserCode;
 import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.internal.link.DomainCallException;

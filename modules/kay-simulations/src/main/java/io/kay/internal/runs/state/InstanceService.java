@@ -2,8 +2,8 @@ package io.kay.internal.runs.state;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.kay.engine.DomainExtension;
-import io.kay.engine.DomainParts;
+import io.kay.internal.engine.DomainExtension;
+import io.kay.internal.engine.DomainParts;
 
 /** Has each domain answer the {@link Request}s of drivers. The engine finds this class by its service file. */
 public final class InstanceService implements DomainExtension {

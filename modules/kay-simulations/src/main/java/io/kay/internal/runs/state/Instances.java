@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import io.kay.ActorSystem;
 import io.kay.AskTimeoutException;
 import io.kay.DomainLostException;
-import io.kay.engine.DomainParts;
+import io.kay.internal.engine.DomainParts;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.runs.state.Request.Kind;
 import io.kay.parking.ParkedMessage;

@@ -1,12 +1,9 @@
-package io.kay.engine;
-
-import io.kay.api.Internal;
+package io.kay.internal.engine;
 
 /**
  * Lets another of kay's modules offer services in each domain, with or without Spring. The engine finds the
  * implementations by {@link java.util.ServiceLoader}.
  */
-@Internal
 public interface DomainExtension {
 
     /**

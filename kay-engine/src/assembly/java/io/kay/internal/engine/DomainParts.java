@@ -1,15 +1,15 @@
-package io.kay.engine;
+package io.kay.internal.engine;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyedSpawning;
-import io.kay.api.Internal;
 import io.kay.internal.door.outside.Asks;
 import io.kay.internal.link.DomainCalls;
 import io.kay.internal.message.Envelope;
@@ -19,14 +19,12 @@ import io.kay.internal.turn.run.PanicResolver;
 import io.kay.parking.ParkedMessages;
 
 /** What another of kay's modules may use of one domain, or of a front. Any thread. */
-@SuppressWarnings("doclint:missing")
-@Internal
 public final class DomainParts {
 
     private final StepHost host;
     private final Registry registry;
     private final Asks asks;
-    private final MessageLimits limits;
+    private final UnaryOperator<Object> limits;
     private final PanicResolver resolver;
     private final ParkedMessages parked;
 
@@ -36,7 +34,9 @@ public final class DomainParts {
         DomainParts domainParts();
     }
 
-    DomainParts(StepHost host, Asks asks, MessageLimits limits, PanicResolver resolver, ParkedMessages parked) {
+    /** @param limits returns a message, or throws if it is too large */
+    public DomainParts(StepHost host, Asks asks, UnaryOperator<Object> limits, PanicResolver resolver,
+            ParkedMessages parked) {
         this.host = host;
         this.registry = host.ingress().routing().registry();
         this.asks = asks;
@@ -88,8 +88,8 @@ public final class DomainParts {
      * @param domain where an instance without a key is born; a key decides that itself
      */
     public <A> CompletableFuture<Id<A>> trySpawn(Object birth, int domain, Duration timeout) {
-        return birth instanceof KeyedSpawning ? asks.spawn(limits.checked(birth), Envelope.TRY_SPAWN, timeout)
-                : asks.spawnIn(domain, limits.checked(birth), timeout);
+        return birth instanceof KeyedSpawning ? asks.spawn(limits.apply(birth), Envelope.TRY_SPAWN, timeout)
+                : asks.spawnIn(domain, limits.apply(birth), timeout);
     }
 
     /** Tells from now on whether all other domains have received all messages that this one has sent so far. */

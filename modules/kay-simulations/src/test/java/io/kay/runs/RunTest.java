@@ -32,6 +32,8 @@ import io.kay.failure.HandlerFailedException;
 import io.kay.runs.Flu.Person;
 import io.kay.runs.RunStatus.State;
 import io.kay.sim.SeededRandom;
+import io.kay.space.Grid;
+import io.kay.test.ActorTestKit;
 
 /** A run in one process. */
 @Timeout(600)
@@ -69,6 +71,14 @@ class RunTest {
 
             assertThat(done).containsExactly("a", "c", "a", "b", "c", "a", "c");
             assertThat(run.tick()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void theTestKitIsRefusedInsteadOfHanging() {
+        try (ActorTestKit kit = ActorTestKit.of(Person.class).dependency(Grid.class, flu.grid).inOrder()) {
+            assertThatIllegalStateException().isThrownBy(Run.of(kit.system()).phase(() -> {})::start)
+                    .withMessageContaining("@SpringBootTest");
         }
     }
 

@@ -55,6 +55,9 @@ public final class SystemRuns {
         Machines machines = new Machines(parts, pieces, model.local());
         if (OpenRun.isInHandler(system)) {
             throw new IllegalStateException("A handler cannot start the run " + model.name() + "; start it outside");
+        } else if (parts.host().ingress().time().isVirtual()) {
+            throw new IllegalStateException("The run " + model.name() + " has a thread of its own, which the test kit"
+                    + " cannot drive; test it with @SpringBootTest or an ActorSystemBuilder, or take the steps yourself");
         }
         OpenRun run = add(system, model, machines, Tickers.of(system));
         if (!machines.isAlone()) {

@@ -27,8 +27,9 @@ import io.kay.fixtures.Tier;
 @Guards("main")
 class ManyOpenAsksTest {
 
-    private static final int ROUNDS = 100;
     private static final int ASKS = 50_000;
+    /** Callers must wait once the open asks, at about 200 bytes each, take an eighth of the heap. */
+    private static final long ROUNDS = Math.min(100, Runtime.getRuntime().maxMemory() / 8 / 220 / ASKS);
     private static final Semaphore DOOR = new Semaphore(0);
 
     @ActorType

@@ -69,6 +69,7 @@ record Component(String description, int bits, long bias, MethodHandle toNumber,
                         : "use such a component instead, such as a number that stands for the value"));
     }
 
+    @SuppressWarnings("EnumOrdinal") // the description lists the constants, so a checkpoint with others is refused
     private static long number(@Nullable Enum<?> constant) {
         return constant == null ? 0 : constant.ordinal() + 1;
     }

@@ -86,7 +86,10 @@ final class KayHerds implements Run {
             }
         }
 
-        private void draw(Grid<Lot> lottery) { lottery.put(x, y, new Lot(lot = random.nextInt())); }
+        private void draw(Grid<Lot> lottery) {
+            lot = random.nextInt();
+            lottery.put(x, y, new Lot(lot));
+        }
 
         /** Whether its lot in a lottery comes early enough for one of the others in its cell. */
         private boolean wins(Grid<Lot> lottery, Grid<Lot> others) {

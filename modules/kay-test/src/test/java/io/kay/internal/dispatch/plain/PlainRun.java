@@ -132,6 +132,9 @@ final class PlainRun {
     private <A> void keepInAll(Actors<A> actors, Queue<?> left) {
         objects.values().forEach(object -> outcome(object, "keep", 0));
         List<Object> expected = drain(left);
+        // A first call that has thrown or only read has left no instance for the broadcast. A void method leaves one.
+        objects.keySet().forEach(key -> outcome(actors.of(key), "keep", 0));
+        assertThat(drain(left)).as(KEPT).containsExactlyInAnyOrderElementsOf(expected);
         actors.send(actors.all(), each -> outcome(each, "keep", 0));
         objects.keySet().forEach(key -> outcome(actors.of(key), "all", 0));
         assertThat(drain(left)).as(KEPT).containsExactlyInAnyOrderElementsOf(expected);

@@ -3,6 +3,7 @@ package io.kay.internal.dispatch.plain;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Method;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +30,7 @@ class PlainRunsTest {
     @EnumSource
     void randomHandlersBehaveAsOnOrdinaryObjects(Compiler compiler) {
         Seeds.of(PlainRunsTest.class, 1, 2, 25).forEach(seed -> {
-            Path own = directory.resolve("seed" + seed);
+            Path own = Files.createTempDirectory(directory, "seed" + seed); // a given seed runs several times
             PlainRun.compile(compiler, seed, own);
             PlainRun.withCrashes(seed, own, false);
             PlainRun.withAnUpgrade(seed, own);

@@ -17,6 +17,12 @@ final class Gate {
         }).when(now -> now == tick);
     }
 
+    /** Holds the calling thread in place of a tick. */
+    void pass() {
+        reached.complete(null);
+        result(opened);
+    }
+
     void awaitReached() {
         result(reached);
     }

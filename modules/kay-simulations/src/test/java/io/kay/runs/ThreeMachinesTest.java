@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -197,6 +198,33 @@ class ThreeMachinesTest {
         assertUndisturbed(2);
         assertThat(results).hasSize(7);
         assertThat(results.stream().distinct()).hasSize(2);
+    }
+
+    /** The domain of a machine with storage stays in the cluster, so what is sent to it waits for its return. */
+    @Test
+    void theDriverNoticesALossWhileItWaitsForADomain() throws IOException {
+        stores = true;
+        startAll();
+        Consumer<Machine> program = machine -> {
+            try (Run run = saving(machine, 42)
+                    .populate(machine.system().actors(Person.class), () -> {
+                        gate.pass();
+                        return Stream.<Integer>empty();
+                    }, row -> row, (person, _, random) -> person.born(random))
+                    .start()) {
+                run.until(TICKS);
+            }
+        };
+        List<CompletableFuture<Void>> programs = onAll(program);
+        gate.awaitReached();
+        Tickers.of(machines.get("c").system()).abandon();
+        machines.get("c").cluster().close();
+        gate.open();
+
+        Run driver = machines.get("a").run();
+        await().atMost(Flu.LONG).until(() -> !driver.status().reason().equals("It is starting"));
+        List.of(start("c").runs(program), programs.get(0), programs.get(1)).forEach(Gate::result);
+        assertUndisturbed(42);
     }
 
     @Test

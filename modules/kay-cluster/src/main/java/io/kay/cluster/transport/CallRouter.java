@@ -18,8 +18,8 @@ import io.kay.internal.link.DomainCalls;
 import io.kay.internal.link.stream.Domains;
 
 /**
- * Brings calls to the machine that runs their domain. A call that reached no service is tried again until its timeout.
- * Any thread.
+ * Brings calls to the machine that runs their domain. A call that reached no service is tried again until its timeout,
+ * or until it is cancelled. Any thread.
  *
  * @param links by name of the other machine
  */
@@ -42,6 +42,9 @@ record CallRouter(Domains domains, Map<String, Link> links) implements DomainCal
 
     private void attempt(int domain, String service, byte[] request, Duration timeout, long start,
             CompletableFuture<byte[]> result) {
+        if (result.isDone()) {
+            return;
+        }
         String machine = domains.location(domain).machine();
         long left = Durations.nanos(timeout) - (System.nanoTime() - start);
         var _ = send(machine, domain, service, request).orTimeout(left, TimeUnit.NANOSECONDS)
@@ -49,7 +52,7 @@ record CallRouter(Domains domains, Map<String, Link> links) implements DomainCal
                     switch (failure) {
                         case null -> result.complete(response);
                         case DomainCallException known when known.reason() == Reason.UNREACHABLE
-                                && left > 2 * PAUSE_NANOS && !result.isDone() ->
+                                && left > 2 * PAUSE_NANOS ->
                             CompletableFuture.delayedExecutor(PAUSE_NANOS, TimeUnit.NANOSECONDS, THREADS)
                                     .execute(() -> attempt(domain, service, request, timeout, start, result));
                         case TimeoutException _ -> THREADS.execute(() -> result.completeExceptionally(

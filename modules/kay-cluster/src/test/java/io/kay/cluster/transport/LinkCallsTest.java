@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,22 @@ class LinkCallsTest {
         TestMachine.connect(one, two);
 
         calls.forEach((response, request) -> assertThat(response.join()).isEqualTo(request));
+    }
+
+    @Test
+    void aCancelledCallIsNotTriedAgain() {
+        List<Byte> served = new CopyOnWriteArrayList<>();
+        one.domain.calls().serve("note", request -> {
+            served.add(request[0]);
+            return CompletableFuture.completedFuture(request);
+        });
+        call(1, "note", (byte) 1).cancel(false);
+        CompletableFuture<byte[]> wanted = call(1, "note", (byte) 2);
+
+        TestMachine.connect(one, two);
+
+        wanted.join();
+        assertThat(served).containsExactly((byte) 2);
     }
 
     @Test

@@ -92,11 +92,16 @@ final class Attempt {
         return seat.machines().isAlone() || seat.machines().roster().equals(roster);
     }
 
-    /** Runs work whose handlers put into spaces, and then shows on each machine what all have put. */
-    void filling(List<Integer> spaces, Runnable work) {
+    void requireSameRoster() {
         if (!hasSameRoster()) {
             throw new Broken("The machines or their domains have changed");
-        } else if (spaces.isEmpty()) {
+        }
+    }
+
+    /** Runs work whose handlers put into spaces, and then shows on each machine what all have put. */
+    void filling(List<Integer> spaces, Runnable work) {
+        requireSameRoster();
+        if (spaces.isEmpty()) {
             work.run();
             return;
         }

@@ -194,7 +194,7 @@ final class Driver {
     private void end(Attempt attempt) throws IOException {
         doing = "at the removal of its instances";
         attempt.confirm();
-        progress.remove();
+        progress.remove(attempt::confirm);
         Outcome outcome = new Outcome(progress.tick(), progress.readings(), null);
         attempt.tellOthers(new End(outcome));
         controls.end(outcome, null);
@@ -243,7 +243,9 @@ final class Driver {
             runJobs();
             controls.rest(seen, Long.MAX_VALUE);
         }
-        Throwable left = attempt.hasSameRoster() ? UserCode.attempt(progress::remove) : null;
+        // The run is over on the other machines, so they confirm nothing.
+        Throwable left =
+                attempt.hasSameRoster() ? UserCode.attempt(() -> progress.remove(attempt::requireSameRoster)) : null;
         if (left != null) {
             LOG.warn("The failed run {} could not remove its instances: {}", seat.model().name(),
                     textOf(causeOf(left)));

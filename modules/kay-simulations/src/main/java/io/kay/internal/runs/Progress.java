@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.kay.DomainLostException;
 import io.kay.SnapshotException;
 import io.kay.internal.runs.Protocol.Joined;
 import io.kay.internal.runs.state.Instances;
@@ -56,8 +57,15 @@ final class Progress implements AutoCloseable {
         return readings;
     }
 
-    private Instances instances() {
-        return new Instances(seat.system(), model.types(), model.limit());
+    /** A call waits for its domain to return, so only the attempt can tell that the wait is in vain. */
+    private Instances instances(Runnable confirmation) {
+        return new Instances(seat.system(), model.types(), model.limit(), () -> {
+            try {
+                confirmation.run();
+            } catch (Attempt.Broken e) {
+                throw new DomainLostException(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     /** Locks the files, unless that was done. */
@@ -85,7 +93,7 @@ final class Progress implements AutoCloseable {
 
     /** Replaces all instances by those of the last checkpoint, or by the populations. All refusals come before that. */
     void rewind(Attempt attempt, Collection<Joined> members) throws IOException {
-        Instances instances = instances();
+        Instances instances = instances(attempt::confirm);
         if (directory != null) {
             instances.requireSavable();
         }
@@ -252,7 +260,7 @@ final class Progress implements AutoCloseable {
         }
         Thread.interrupted(); // a phase may have left the flag set, which would close the files
         Path folder = directory.prepare();
-        instances().save(Checkpoint.instancesIn(folder));
+        instances(attempt::confirm).save(Checkpoint.instancesIn(folder));
         List<byte[]> spaces = new ArrayList<>();
         for (SharedSpace space : model.spaces()) {
             spaces.add(space.content());
@@ -263,10 +271,14 @@ final class Progress implements AutoCloseable {
         savedAt = tick;
     }
 
-    /** Removes the instances that the run has made, if any. */
-    void remove() throws IOException {
+    /**
+     * Removes the instances that the run has made, if any.
+     *
+     * @param confirmation throws an {@link Attempt.Broken} if a machine is lost
+     */
+    void remove(Runnable confirmation) throws IOException {
         if (claimed) {
-            instances().remove();
+            instances(confirmation).remove();
             if (directory != null) {
                 directory.giveUpClaim();
             }

@@ -3,9 +3,11 @@ package io.kay.internal.runs.state;
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -15,6 +17,7 @@ import io.kay.AskTimeoutException;
 import io.kay.DomainLostException;
 import io.kay.InspectionException;
 import io.kay.internal.engine.DomainParts;
+import io.kay.internal.guard.Durations;
 import io.kay.internal.guard.UserCode;
 import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.internal.link.DomainCallException;
@@ -23,17 +26,25 @@ import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.parking.ParkedMessages;
 
-/** The domains as the driver sees them. No wait is longer than a limit. Any thread that may block. */
+/** The domains as the driver sees them. No wait is longer than a limit. For one thread at a time, which may block. */
 final class Domains {
+
+    private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final DomainParts own;
     private final Registry registry;
     private final Duration limit;
+    private final Runnable watch;
+    /** Calls without a response. One that has not reached its domain is tried again until it is cancelled. */
+    private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+    private long watchedAt = System.nanoTime();
 
-    Domains(DomainParts own, Duration limit) {
+    /** @param watch runs about once a second during waits, and ends them by throwing */
+    Domains(DomainParts own, Duration limit, Runnable watch) {
         this.own = own;
         this.registry = own.host().ingress().routing().registry();
         this.limit = limit;
+        this.watch = watch;
     }
 
     Duration limit() {
@@ -98,10 +109,13 @@ final class Domains {
     CompletableFuture<byte[]> call(int domain, Request request) {
         own.host().lifeCycle().requireBefore(LifeCycle.Phase.STOPPED);
         CompletableFuture<byte[]> result = own.host().results().of("the instances of domain " + domain, List.of());
-        UserCode.whenDone(own.call(domain, InstanceService.NAME, request.toBytes(), limit),
-                (response, failure) -> UserCode.complete(result, failure == null
-                        ? UserCode.call(() -> Response.content(domain, response))
-                        : new UserCode.Outcome<>(null, whyNoResponse(domain, failure))));
+        CompletableFuture<byte[]> call = own.call(domain, InstanceService.NAME, request.toBytes(), limit);
+        open.add(call);
+        UserCode.whenDone(call, (response, failure) -> {
+            open.remove(call);
+            UserCode.complete(result, failure == null ? UserCode.call(() -> Response.content(domain, response))
+                    : new UserCode.Outcome<>(null, whyNoResponse(domain, failure)));
+        });
         return result;
     }
 
@@ -119,17 +133,36 @@ final class Domains {
         return results.stream().map(this::await).toList();
     }
 
-    /** Throws the failure of a result itself. */
+    /** Throws the failure of a result itself. No call is tried again then, as it could remove what is made later. */
     <T> T await(CompletableFuture<T> result) {
         try {
-            return result.get(TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failure ? failure : new CompletionException(e.getCause());
-        } catch (TimeoutException e) {
-            throw new AskTimeoutException("No result has come within " + limit + ". " + e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("The thread that drives the run was interrupted");
+            return watching(result);
+        } catch (RuntimeException e) {
+            open.forEach(call -> call.cancel(false));
+            throw e;
+        }
+    }
+
+    private <T> T watching(CompletableFuture<T> result) {
+        long left = Durations.nanos(limit);
+        for (;; left -= WATCH_NANOS) {
+            if (!result.isDone() && System.nanoTime() - watchedAt >= WATCH_NANOS) {
+                watch.run();
+                watchedAt = System.nanoTime();
+            }
+            try {
+                return result.get(Math.min(left, WATCH_NANOS), TimeUnit.NANOSECONDS);
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof RuntimeException failure ? failure
+                        : new CompletionException(e.getCause());
+            } catch (TimeoutException e) {
+                if (left <= WATCH_NANOS) {
+                    throw new AskTimeoutException("No result has come within " + limit + ". " + e.getMessage());
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new CancellationException("The thread that drives the run was interrupted");
+            }
         }
     }
 }

@@ -43,10 +43,13 @@ public final class Instances {
     private final List<String> names;
     private final List<InstanceCodec> codecs;
 
-    /** @param limit the longest wait for one response, and for the end of all messages */
-    public Instances(ActorSystem system, Collection<? extends Class<?>> types, Duration limit) {
+    /**
+     * @param limit the longest wait for one response, and for the end of all messages
+     * @param watch runs about once a second during waits, and throws a {@link DomainLostException} if they are in vain
+     */
+    public Instances(ActorSystem system, Collection<? extends Class<?>> types, Duration limit, Runnable watch) {
         this.system = system;
-        this.domains = new Domains(DomainParts.of(system), limit);
+        this.domains = new Domains(DomainParts.of(system), limit, watch);
         this.types = types.stream()
                 .distinct()
                 .<RegisteredType<?>>map(domains::type)

@@ -111,7 +111,7 @@ final class Models {
     }
 
     static Instances instances(ActorSystem system) {
-        return new Instances(system, List.of(Walker.class, Town.class, Cell.class), LIMIT);
+        return new Instances(system, List.of(Walker.class, Town.class, Cell.class), LIMIT, () -> {});
     }
 
     static Population<Walker> walkers(ActorSystem system, int count) {

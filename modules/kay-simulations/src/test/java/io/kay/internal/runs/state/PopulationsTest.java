@@ -68,7 +68,8 @@ class PopulationsTest {
 
     private final Engine system = Models.builder().actorType(Fragile.class).actorType(Nervous.class).build();
     private final Instances instances =
-            new Instances(system, List.of(Walker.class, Town.class, Cell.class, Fragile.class, Nervous.class), LIMIT);
+            new Instances(system, List.of(Walker.class, Town.class, Cell.class, Fragile.class, Nervous.class), LIMIT,
+                    () -> {});
 
     PopulationsTest() {
         system.start();
@@ -172,7 +173,7 @@ class PopulationsTest {
         system.actors(Town.class).send("nowhere", town -> town.visit("me", 1));
         instances.settle();
 
-        new Instances(system, List.of(Fragile.class, Walker.class), LIMIT).remove();
+        new Instances(system, List.of(Fragile.class, Walker.class), LIMIT, () -> {}).remove();
 
         assertThat(instances.count()).isEqualTo(3);
         assertThat(system.parked().list(10).join()).extracting(message -> message.type()).containsExactly("Town");
@@ -199,7 +200,7 @@ class PopulationsTest {
     void anEndlessChainOfMessagesEndsTheWaitAtItsLimit() {
         system.actors(Cell.class).send(0, cell -> cell.pass(Integer.MAX_VALUE));
 
-        assertThatThrownBy(new Instances(system, List.of(Cell.class), Duration.ofMillis(300))::settle)
+        assertThatThrownBy(new Instances(system, List.of(Cell.class), Duration.ofMillis(300), () -> {})::settle)
                 .isInstanceOf(AskTimeoutException.class);
         system.stop(Duration.ZERO);
     }

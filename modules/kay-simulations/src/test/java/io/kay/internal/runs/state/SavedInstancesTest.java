@@ -183,7 +183,7 @@ class SavedInstancesTest {
     }
 
     private static Instances of(Engine system, Class<?> type) {
-        return new Instances(system, List.of(type), LIMIT);
+        return new Instances(system, List.of(type), LIMIT, () -> {});
     }
 
     private Engine populated(int walkers, int towns) {

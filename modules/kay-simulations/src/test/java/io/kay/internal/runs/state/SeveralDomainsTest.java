@@ -147,7 +147,7 @@ class SeveralDomainsTest {
     @Test
     void settlingFailsAtItsLimitWhileADomainStandsStill() {
         Actors<Cell> cells = system.actors(Cell.class);
-        Instances impatient = new Instances(system, List.of(Cell.class), Duration.ofMillis(700));
+        Instances impatient = new Instances(system, List.of(Cell.class), Duration.ofMillis(700), () -> {});
 
         var _ = MACHINES.getLast().system().streams().whileStill(() -> {
             IntStream.range(0, 100).forEach(key -> cells.send(key, cell -> cell.pass(1)));
